@@ -35,6 +35,24 @@ pub enum Command {
         after_help = "Exit status: 0 if all pass, 3 for a violation, a stall or a runtime error, 1 if a file cannot be read or parsed."
     )]
     Check(Check),
+    /// Grade the files that students have handed in
+    #[command(
+        after_help = "Exit status: 0 if every file was graded, 1 if one is broken, foreign or a duplicate."
+    )]
+    Grade(Grade),
+}
+
+#[derive(Args)]
+pub struct Grade {
+    /// Hand-in files, folders of them, or ZIP archives such as those from Moodle and Canvas
+    #[arg(required = true, value_name = "FILE|DIR|ZIP")]
+    pub inputs: Vec<PathBuf>,
+    /// The course folder that the students' site was built from (default: Learn Paxos alone)
+    #[arg(long, value_name = "DIR")]
+    pub course: Option<PathBuf>,
+    /// Also write the grades for a spreadsheet, with a column for each lesson and stage; - is standard output
+    #[arg(long, value_name = "FILE")]
+    pub csv: Option<PathBuf>,
 }
 
 #[derive(Args)]

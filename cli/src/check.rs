@@ -14,7 +14,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 /// The grade of a file that cannot be read or parsed.
-const INVALID: &str = "invalid";
+pub const INVALID: &str = "invalid";
 
 #[derive(Default, Serialize)]
 struct Checked {

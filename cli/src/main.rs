@@ -6,6 +6,7 @@ mod course;
 mod explore;
 mod export;
 mod files;
+mod grade;
 mod lessons;
 mod page;
 mod reach;
@@ -24,6 +25,7 @@ fn main() -> ExitCode {
         Command::Export(options) => export::run(&options).map(done),
         Command::Reach(options) => reach::run(&options).map(done),
         Command::Check(options) => check::run(&options),
+        Command::Grade(options) => grade::run(&options),
         Command::Explore(options) => explore::run(&options),
     };
     result.unwrap_or_else(|error| {

@@ -6,8 +6,11 @@
 mod alert;
 mod catalogue;
 mod checker;
+mod class;
 mod command;
 mod course;
+#[doc(hidden)]
+pub mod homework;
 mod lab;
 mod lesson;
 mod location;
@@ -32,6 +35,10 @@ pub(crate) use catalogue::{duel, home::SERVERS};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
+#[doc(hidden)]
+pub use class::ClassAction;
+#[cfg(feature = "ui")]
+pub(crate) use class::{Class, Room, view::Bar};
 pub use command::{Command, KeyPress, commands, is_enabled, request_for};
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};

@@ -6,9 +6,13 @@ impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
-        if self.turn_slide(&request) {
-            return;
+        if !self.lead_class(&request) && !self.turn_slide(&request) {
+            self.apply_request(request);
         }
+        self.follow_class();
+    }
+
+    fn apply_request(&mut self, request: Request) {
         let (slide_place, is_back) = (self.slide_place(), request == Request::Jump(Jump::Back));
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
         let skipped = self.skipped_by(&request);
@@ -60,6 +64,7 @@ impl AppState {
             Request::Editor(action) => self.handle_caret_action(action),
             Request::Lab(action) => self.act_in_lab(action),
             Request::Presentation(action) => self.present(action),
+            Request::Class(action) => return self.act_in_class(action),
         }
         self.after_change(is_step, is_check);
     }
@@ -81,6 +86,7 @@ impl AppState {
     fn handle_quiz(&mut self, quiz: Quiz) {
         match quiz {
             Quiz::Answer { item, choice } => self.answer(item, choice),
+            Quiz::Hands { choice, by, .. } if self.count_class_hands(choice, by) => {}
             Quiz::Hands { item: Some(item), choice, by } => self.count_hands(item, choice, by),
             Quiz::Hands { item: None, choice, by } => self.count_prediction_hands(choice, by),
             Quiz::TogglePrediction => self.toggle_prediction(),

@@ -1,9 +1,9 @@
 //! The requests that components, the playback clock and the address bar send to the reducer.
 
 use super::{
-    AuthorAction, Backup, CheckAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal, LabAction,
-    LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction, TaskAction,
-    TimeChange, ToolsAction,
+    AuthorAction, Backup, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat,
+    Goal, LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
+    TaskAction, TimeChange, ToolsAction,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
@@ -54,6 +54,9 @@ pub enum Request {
     Lab(LabAction),
     /// Control presentation mode.
     Presentation(PresentationAction),
+    /// Run a live question, or handle the relay's reply.
+    #[doc(hidden)]
+    Class(ClassAction),
 }
 
 /// A request to open another page.
@@ -291,6 +294,7 @@ impl Request {
             | Request::Preference(_)
             | Request::Tools(_)
             | Request::Check(_)
+            | Request::Class(_)
             | Request::Presentation(_) => false,
         }
     }

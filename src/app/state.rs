@@ -3,6 +3,7 @@
 //! Navigation preserves work: a page that the user leaves stays in [`AppState::kept`] with all its branches, and a new
 //! sandbox run keeps the previous one for undo.
 
+use super::class::Class;
 use super::course::review::Review;
 use super::lab::Lab;
 use super::lesson::caret::Editor;
@@ -100,6 +101,8 @@ pub(super) struct Extension {
     pub review: Option<Review>,
     /// The moment at which playback of a wrong answer's consequence ends.
     pub consequence_end: Option<MomentId>,
+    /// The class that votes from its phones, if this tab has a lecturer's key.
+    pub class: Option<Rc<Class>>,
 }
 
 /// A page of the application.

@@ -12,7 +12,7 @@ impl From<Download> for ExportFormat {
     fn from(download: Download) -> Self {
         match download {
             Download::Lesson | Download::Code => ExportFormat::Lesson,
-            Download::Backup => ExportFormat::Run,
+            Download::Backup | Download::HandIn => ExportFormat::Run,
         }
     }
 }

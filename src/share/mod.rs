@@ -10,6 +10,7 @@ mod link;
 mod migration;
 mod route;
 mod run;
+mod spreadsheet;
 mod trace;
 
 pub use errors::file_warning;
@@ -18,6 +19,7 @@ pub use file::encoding::{EncodingError, decode_text};
 pub use file::json::NotJson;
 pub use file::lint::ignored_settings;
 pub use file::schema::BadMember;
+pub(crate) use file::schema::{read_event, write_event};
 pub use file::{EVENTS_MAX, FILE_MAX, FileError, MOMENT_NAME_MAX, NAMES_MAX, parse_file, write_file};
 pub use link::base64::{Signs, decode, encode};
 pub use link::consequences::OWN;
@@ -37,6 +39,8 @@ pub(crate) use route::{
     repair::{repaired, unwrapped},
 };
 pub use run::{Run, RunError};
+#[doc(hidden)]
+pub use spreadsheet::write_csv;
 pub(crate) use trace::itf::write::itf_states_exceed;
 pub use trace::itf::write::{can_reopen_itf, itf_warning, stream_itf, write_itf};
 pub use trace::itf::{STATES_MAX, TraceError, parse_itf};

@@ -10,6 +10,7 @@ use crate::sim::Restrictions;
 use crate::text::spoken;
 use crate::ui::components::shell::announcement::LiveRegion;
 use crate::ui::components::shell::banner::{Banner, BannerProps};
+use crate::ui::components::shell::class;
 use crate::ui::components::shell::help::{HelpDialog, HelpProps};
 use crate::ui::components::shell::offline::update_note;
 use crate::ui::components::shell::preview::diagnostics;
@@ -18,6 +19,7 @@ use crate::ui::components::shell::rules::RulesCard;
 use crate::ui::components::shell::share::ShareDialog;
 use crate::ui::components::shell::tour::TourHint;
 use crate::ui::hooks::address::{open_current_url, use_address};
+use crate::ui::hooks::class::{class_start, use_class};
 use crate::ui::hooks::deferred::use_deferred;
 use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
 use crate::ui::hooks::keys::use_keys;
@@ -52,6 +54,7 @@ pub fn App() -> Html {
     use_drop(&dispatch);
     use_tools(&store.0, &dispatch);
     use_remote(&store, &dispatch);
+    use_class(&store.0, &dispatch);
     use_printing(&dispatch);
     apply_presentation_styles(&store.0);
     use_focus_rescue(&store.0);
@@ -94,6 +97,7 @@ pub fn App() -> Html {
                 { notice(&dispatch, state.notice()) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
+                if !shows_presentation(state) { { class::bar(&dispatch, state) } }
                 <TermNote />
                 if let Some(stop) = state.tour() {
                     <TourHint {stop} size={state.stage_size} />
@@ -146,6 +150,9 @@ fn initial_state() -> Store {
         request => state.handle(request),
     });
     state.restore_tab(&load_tab(TAB_KEY));
+    if let Some(start) = class_start() {
+        state.handle(start);
+    }
     Store(Rc::new(state))
 }
 

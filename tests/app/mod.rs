@@ -14,6 +14,7 @@ mod exam_answers;
 mod scores;
 mod tasks;
 mod home;
+mod homework;
 mod motion;
 mod opening;
 mod reducer;

@@ -1,49 +1,14 @@
 //! Feedback on answers, scores, and the review of missed questions.
 
-use crate::common::student::{at, page};
+use crate::common::student::{Student, act, at, page, take_course};
 use paxoscope::app::{
-    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Quiz, Reading,
-    Request, Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
+    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Reading, Request,
+    Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
 };
 use paxoscope::check::{Property, judge};
 use paxoscope::lesson::{Item, PracticeRole};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-
-#[derive(Clone, Copy, PartialEq)]
-enum Student {
-    /// Answers correctly, and solves each task with the lesson's own moves.
-    Diligent,
-    /// Answers wrongly, and skips each task.
-    Careless,
-}
-
-/// Answers the open question, makes a move in the open task, or else steps.
-fn act(state: &mut AppState, student: Student) {
-    let page = page(state);
-    let is_task_open =
-        state.task().is_some_and(|it| matches!(it.status, TaskStatus::New | TaskStatus::Begun));
-    let request: Request = match page.open_question() {
-        Some((item, question)) => {
-            let right = page.right_answer(item).expect("a correct answer");
-            let choice = (right + usize::from(student == Student::Careless)) % question.choices.len();
-            Quiz::Answer { item, choice }.into()
-        }
-        None if is_task_open && student == Student::Diligent => {
-            Simulation::Do(page.course.run.events[page.session.history.position()].clone()).into()
-        }
-        None => Playback::Step.into(),
-    };
-    state.handle(request);
-}
-
-fn take_course(student: Student) -> AppState {
-    let mut state = at("#/lesson/course-problem");
-    while state.session().is_some() {
-        act(&mut state, student);
-    }
-    state
-}
 
 fn finished(state: &AppState) -> usize {
     learning_path(&state.progress).iter().filter(|lesson| lesson.reading == Reading::Done).count()

@@ -45,7 +45,11 @@ fn lessons_follow_each_other_in_the_order_of_the_course() {
         assert_eq!(state.address(), next);
     }
     let view = syllabus_view(&state.progress).expect("a course");
-    assert_eq!((view.read, view.next), ((3, 3), None));
+    // `bank` has questions, which were not answered.
+    assert_eq!(
+        (view.read, view.next.map(|next| write_route(&next))),
+        ((2, 3), Some("#/lesson/bank/25".to_owned()))
+    );
 }
 
 #[test]

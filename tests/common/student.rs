@@ -1,7 +1,9 @@
 //! A student who works through lessons by sending requests to the reducer.
 
 use super::Run;
-use paxoscope::app::{AppState, LessonPage, Navigation, Page, Playback, Progress, Simulation};
+use paxoscope::app::{
+    AppState, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation, TaskStatus,
+};
 use paxoscope::sim::World;
 
 pub fn at(address: &str) -> AppState {
@@ -32,4 +34,39 @@ pub fn make(state: &mut AppState, moves: &str) {
         run.world = world;
         state.handle(Simulation::Do(run.event(command.trim())));
     }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Student {
+    /// Answers correctly, and solves each task with the lesson's own moves.
+    Diligent,
+    /// Answers wrongly, and skips each task.
+    Careless,
+}
+
+/// Answers the open question, makes a move in the open task, or else steps.
+pub fn act(state: &mut AppState, student: Student) {
+    let page = page(state);
+    let is_task_open =
+        state.task().is_some_and(|it| matches!(it.status, TaskStatus::New | TaskStatus::Begun));
+    let request: Request = match page.open_question() {
+        Some((item, question)) => {
+            let right = page.right_answer(item).expect("a correct answer");
+            let choice = (right + usize::from(student == Student::Careless)) % question.choices.len();
+            Quiz::Answer { item, choice }.into()
+        }
+        None if is_task_open && student == Student::Diligent => {
+            Simulation::Do(page.course.run.events[page.session.history.position()].clone()).into()
+        }
+        None => Playback::Step.into(),
+    };
+    state.handle(request);
+}
+
+pub fn take_course(student: Student) -> AppState {
+    let mut state = at("#/lesson/course-problem");
+    while state.session().is_some() {
+        act(&mut state, student);
+    }
+    state
 }

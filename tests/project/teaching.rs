@@ -26,7 +26,7 @@ fn links(text: &str) -> Vec<(&str, &str)> {
 
 #[test]
 fn every_link_points_to_the_page() {
-    let links = COURSE.matches("](").count() - COURSE.matches(".md#").count();
+    let links = COURSE.matches("](").count() - COURSE.matches(".md#").count() - COURSE.matches("](#").count();
     assert!(links > 80, "{links} links");
     assert_eq!(COURSE.matches(&format!("{PAGE}#/")).count(), links, "a link does not point to the page");
 }
@@ -56,6 +56,11 @@ fn every_link_opens_the_part_that_it_names() {
 /// A row of a lecture plan: start minute, end minute, lesson slug and part title.
 type Row<'a> = (usize, usize, &'a str, &'a str);
 
+/// Returns the section of each deck.
+fn decks() -> impl Iterator<Item = &'static str> {
+    COURSE.split("\n## ").filter(|section| section.contains("| Minutes |"))
+}
+
 /// Returns the lecture plan of each deck.
 fn plans() -> Vec<Vec<Row<'static>>> {
     let row = |line: &'static str| {
@@ -63,7 +68,7 @@ fn plans() -> Vec<Vec<Row<'static>>> {
         let (title, address) = *links(line).first()?;
         Some((minutes.0.parse().ok()?, minutes.1.parse().ok()?, address.split('/').next()?, title))
     };
-    COURSE.split("\n## ").skip(1).map(|deck| deck.lines().filter_map(row).collect()).collect()
+    decks().map(|deck| deck.lines().filter_map(row).collect()).collect()
 }
 
 #[test]
@@ -118,8 +123,7 @@ fn bounds(cell: &str) -> Bounds {
 #[test]
 fn every_exercise_has_a_shortest_solution() {
     let rows: Vec<&str> = COURSE.lines().filter(|line| line.contains("| [start](")).collect();
-    let decks = COURSE.split("\n## ").skip(1);
-    for deck in decks {
+    for deck in decks() {
         assert!(deck.matches("| [start](").count() >= 3, "{}", deck.lines().next().unwrap_or_default());
     }
     for row in rows {

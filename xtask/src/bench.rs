@@ -1,7 +1,9 @@
 //! `cargo xtask bench [NAME]`: the measurements behind docs/performance.md.
 
 mod chromium;
+mod class;
 mod contest;
+mod grade;
 
 use std::io::Write as _;
 use std::path::Path;
@@ -14,6 +16,7 @@ use crate::arguments::Bench;
 use crate::browsers::Browser;
 use crate::page;
 use crate::process;
+use crate::release::build_command;
 use crate::workspace::Workspace;
 
 /// A measurement.
@@ -33,6 +36,10 @@ pub enum Subject {
     Random,
     /// The page in Chromium
     Page,
+    /// The relay of `serve --class`, with 1,000 simulated phones
+    Class,
+    /// `paxoscope grade` on 200 submissions with code
+    Grade,
     /// The search against Stateright and TLC; updates docs/performance.md
     Check,
 }
@@ -52,6 +59,8 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::Presets => process::run(&mut example(workspace, "presets")),
             Subject::Random => process::run(&mut example(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
+            Subject::Class => class::measure(&build_command(workspace, &page()?)?),
+            Subject::Grade => grade::measure(workspace, &build_command(workspace, &page()?)?),
             Subject::Check => contest::measure(workspace),
         }?;
     }

@@ -24,12 +24,8 @@ const LICENSES: [(&str, &[u8]); 4] = [
 pub fn run(workspace: &Workspace, options: &Release) -> Result<()> {
     let page = page::given_or_built(workspace, options.page.as_deref())?;
     let site = Site::read(&page)?;
-    process::run(
-        workspace.cargo(&["build", "--release", "-p", "paxoscope-cli"]).env("PAXOSCOPE_PAGE", page),
-    )?;
     let program = process::executable("paxoscope");
-    let command =
-        fs::read(workspace.target.join("release").join(&program)).context("cannot read the command")?;
+    let command = fs::read(build_command(workspace, &page)?).context("cannot read the command")?;
     let out = folder(workspace);
     fs::remove_dir_all(&out).ok();
     fs::create_dir_all(&out).with_context(|| format!("cannot create {}", out.display()))?;
@@ -49,6 +45,14 @@ pub fn run(workspace: &Workspace, options: &Release) -> Result<()> {
 
 pub fn folder(workspace: &Workspace) -> PathBuf {
     workspace.target.join("release-page")
+}
+
+/// Builds the `paxoscope` command with this page in it, and returns its path.
+pub fn build_command(workspace: &Workspace, page: &std::path::Path) -> Result<PathBuf> {
+    process::run(
+        workspace.cargo(&["build", "--release", "-p", "paxoscope-cli"]).env("PAXOSCOPE_PAGE", page),
+    )?;
+    Ok(workspace.target.join("release").join(process::executable("paxoscope")))
 }
 
 pub fn page_archive() -> String {

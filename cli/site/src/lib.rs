@@ -6,6 +6,8 @@ mod course;
 mod live_reload;
 mod offline;
 #[cfg(feature = "serve")]
+mod relay;
+#[cfg(feature = "serve")]
 pub mod serve;
 mod single_file;
 #[cfg(feature = "serve")]

@@ -90,7 +90,8 @@ impl CourseFolder {
         self.diagnostics.iter().filter(|it| it.severity == Severity::Error).count()
     }
 
-    fn syllabus(&self) -> Syllabus {
+    /// The course as the page receives it.
+    pub fn syllabus(&self) -> Syllabus {
         let mut syllabus = self.syllabus.clone();
         syllabus.sources = self.files.iter().map(|file| (file.slug.clone(), file.source.clone())).collect();
         syllabus

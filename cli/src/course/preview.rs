@@ -14,7 +14,9 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
         for line in &course.syllabus.diagnostics {
             eprintln!("{line}");
         }
-        server.show(course.add_to(page.clone())?.with_live_reload()?)
+        let site = course.add_to(page.clone())?;
+        // A hall of students must not poll the server, nor lose its place when a file is saved.
+        server.show(if server.lecturer_link().is_some() { site } else { site.with_live_reload()? })
     };
     server.run_watching(&[folder.to_owned()], || {
         let mut shown = reread(folder, &CourseFolder::default());

@@ -1,4 +1,5 @@
-//! `course.toml`: the title of a course, the order of its lessons, and the built-in lessons that it includes.
+//! `course.toml`: the title of a course, the order of its lessons, the built-in lessons that it includes, and its
+//! rules for homework.
 
 use super::diagnostic::{Diagnostic, Severity, suggestion};
 use super::lesson_files::slug_of;
@@ -22,6 +23,8 @@ struct Values {
     description: String,
     order: Vec<Spanned<String>>,
     built_in: Option<Spanned<Names>>,
+    personal_test: bool,
+    solutions: Option<bool>,
 }
 
 #[derive(Deserialize)]
@@ -50,7 +53,9 @@ impl Settings {
         let text = path.exists().then(|| crate::files::read(&path)).transpose()?;
         let source = text.as_deref().unwrap_or_default();
         let values = toml::from_str(source).map_err(|error| {
-            let hint = if error.message().contains("string") {
+            let hint = if error.message().contains("expected a boolean") {
+                ". Write true or false, without quotes."
+            } else if error.message().contains("string") {
                 ". Put text in quotes, as in title = \"My course\"."
             } else {
                 ""
@@ -84,6 +89,8 @@ impl Settings {
         syllabus.description = one_line(&self.values.description);
         syllabus.order = self.order(own, diagnostics);
         syllabus.built_in = self.built_in(diagnostics);
+        syllabus.personal_test = self.values.personal_test;
+        syllabus.hides_solutions = self.values.solutions == Some(false);
         syllabus
     }
 

@@ -5,6 +5,7 @@ mod course;
 mod exit_codes;
 mod explore;
 mod files;
+mod grade;
 
 use std::process::{Command, Output};
 

@@ -34,6 +34,9 @@ pub enum Section {
     Logs(Vec<String>),
     /// A sheet of "Can this state happen?" problems, with its seed.
     Problems(u32),
+    /// The form that writes the student's hand-in file.
+    #[doc(hidden)]
+    HandIn,
 }
 
 /// The maximum number of cells parsed, which is enough to report that a table is too large.
@@ -55,6 +58,7 @@ impl Section {
             ["learn", "raft"] => Section::Raft,
             ["learn", "test"] => Section::Test(1),
             ["learn", "test", seed] => Section::Test(seed.parse().ok()?),
+            ["hand-in"] => Section::HandIn,
             ["deck", "none"] => Section::Deck(None),
             ["deck", key] => Section::Deck(Some(decks().iter().find(|deck| deck.key == key)?)),
             ["scenarios"] => Section::Scenarios,
@@ -90,6 +94,7 @@ impl Section {
             Section::Raft => "#/learn/raft".to_owned(),
             Section::Test(seed) => format!("#/learn/test/{seed}"),
             Section::Deck(deck) => format!("#/deck/{}", deck.map_or("none", |deck| deck.key)),
+            Section::HandIn => "#/hand-in".to_owned(),
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
             Section::Experiments => "#/experiments".to_owned(),
@@ -112,6 +117,7 @@ impl Section {
             Section::Test(_) => "test-title",
             Section::Deck(Some(deck)) => return deck.title.to_owned(),
             Section::Deck(None) => "deck-none",
+            Section::HandIn => "hand-in-title",
             Section::Scenarios => "what-if-title",
             Section::Challenges => "challenges-title",
             Section::Experiments => "experiments-title",

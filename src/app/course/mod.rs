@@ -2,10 +2,12 @@
 
 pub(super) mod exam;
 pub(super) mod path;
+mod recording;
 pub(super) mod review;
 pub(super) mod scores;
 
-use super::{AppState, Scores};
+use super::homework::Student;
+use super::{AppState, Backup, Scores};
 use crate::lesson::PracticeRole;
 use std::rc::Rc;
 
@@ -37,6 +39,18 @@ pub enum CourseAction {
     HandIn(u32),
     /// Restores the scores of earlier visits.
     Restore(Scores),
+    /// Stores the student's name and number.
+    #[doc(hidden)]
+    Identify(Student),
+    /// Adds the work that other tabs have stored.
+    #[doc(hidden)]
+    Collect(Rc<Backup>),
+    /// Another tab has stored these scores.
+    #[doc(hidden)]
+    Stored(Scores),
+    /// Downloads the hand-in file, dated with this ISO 8601 time.
+    #[doc(hidden)]
+    Download(String),
 }
 
 impl AppState {
@@ -58,6 +72,10 @@ impl AppState {
             CourseAction::Select { seed, problem, answer } => self.scores_mut().select(seed, problem, answer),
             CourseAction::HandIn(seed) => self.scores_mut().hand_in(seed, &exam::exam(seed)),
             CourseAction::Restore(scores) => *self.scores_mut() = scores,
+            CourseAction::Identify(student) => self.scores_mut().set_student(student),
+            CourseAction::Collect(stored) => self.add_backup(&stored),
+            CourseAction::Stored(scores) => self.scores_mut().adopt_finished_tests(&scores),
+            CourseAction::Download(created) => self.write_hand_in(created),
         }
     }
 }

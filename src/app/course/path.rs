@@ -67,10 +67,6 @@ pub(crate) const PATH: &[Listing] = &[
     in_practice("course-lost-disk", 7),
 ];
 
-pub(super) fn is_in_course(slug: &str) -> bool {
-    PATH.iter().any(|listing| listing.slug == slug)
-}
-
 /// A lesson of the Learn Paxos course.
 #[non_exhaustive]
 pub struct PathLesson {

@@ -1,6 +1,5 @@
 //! Asks missed questions and tasks again, each at its place in its lesson.
 
-use super::path::PATH;
 use crate::app::lesson::task::Graded;
 use crate::app::{AppState, Page, Section};
 use crate::share::Route;
@@ -37,16 +36,26 @@ impl OptionOrder {
 impl AppState {
     pub(super) fn start_review(&mut self) {
         let open = self.page.shown_lesson().map(|page| &page.course);
-        let due = |slug: &'static str| match open {
-            // A lesson's review includes the items that the student has jumped over.
-            Some(course) if course.lesson.slug == slug => {
-                (0..course.graded().count()).filter(|&index| !self.scores().has_passed(slug, index)).collect()
+        let due = |slug: &'static str| -> Vec<usize> {
+            match open {
+                // A lesson's review includes the items that the student has jumped over.
+                Some(course) => (0..course.graded().count())
+                    .filter(|&index| !self.scores().has_passed(slug, index))
+                    .collect(),
+                None => self.scores().missed_in(slug).collect(),
             }
-            Some(_) => Vec::new(),
-            None => self.scores().missed_in(slug).collect(),
+        };
+        let catalogue = self.catalogue();
+        let lessons: Vec<_> = match open {
+            Some(course) => catalogue
+                .find(&course.lesson.slug)
+                .filter(|it| catalogue.is_scored(it.slug))
+                .into_iter()
+                .collect(),
+            None => catalogue.homework().collect(),
         };
         let queue =
-            PATH.iter().flat_map(|it| due(it.slug).into_iter().map(|index| (it.slug, index))).collect();
+            lessons.iter().flat_map(|it| due(it.slug).into_iter().map(|index| (it.slug, index))).collect();
         let review = Review { queue, is_of_lesson: open.is_some() };
         self.extension_mut().reviews += 1;
         self.open_review(review);
@@ -75,8 +84,16 @@ impl AppState {
         }
         match &mut self.page {
             Page::Lesson(page) if review.is_of_lesson => page.go(usize::MAX),
-            _ => self.open_section(Section::Learn),
+            _ => self.open_section(self.course_section()),
         }
+    }
+
+    /// The page that lists the course: the home page of a site with its own, and otherwise Learn Paxos.
+    pub(crate) fn course_section(&self) -> Section {
+        let (catalogue, lesson) = (self.catalogue(), self.page.shown_lesson());
+        let is_own = lesson
+            .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.course.lesson.slug));
+        if is_own { Section::Front } else { Section::Learn }
     }
 
     /// The item under review, if the page is still at it.

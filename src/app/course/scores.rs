@@ -1,10 +1,9 @@
 //! The student's results in lessons, practice and tests. They are stored beside [`Progress`](crate::app::Progress).
 
 use super::exam::ExamProblem;
-use super::path::is_in_course;
-use crate::app::lesson::task::Graded;
-use crate::app::{AppState, Playback, Request, TaskAction};
-use crate::lesson::{Item, PracticeRole};
+use crate::app::homework::Student;
+use crate::app::homework::responses::{Answer, ItemId, Response, Responses};
+use crate::lesson::PracticeRole;
 use crate::protocol::saturating_u32;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -22,6 +21,11 @@ pub struct Scores {
     practice: BTreeMap<String, BTreeMap<u32, Mark>>,
     /// The tests, by seed.
     tests: BTreeMap<u32, Sitting>,
+    /// The answers behind the results in `lessons`. Results from earlier releases have none.
+    #[serde(skip_serializing_if = "Responses::is_empty")]
+    responses: Responses,
+    #[serde(skip_serializing_if = "Student::is_empty")]
+    student: Student,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -82,7 +86,7 @@ impl std::iter::Sum for Score {
 pub struct Sitting {
     /// The selected answers, by problem.
     pub answers: BTreeMap<usize, usize>,
-    /// The result, once the test has been handed in.
+    /// The result, once the test has been finished.
     pub score: Option<Score>,
 }
 
@@ -113,11 +117,38 @@ impl Scores {
             }
         }
         copy_changes(&self.tests, Some(&base.tests), &mut next.tests);
+        next.tests.extend(stored.finished_since(base));
+        for (slug, response) in self.responses.iter() {
+            if base.responses.get(slug, response.item) != Some(response) {
+                next.responses.update(slug, response);
+            }
+            next.responses.get_or_insert(slug, response);
+        }
+        if self.student != base.student || next.student.is_empty() {
+            next.student = self.student.clone();
+        }
         next
+    }
+
+    /// The tests that are finished here but not in `earlier`.
+    fn finished_since(&self, earlier: &Scores) -> Vec<(u32, Sitting)> {
+        let is_finished = |scores: &Scores, seed| scores.sitting(seed).is_some_and(|it| it.score.is_some());
+        let finished =
+            self.sittings().filter(|(seed, _)| is_finished(self, *seed) && !is_finished(earlier, *seed));
+        finished.map(|(seed, sitting)| (seed, sitting.clone())).collect()
+    }
+
+    /// Takes over the tests that another tab has finished, so that none can be taken twice.
+    pub(super) fn adopt_finished_tests(&mut self, stored: &Scores) {
+        self.tests.extend(stored.finished_since(self));
     }
 
     /// Adds the results of a backup. Where both have one, the better counts.
     pub(crate) fn add(&mut self, other: &Scores) {
+        self.add_responses(other);
+        if self.student.is_empty() {
+            self.student = other.student.clone();
+        }
         for (slug, marks) in &other.lessons {
             for (&index, &latest) in marks {
                 // If either first attempt was a miss, that one counts.
@@ -146,10 +177,64 @@ impl Scores {
         }
     }
 
+    /// Adds the answers behind the results that [`Self::add`] keeps.
+    fn add_responses(&mut self, other: &Scores) {
+        for (slug, theirs) in other.responses.iter() {
+            let index = theirs.item.position;
+            let is_missed = |scores: &Scores| scores.first_attempt(slug, index) == Some(Mark::Missed);
+            let is_passed = |scores: &Scores| scores.mark(slug, index) == Some(Mark::Passed);
+            let (takes_first, takes_latest) =
+                (is_missed(other) && !is_missed(self), is_passed(other) && !is_passed(self));
+            let own = self.responses.get_or_insert(slug, theirs);
+            if takes_first {
+                own.first = theirs.first.clone();
+            }
+            if takes_latest {
+                own.latest = theirs.latest.clone();
+            }
+        }
+    }
+
     /// The score in a lesson that has this many questions and tasks.
-    pub(super) fn in_lesson(&self, slug: &str, total: usize) -> Score {
+    pub(crate) fn in_lesson(&self, slug: &str, total: usize) -> Score {
         let marks = self.lessons.get(slug).into_iter().flatten();
         Score::of(marks.filter(|(index, _)| (**index as usize) < total).map(|(_, mark)| *mark), total)
+    }
+
+    /// Like [`Self::in_lesson`], but counts only the first attempt at each question and task.
+    pub(super) fn first_in_lesson(&self, slug: &str, total: u32) -> Score {
+        Score::of((0..total).filter_map(|index| self.first_attempt(slug, index)), total as usize)
+    }
+
+    /// The number of a lesson's passes that an earlier release stored without their answers.
+    #[cfg(feature = "ui")]
+    pub(crate) fn passes_without_answer(&self, slug: &str) -> usize {
+        let marks = self.lessons.get(slug).into_iter().flatten();
+        marks
+            .filter(|(index, mark)| **mark == Mark::Passed && !self.responses.has_position(slug, **index))
+            .count()
+    }
+
+    pub(in crate::app) fn responses(&self) -> &Responses {
+        &self.responses
+    }
+
+    pub(crate) fn student(&self) -> &Student {
+        &self.student
+    }
+
+    pub(super) fn set_student(&mut self, student: Student) {
+        self.student = student;
+    }
+
+    pub(super) fn has_result(&self, slug: &str, index: u32) -> bool {
+        self.mark(slug, index).is_some()
+    }
+
+    /// Whether this is the latest answer and its result.
+    pub(super) fn has_recorded(&self, slug: &str, item: ItemId, answer: &Answer, is_right: bool) -> bool {
+        self.mark(slug, item.position) == Some(Mark::of(is_right))
+            && self.responses.get(slug, item).is_some_and(|response| response.latest == *answer)
     }
 
     fn mark(&self, slug: &str, index: u32) -> Option<Mark> {
@@ -164,14 +249,20 @@ impl Scores {
         u32::try_from(index).is_ok_and(|index| self.mark(slug, index) == Some(Mark::Passed))
     }
 
-    fn record(&mut self, slug: &str, index: u32, mark: Mark) {
+    pub(super) fn record(&mut self, slug: &str, item: ItemId, answer: Answer, is_right: bool) {
+        let (index, mark) = (item.position, Mark::of(is_right));
+        // An earlier release may have stored a miss without its answer.
+        let was_missed = self.first_attempt(slug, index) == Some(Mark::Missed)
+            && !self.responses.has_position(slug, index);
+        let first = if was_missed { Answer::Skipped } else { answer.clone() };
+        self.responses.update(slug, &Response { item, first, latest: answer });
         let earlier = self.lessons.entry(slug.to_owned()).or_default().insert(index, mark);
         if let Some(earlier) = earlier.filter(|earlier| *earlier != mark) {
             self.first_attempts.entry(slug.to_owned()).or_default().entry(index).or_insert(earlier);
         }
     }
 
-    pub(super) fn has_results_in(&self, slug: &str) -> bool {
+    pub(crate) fn has_results_in(&self, slug: &str) -> bool {
         self.lessons.get(slug).is_some_and(|marks| !marks.is_empty())
     }
 
@@ -198,12 +289,16 @@ impl Scores {
         self.tests.get(&seed)
     }
 
+    pub(in crate::app) fn sittings(&self) -> impl Iterator<Item = (u32, &Sitting)> {
+        self.tests.iter().map(|(seed, sitting)| (*seed, sitting))
+    }
+
     /// The best result of any test.
     pub fn best_test(&self) -> Option<Score> {
         self.tests.values().filter_map(|sitting| sitting.score).max_by_key(|score| score.passed)
     }
 
-    /// The seed of the first test that has not been handed in.
+    /// The seed of the first test that has not been finished.
     pub fn next_test(&self) -> u32 {
         (1..u32::MAX).find(|&seed| self.sitting(seed).is_none_or(|it| it.score.is_none())).unwrap_or(0)
     }
@@ -238,87 +333,6 @@ fn copy_changes<V: Clone + PartialEq>(
     for (key, value) in here {
         if base.and_then(|base| base.get(key)) != Some(value) || !next.contains_key(key) {
             next.insert(*key, value.clone());
-        }
-    }
-}
-
-impl AppState {
-    /// The score in the open lesson, if it belongs to the course.
-    pub fn lesson_score(&self) -> Option<Score> {
-        let course = &self.page.shown_lesson()?.course;
-        let slug = &course.lesson.slug;
-        is_in_course(slug).then(|| self.scores().in_lesson(slug, course.graded().count()))
-    }
-
-    /// Like [`Self::lesson_score`], but counts only the first attempt at each question and task.
-    #[doc(hidden)]
-    pub fn first_lesson_score(&self) -> Option<Score> {
-        let (slug, total) = (&self.page.shown_lesson()?.course.lesson.slug, self.lesson_score()?.total);
-        Some(Score::of(
-            (0..total).filter_map(|index| self.scores().first_attempt(slug, index)),
-            total as usize,
-        ))
-    }
-
-    /// Returns the question or task that this request skips. Only a step or *Show me* does, and only while the item is open.
-    pub(in crate::app) fn skipped_by(&self, request: &Request) -> Option<Graded> {
-        let is_step = matches!(request, Request::Playback(Playback::Step | Playback::Tick));
-        let page = self.page.shown_lesson().filter(|_| is_step || *request == TaskAction::Show.into())?;
-        let question = page.open_question().map(|(item, _)| item).filter(|_| is_step);
-        let task = self.task().filter(|task| !task.status.is_reached()).map(|task| task.item);
-        // Playback waits at a question.
-        let waits = *request == Playback::Tick.into() && page.waits_for_answer();
-        let item = question.or(task).filter(|_| !waits)?;
-        page.course.graded_in(page.at().part).find(|it| it.item == item)
-    }
-
-    /// Marks a skipped item as missed, unless it has a result or its question is still open.
-    pub(in crate::app) fn record_skip(&mut self, skipped: Graded) {
-        let Some(page) = self.page.shown_lesson() else { return };
-        let is_open =
-            page.at().part == skipped.part && page.open_question().is_some_and(|it| it.0 == skipped.item);
-        let index = (0..).zip(page.course.graded()).find(|(_, it)| *it == skipped).map(|(index, _)| index);
-        let is_new = |index: &u32| !is_open && self.scores().mark(&page.course.lesson.slug, *index).is_none();
-        self.record_marks(index.filter(is_new).map(|index| (index, Mark::Missed)).as_slice());
-    }
-
-    /// Marks the open lesson's answers.
-    pub(in crate::app) fn record_answers(&mut self) {
-        let Some(page) = self.page.shown_lesson().filter(|page| is_in_course(&page.course.lesson.slug))
-        else {
-            return;
-        };
-        let mark = |it: Graded| {
-            let choice = *page.answers.get(&(it.part, it.item))?;
-            let marked = match &page.course.lesson.parts[it.part].items[it.item] {
-                Item::Ask(question) => question.choices.iter().position(|choice| choice.is_right),
-                _ => None,
-            };
-            let right = page.course.run.verdict(it.part, it.item).map(|verdict| verdict.choice).or(marked);
-            Some(Mark::of(right == Some(choice)))
-        };
-        let marks = (0..).zip(page.course.graded()).filter_map(|(index, it)| Some((index, mark(it)?)));
-        self.record_marks(&marks.collect::<Vec<_>>());
-    }
-
-    pub(in crate::app) fn record_solved_task(&mut self, task: Graded) {
-        let found = self
-            .page
-            .shown_lesson()
-            .and_then(|page| (0..).zip(page.course.graded()).find(|(_, it)| *it == task));
-        self.record_marks(found.map(|(index, _)| (index, Mark::Passed)).as_slice());
-        self.record_progress();
-    }
-
-    /// Stores marks for the open lesson. A presentation's answers are the audience's, and are not stored.
-    fn record_marks(&mut self, marks: &[(u32, Mark)]) {
-        let Some(slug) = self.page.shown_lesson().map(|page| page.course.lesson.slug.clone()) else { return };
-        let known = self.scores().lessons.get(&slug);
-        let is_new = |(index, mark): &(u32, Mark)| known.and_then(|known| known.get(index)) != Some(mark);
-        if is_in_course(&slug) && !self.presentation().is_seen() && marks.iter().any(is_new) {
-            for &(index, mark) in marks {
-                self.scores_mut().record(&slug, index, mark);
-            }
         }
     }
 }

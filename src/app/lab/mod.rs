@@ -14,7 +14,7 @@ use crate::protocol::Setup;
 use crate::protocol::script::{Config, Stage, limits};
 use crate::share::Run;
 use crate::sim::History;
-use crate::text::Terms;
+use crate::text::{Terms, say};
 use check::Checks;
 use record::LabRecord;
 use replay::Replay;
@@ -175,9 +175,29 @@ impl AppState {
         }
     }
 
+    /// Some starting code solves an earlier stage. A course without solutions shows it only once that stage has passed.
+    fn stage_to_pass_before(&self, stage: Stage) -> Option<Stage> {
+        let earlier = match stage {
+            Stage::Accept => Stage::Promise,
+            Stage::Decide => Stage::Choose,
+            Stage::Crash => Stage::Accept,
+            Stage::Promise | Stage::Choose | Stage::Whole => return None,
+        };
+        let (catalogue, record) = (self.catalogue(), &self.lab().record);
+        let gives_away = record.code_in(catalogue, stage) == stage.starting_code();
+        (!catalogue.shows_solutions() && gives_away && !record.has_passed(earlier)).then_some(earlier)
+    }
+
     /// Opens the student's own code for a stage, by default the first that has not passed.
     pub(super) fn open_lab(&mut self, stage: Option<Stage>) {
         let stage = stage.unwrap_or_else(|| self.lab().record.next_stage());
+        if let Some(earlier) = self.stage_to_pass_before(stage) {
+            self.open_lab(Some(earlier));
+            let titles =
+                [("stage", view::stage_title(stage).into()), ("earlier", view::stage_title(earlier).into())];
+            self.extension_mut().notice = Some(say("lab-pass-first", &titles));
+            return;
+        }
         self.problem.take_if(|problem| problem.is_about_address());
         if self.page.is_own_lab() && self.lab_stage() == Some(stage) {
             return;
@@ -271,6 +291,7 @@ impl AppState {
                 let work = self.lab_record_mut().work_mut(editor.stage());
                 work.hints = HINTS.min(work.hints + 1);
             }
+            (LabAction::Solve, _) if !self.catalogue().shows_solutions() => {}
             (LabAction::Solve, Some(editor)) => {
                 self.lab_record_mut().work_mut(editor.stage()).solution_shown = true;
                 self.replace_code(editor.stage(), &editor.stage().solution());

@@ -77,9 +77,14 @@ impl LabRecord {
         self.work(stage).is_some_and(|work| work.solution_shown)
     }
 
+    /// The student's code for a stage, if it differs from the starting code.
+    pub(crate) fn written(&self, stage: Stage) -> Option<&str> {
+        self.work(stage)?.code.as_deref()
+    }
+
     /// The student's code for a stage.
     pub(crate) fn code_in(&self, catalogue: Catalogue, stage: Stage) -> &str {
-        self.work(stage).and_then(|work| work.code.as_deref()).unwrap_or(catalogue.starting_code(stage))
+        self.written(stage).unwrap_or(catalogue.starting_code(stage))
     }
 
     /// The first stage that has not passed, or else the last.

@@ -3,7 +3,7 @@
 //! Every stop is a moment of that history, and moment `n` is the state after `n` events. Testing whether the user is on
 //! the lesson's path is therefore a numeric comparison, and any deviation is a branch.
 
-use crate::lesson::{self, Catalogue, Lesson, LessonError, Run};
+use crate::lesson::{self, Catalogue, Item, Lesson, LessonError, Run};
 use crate::share::link_consequences;
 use crate::sim::{History, MomentId, NotEnabled};
 use std::rc::Rc;
@@ -52,6 +52,13 @@ impl PlayedLesson {
     /// The title in the current language, even if the text is untranslated.
     pub(crate) fn title_in(&self, catalogue: Catalogue) -> &str {
         catalogue.find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
+    }
+
+    /// Returns the correct answer to a question.
+    pub(crate) fn right_answer(&self, part: usize, item: usize) -> Option<usize> {
+        let Item::Ask(question) = self.lesson.parts.get(part)?.items.get(item)? else { return None };
+        let marked = || question.choices.iter().position(|choice| choice.is_right);
+        self.run.verdict(part, item).map(|verdict| verdict.choice).or_else(marked)
     }
 
     /// Returns the moment of a stop.

@@ -215,11 +215,7 @@ impl LessonPage {
 
     /// Returns the correct answer to a question in the current part.
     pub fn right_answer(&self, item: usize) -> Option<usize> {
-        let Item::Ask(question) = self.part().items.get(item)? else { return None };
-        match self.verdict(item) {
-            Some(verdict) => Some(verdict.choice),
-            None => question.choices.iter().position(|choice| choice.is_right),
-        }
+        self.course.right_answer(self.at().part, item)
     }
 
     /// Returns the wrong answer whose consequence is explained: the user's answer, or else the one with the most hands.

@@ -3,7 +3,7 @@
 use crate::app::{AppState, LessonPage, Page, PlayedLesson};
 use crate::lesson::Task;
 use crate::lesson::task::{Ending, solution};
-use crate::sim::{MomentId, Restrictions};
+use crate::sim::{MomentId, Restrictions, Step, World};
 
 /// The place of a question or task in its lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +35,12 @@ impl PlayedLesson {
     pub(crate) fn task(&self, place: Graded) -> Option<&Task> {
         self.lesson.parts.get(place.part)?.items.get(place.item)?.task()
     }
+
+    /// The moves that a task forbids.
+    pub(crate) fn restrictions(&self, place: Graded) -> Option<Restrictions> {
+        let [from, to] = [place.start, place.end].map(|stop| self.run.stops[stop].events);
+        Some(self.task(place)?.all_restrictions(&self.run.events[from..to]))
+    }
 }
 
 impl LessonPage {
@@ -44,15 +50,18 @@ impl LessonPage {
         tasks.filter(|task| (task.start..=task.end).contains(&self.stop)).last()
     }
 
+    /// The steps from the start of a task to the cursor, each with the state after it.
+    pub(crate) fn moves(&self, place: Graded) -> impl Iterator<Item = (&Step, &World)> {
+        let history = &self.session.history;
+        let moments = history.line().get(self.course.run.stops[place.start].events + 1..=history.position());
+        let moments = moments.unwrap_or_default().iter().map(|&id| history.moment(id));
+        moments.filter_map(|moment| Some((moment.step.as_deref()?, &*moment.world)))
+    }
+
     /// Judges the moves from the start of a task to the cursor. Returns `None` while the task is open.
     pub(crate) fn ending(&self, place: Graded) -> Option<Ending> {
-        let (task, history) = (self.course.task(place)?, &self.session.history);
-        let moments =
-            history.line().get(self.course.run.stops[place.start].events + 1..=history.position())?;
-        moments
-            .iter()
-            .map(|&id| history.moment(id))
-            .find_map(|moment| task.ending(self.course.lesson.terms, moment.step.as_deref()?, &moment.world))
+        let task = self.course.task(place)?;
+        self.moves(place).find_map(|(step, world)| task.ending(self.course.lesson.terms, step, world))
     }
 }
 
@@ -170,8 +179,7 @@ impl AppState {
         let page = self.page.shown_lesson()?;
         let place =
             page.task().filter(|&it| page.stop < it.end && page.ending(it) != Some(Ending::Solved))?;
-        let [from, to] = [place.start, place.end].map(|stop| page.course.run.stops[stop].events);
-        Some(page.course.task(place)?.all_restrictions(&page.course.run.events[from..to]))
+        page.course.restrictions(place)
     }
 
     pub(in crate::app) fn act_on_task(&mut self, action: TaskAction) {

@@ -89,7 +89,6 @@ fn last_sentences(description: &str, width: f32, room: f32) -> &str {
 
 impl AppState {
     /// Returns the slide to show.
-    #[cfg(feature = "ui")]
     pub(crate) fn slide(&self) -> Slide {
         let mut slides = self.slides();
         slides.truncate(self.extension().slides.index + 1);
@@ -101,6 +100,15 @@ impl AppState {
     pub fn slide_and_count(&self) -> (usize, usize) {
         let count = if self.presentation().is_on { self.slides().len().max(1) } else { 1 };
         (self.extension().slides.index.min(count - 1), count)
+    }
+
+    pub(in crate::app) fn show_slide(&mut self, index: usize) {
+        self.extension_mut().slides.index = index;
+    }
+
+    /// Whether this is the last slide with feedback on the stop's question.
+    pub(in crate::app) fn ends_feedback(&self) -> bool {
+        self.slides().iter().rposition(|slide| !slide.feedback.is_empty()) == Some(self.slide_and_count().0)
     }
 
     /// Shows the stop's next or previous slide, if the request is a step and there is one. Returns whether it did.

@@ -26,6 +26,15 @@ pub struct Guess {
     at: MomentId,
 }
 
+impl Guess {
+    /// Returns the wrong answer whose consequence is explained: the user's answer, or else the one with the most hands.
+    pub(crate) fn mistake(&self) -> Option<usize> {
+        let is_wrong = |choice: &usize| *choice != self.prediction.right;
+        let raised = (0..self.hands.len()).rev().filter(|choice| is_wrong(choice) && self.hands[*choice] > 0);
+        self.given.filter(is_wrong).or_else(|| raised.max_by_key(|&choice| self.hands[choice]))
+    }
+}
+
 impl AppState {
     /// Opens a prediction question, or closes the open one. The question is about the first of these that has one: the
     /// selected message, the next step, or a message in flight.
@@ -62,18 +71,31 @@ impl AppState {
             (guess.given, guess.is_told) = (Some(choice), true);
             let event = guess.prediction.event.clone();
             self.act(&event);
-            if let Some((session, guess)) = self.session().zip(self.guess.as_ref()) {
-                let answer = &guess.prediction.answers[choice];
-                let run = consequence(&session.history, session.terms, answer).map(|mut history| {
-                    // The link opens just before the step in question.
-                    history.seek(session.history.position().saturating_sub(1));
-                    Run::of_line(&history, session.terms, None)
-                });
-                let (at, consequence) = (session.history.cursor(), run.and_then(|run| write_link(&run).ok()));
-                self.guess = Some(Guess { consequence, at, ..guess.clone() });
+            if let Some((at, guess)) =
+                self.session().map(|session| session.history.cursor()).zip(self.guess.as_mut())
+            {
+                guess.at = at;
             }
+            self.link_prediction_consequence();
         }
         true
+    }
+
+    /// Links a revealed question to the run in which the node behaves as the answer under discussion claims.
+    fn link_prediction_consequence(&mut self) {
+        let Some((session, guess)) = self.session().zip(self.guess.as_ref().filter(|guess| guess.is_told))
+        else {
+            return;
+        };
+        let answer = guess.mistake().or(guess.given).map(|choice| &guess.prediction.answers[choice]);
+        let run = answer.and_then(|answer| consequence(&session.history, session.terms, answer)).map(
+            |mut history| {
+                // The link opens just before the step in question.
+                history.seek(session.history.position().saturating_sub(1));
+                Run::of_line(&history, session.terms, None)
+            },
+        );
+        self.guess = Some(Guess { consequence: run.and_then(|run| write_link(&run).ok()), ..guess.clone() });
     }
 
     /// Returns the open question's event if it differs from the next step, so that stepping forward can apply it
@@ -94,6 +116,7 @@ impl AppState {
         match now {
             Some(now) if reveals && !is_here => {
                 (guess.is_told, guess.at) = (true, now);
+                self.link_prediction_consequence();
             }
             _ if is_here => {}
             _ => self.guess = None,
@@ -104,6 +127,14 @@ impl AppState {
     pub(crate) fn count_prediction_hands(&mut self, choice: usize, by: i16) {
         if let Some(count) = self.guess.as_mut().and_then(|guess| guess.hands.get_mut(choice)) {
             *count = count.saturating_add_signed(by);
+        }
+        self.link_prediction_consequence();
+    }
+
+    pub(in crate::app) fn set_prediction_hands(&mut self, hands: Vec<u16>) {
+        if let Some(guess) = self.guess.as_mut().filter(|guess| guess.hands != hands) {
+            guess.hands = hands;
+            self.link_prediction_consequence();
         }
     }
 

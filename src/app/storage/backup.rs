@@ -89,7 +89,7 @@ impl AppState {
     }
 
     /// Adds drafts and results. Nothing is replaced by anything worse, and the settings stay.
-    fn add_backup(&mut self, backup: &Backup) {
+    pub(in crate::app) fn add_backup(&mut self, backup: &Backup) {
         self.progress.add_results(&backup.progress);
         self.progress.has_toured |= backup.progress.has_toured;
         self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());

@@ -124,13 +124,17 @@ impl Guess {
                 prediction.answers.iter().map(|answer| answer.words.clone()),
             );
         }
-        let missed = self.given.map(|given| prediction.answers[given].missed.clone());
+        let missed = self.mistake().map(|choice| prediction.answers[choice].missed.clone());
         let why = Some(prediction.why.clone()).filter(|why| !step.contains(&**why));
         self.feedback().spoken(missed, why)
     }
 
     pub(crate) fn feedback(&self) -> Feedback {
-        Feedback::new(self.given, Some(self.prediction.right), |at| self.prediction.answers[at].words.clone())
+        let text = |choice: usize| self.prediction.answers[choice].words.clone();
+        let feedback = Feedback::new(self.given, Some(self.prediction.right), text);
+        let supposed = self.mistake().filter(|&choice| !self.prediction.answers[choice].missed.is_empty());
+        let supposition = supposed.map(|choice| say("quiz-suppose", &[quoted(&text(choice))]));
+        Feedback { mistake: feedback.mistake.or(supposition), ..feedback }
     }
 }
 

@@ -73,6 +73,7 @@ pub(crate) enum Download {
     /// The student's code in the lab.
     Code,
     Backup,
+    HandIn,
 }
 
 /// The action to take on a reply.
@@ -209,6 +210,9 @@ impl AppState {
     pub(crate) fn open_text(&mut self, text: &str) {
         if crate::app::Backup::is_meant(text) {
             return self.import_backup(text);
+        }
+        if crate::app::homework::HandIn::is_meant(text) {
+            return self.alert(Alert::Unreadable(say("hand-in-not-opened", &[])));
         }
         if crate::lesson::is_lesson(text) {
             return self.import_lesson(text, None);

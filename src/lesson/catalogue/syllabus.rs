@@ -23,6 +23,12 @@ pub struct Syllabus {
     pub addresses: BTreeMap<String, String>,
     /// The course's own starting code for stages of the lab.
     pub lab: BTreeMap<Stage, String>,
+    /// Whether each student's final test is seeded by their number.
+    #[doc(hidden)]
+    pub personal_test: bool,
+    /// Whether the final test keeps its answers, and the lab its solutions.
+    #[doc(hidden)]
+    pub hides_solutions: bool,
     /// The errors and warnings that a preview shows.
     pub diagnostics: Vec<String>,
 }

@@ -1,6 +1,7 @@
 //! Hooks that connect the state to the address, keyboard, clock, storage and other windows.
 
 pub mod address;
+pub mod class;
 pub mod deferred;
 pub mod focus;
 pub mod keys;

@@ -2,8 +2,8 @@
 
 use crate::app::Alert;
 use crate::app::{
-    AppState, AuthorAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer, ViewChange,
-    eviction_notice,
+    AppState, AuthorAction, CourseAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer,
+    ViewChange, eviction_notice,
 };
 use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::files::read_file;
@@ -110,15 +110,21 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
     use_effect_with(Rc::clone(state.scores()), move |scores| {
         is_refused.set(**scores != Scores::default() && !saved::SCORES.save(&scores.to_json()));
     });
-    // Firefox asks the user, so wait until there is something to lose.
-    use_effect_with(
-        !state.author.kept.is_empty() || state.lab_record().has_code() || has_results(&state.progress),
-        |has_work| {
-            if *has_work {
-                storage::request_persistence();
-            }
-        },
-    );
+    use_effect_with(dispatch.clone(), |dispatch| {
+        let dispatch = dispatch.clone();
+        let listener = on_change(&saved::SCORES, move || {
+            dispatch.dispatch(CourseAction::Stored(Scores::from_json(&saved::SCORES.read())));
+        });
+        move || drop(listener)
+    });
+    // Firefox asks the user, so wait until there is something to lose. Its prompt would also end a full-screen presentation.
+    let has_work =
+        !state.author.kept.is_empty() || state.lab_record().has_code() || has_results(&state.progress);
+    use_effect_with(has_work && !state.presentation().is_on, |should_ask| {
+        if *should_ask {
+            storage::request_persistence();
+        }
+    });
     let dismiss = is_dismissed.setter();
     let dismiss = Callback::from(move |_| dismiss.set(true));
     html! {
@@ -168,16 +174,23 @@ fn use_lab_record(state: &AppState, dispatch: &Dispatch) -> bool {
     });
     use_effect_with(dispatch.clone(), move |dispatch| {
         let dispatch = dispatch.clone();
-        let listener = EventListener::new(&window(), "storage", move |event| {
-            if event.dyn_ref().and_then(StorageEvent::key).is_some_and(|key| saved::LAB.has_key(&key)) {
-                let record = LabRecord::from_json(&saved::LAB.load());
-                received.borrow_mut().push(record.clone());
-                dispatch.dispatch(LabAction::Load(record));
-            }
+        let listener = on_change(&saved::LAB, move || {
+            let record = LabRecord::from_json(&saved::LAB.load());
+            received.borrow_mut().push(record.clone());
+            dispatch.dispatch(LabAction::Load(record));
         });
         move || drop(listener)
     });
     *is_refused
+}
+
+/// Listens for another tab's changes to a stored value.
+fn on_change(slot: &'static storage::Slot, react: impl Fn() + 'static) -> EventListener {
+    EventListener::new(&window(), "storage", move |event| {
+        if event.dyn_ref().and_then(StorageEvent::key).is_some_and(|key| slot.has_key(&key)) {
+            react();
+        }
+    })
 }
 
 fn has_results(progress: &Progress) -> bool {

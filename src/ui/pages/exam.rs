@@ -1,32 +1,50 @@
-//! The course's final test. Once it is handed in, each problem shows its worked answer.
+//! The course's final test. Once it is finished, each problem shows its worked answer, unless the course keeps them.
 
-use super::learn::{revisit, score_text};
+use super::hand_in::{StudentForm, back};
+use super::learn::{Record, revisit, score_text};
 use super::problems::{log_table, vote_table};
-use crate::app::{CourseAction, ExamProblem, Score, Scores, Section, exam};
+use super::section::link;
+use crate::app::{AppState, CourseAction, ExamProblem, Score, Scores, Section, exam};
 use crate::text::{say, spoken};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// Renders the test with this seed. If each student has their own, it renders that one, or asks for their number.
+pub fn page(state: &AppState, seed: u32) -> Html {
+    let student = state.scores().student();
+    let seed = if site_catalogue().has_personal_test() { student.test_seed() } else { Some(seed) };
+    html! {
+        if let Some(seed) = seed {
+            <ExamPage key={seed} {seed} scores={state.scores().clone()} course={Record::of(state).total()} home={state.course_section()} />
+        } else {
+            <p class="lead">{ localized("test-who") }</p>
+            <StudentForm student={student.clone()} label="test-start" />
+        }
+    }
+}
+
 #[derive(PartialEq, Properties)]
-pub struct ExamProps {
-    pub seed: u32,
-    pub scores: Rc<Scores>,
+struct ExamProps {
+    seed: u32,
+    scores: Rc<Scores>,
     /// The score in the lessons.
-    pub course: Score,
+    course: Score,
+    home: Section,
 }
 
 #[component]
-pub fn ExamPage(&ExamProps { seed, ref scores, course }: &ExamProps) -> Html {
+fn ExamPage(&ExamProps { seed, ref scores, course, ref home }: &ExamProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
     let problems = use_memo((seed, spoken()), |_| exam(seed));
     let sitting = scores.sitting(seed).cloned().unwrap_or_default();
-    // A test that was handed in before a problem was added keeps its length.
+    // A test that was finished before a problem was added keeps its length.
     let problems =
         &problems[..sitting.score.map_or(problems.len(), |score| problems.len().min(score.total as usize))];
     let was_open = use_memo((), |()| sitting.score.is_none());
@@ -36,49 +54,85 @@ pub fn ExamPage(&ExamProps { seed, ref scores, course }: &ExamProps) -> Html {
             dom::reveal(".exam-result");
         }
     });
+    let progress = match sitting.score {
+        None => Progress::Open,
+        Some(_) if site_catalogue().shows_solutions() => Progress::Explained,
+        Some(_) => Progress::Finished,
+    };
     let given = |index| sitting.answers.get(&index).copied();
     let mut missed: Vec<&str> = problems
         .iter()
         .enumerate()
-        .filter(|(at, it)| given(*at) != Some(it.correct))
+        .filter(|(at, it)| progress == Progress::Explained && given(*at) != Some(it.correct))
         .map(|(_, it)| it.lesson)
         .collect();
     missed.dedup();
     let unanswered = u32::try_from(problems.len().saturating_sub(sitting.answers.len())).unwrap_or(0);
-    let back =
-        html! { <a class="button line" href={Section::Learn.address()}>{ localized("learn-back") }</a> };
     html! {
         <div class="exam">
-            <p class="lead">{ say("test-lead", &[("seed", seed.to_string().into())]) }</p>
+            { lead(seed, scores, progress) }
             if let Some(score) = sitting.score {
-                <div class="exam-result" tabindex="-1">
-                    { leaf("h2", "", score_text("test-score", score)) }
-                    <ul>for slug in missed { { leaf("li", "", revisit(slug)) } }</ul>
-                    <p class="actions">
-                        <a class="button solid" href={Section::Test(scores.next_test()).address()}>{ localized("test-another") }</a>
-                        { back.clone() }
-                        <a class="button line" href={Section::Raft.address()}>{ Section::Raft.title() }</a>
-                    </p>
-                </div>
+                { result(score, &missed, scores, home) }
             } else if course.missed > 0 {
                 <p class="actions">{ leaf("span", "", localized("test-review")) }{ review_button(dispatch, course) }</p>
             }
-            if sitting.score.is_some() {
-                <p class="actions">{ leaf("span", "", localized("lab-invitation")) }{ super::learn::lab_link() }</p>
-            }
             <ol>
                 for (index, it) in problems.iter().enumerate() {
-                    { problem(dispatch, (seed, index), it, given(index), sitting.score.is_some()) }
+                    { problem(dispatch, (seed, index), it, given(index), progress) }
                 }
             </ol>
             <p class="actions">
-                if sitting.score.is_none() {
-                    { button("solid", localized("test-hand-in"), send(dispatch, CourseAction::HandIn(seed))) }
+                if progress == Progress::Open {
+                    { button("solid", localized("test-finish"), send(dispatch, CourseAction::HandIn(seed))) }
                     if unanswered > 0 { { leaf("span", "quiet", say("test-unanswered", &[("count", unanswered.into())])) } }
                 }
-                { back }
+                { back(home) }
             </p>
         </div>
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Progress {
+    Open,
+    /// The answers are final, and only the score is shown.
+    Finished,
+    Explained,
+}
+
+fn lead(seed: u32, scores: &Scores, progress: Progress) -> Html {
+    let student = scores.student();
+    html! {
+        if site_catalogue().has_personal_test() {
+            <p class="lead">{ say("test-lead-own", &[("number", student.number.as_str().into())]) }</p>
+            if progress == Progress::Open {
+                <details>
+                    <summary>{ localized("test-other-number") }</summary>
+                    <StudentForm student={student.clone()} label="test-start" />
+                </details>
+            }
+        } else {
+            <p class="lead">{ say("test-lead", &[("seed", seed.to_string().into())]) }</p>
+        }
+    }
+}
+
+fn result(score: Score, missed: &[&str], scores: &Scores, home: &Section) -> Html {
+    html! {
+        <>
+            <div class="exam-result" tabindex="-1">
+                { leaf("h2", "", score_text("test-score", score)) }
+                if !site_catalogue().shows_solutions() { { leaf("p", "", localized("test-no-solutions")) } }
+                <ul>for slug in missed { { leaf("li", "", revisit(slug)) } }</ul>
+                <p class="actions">
+                    if !site_catalogue().has_personal_test() {
+                        <a class="button solid" href={Section::Test(scores.next_test()).address()}>{ localized("test-another") }</a>
+                    }
+                    { link(&Section::HandIn) }{ back(home) }{ link(&Section::Raft) }
+                </p>
+            </div>
+            <p class="actions">{ leaf("span", "", localized("lab-invitation")) }{ super::learn::lab_link() }</p>
+        </>
     }
 }
 
@@ -87,8 +141,9 @@ fn problem(
     (seed, index): (u32, usize),
     problem: &ExamProblem,
     given: Option<usize>,
-    is_marked: bool,
+    progress: Progress,
 ) -> Html {
+    let is_marked = progress == Progress::Explained;
     let is_right = given == Some(problem.correct);
     let mark = |answer| match (is_marked, answer == problem.correct, given == Some(answer)) {
         (true, true, _) => Some(("right", "check")),
@@ -105,7 +160,7 @@ fn problem(
     };
     html! {
         <li>
-            <fieldset disabled={is_marked}>
+            <fieldset disabled={progress != Progress::Open}>
                 <legend>{ format!("{}. {}", index + 1, problem.question) }</legend>
                 { for problem.table.as_ref().map(vote_table) }
                 { for problem.logs.as_ref().map(log_table) }

@@ -1,16 +1,16 @@
 //! The home page: a live duel or the site's own course, search, and links to the other pages.
 
-use super::catalogue;
 use super::learn::{self, Record};
+use super::{catalogue, section};
 use crate::app::{
-    AuthorAction, FIRST_LESSON, Home, Location, Navigation, Progress, Scores, Section, SyllabusView,
-    ViewChange, first_sandbox,
+    AuthorAction, FIRST_LESSON, Home, LabRecord, Location, Navigation, Progress, Score, Scores, Section,
+    SyllabusView, ViewChange, first_sandbox,
 };
 use crate::lesson::decks;
 use crate::protocol::saturating_u32;
 use crate::share::{Route, write_route};
 use crate::text::say;
-use crate::ui::components::common::words::{button, localized, localized_attr};
+use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::components::stage::duel::LiveDuel;
 use crate::ui::platform::document::site_catalogue;
@@ -24,6 +24,7 @@ use yew::prelude::*;
 pub struct HomeProps {
     pub progress: Progress,
     pub scores: Rc<Scores>,
+    pub lab: Rc<LabRecord>,
     pub query: String,
     /// The title and source of the latest draft.
     pub draft: Option<(String, Rc<str>)>,
@@ -32,10 +33,10 @@ pub struct HomeProps {
 }
 
 #[component]
-pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -> Html {
+pub fn HomePage(HomeProps { progress, scores, lab, query, draft, run }: &HomeProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let record = Record { progress, scores };
+    let record = Record { progress, scores, lab };
     let results = (!query.trim().is_empty()).then(|| site_catalogue().home(progress, query));
     let course = site_catalogue().syllabus_view(progress).filter(|course| !course.chapters.is_empty());
     let description = site_catalogue().syllabus().map(|it| &it.description).filter(|text| !text.is_empty());
@@ -52,7 +53,7 @@ pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -
                     { search(dispatch, results.as_ref(), query) }
                 </div>
                 if results.is_none() {
-                    if let Some(course) = &course { { course_list(course) } } else { <LiveDuel /> }
+                    if let Some(course) = &course { { course_list(course, record) } } else { <LiveDuel /> }
                 }
             </div>
             if let Some(results) = &results {
@@ -66,15 +67,27 @@ pub fn HomePage(HomeProps { progress, scores, query, draft, run }: &HomeProps) -
     }
 }
 
-fn course_list(course: &SyllabusView) -> Html {
+fn course_list(course: &SyllabusView, record: Record<'_>) -> Html {
     let (done, count) = course.read;
+    let catalogue = site_catalogue();
+    let own = || catalogue.homework().filter(|entry| catalogue.is_in_course(entry.slug));
+    // Counting a lesson's questions parses it, which a first visit does without.
+    let score = own()
+        .any(|entry| record.scores.has_results_in(entry.slug))
+        .then(|| own().map(|entry| record.scores.in_lesson(entry.slug, entry.graded_count())).sum::<Score>());
     html! {
         <section class="deck path syllabus" aria-label={localized_attr("nav-lessons")}>
             <label>
                 <progress max={count.to_string()} value={done.to_string()} />
                 { say("deck-read", &[("done", done.into()), ("count", count.into())]) }
+                { for score.map(|score| leaf("span", "", learn::score_text("learn-score", score))) }
+                { learn::other_results(record) }
             </label>
             { for course.chapters.iter().map(catalogue::chapter_list) }
+            <p class="starts">
+                if catalogue.has_personal_test() { { section::link(&Section::Test(1)) } }
+                { section::link(&Section::HandIn) }
+            </p>
         </section>
     }
 }

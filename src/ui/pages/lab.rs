@@ -39,7 +39,7 @@ pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
                 <p class="lab-step" tabindex="0">{ deferred.describe_step() }</p>
             </main>
             if let Some(guess) = &state.guess {
-                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
+                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default(), Vec::new()) }</section>
             }
             <Controls />
         </>

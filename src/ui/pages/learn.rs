@@ -1,11 +1,16 @@
 //! The Learn Paxos course, and the table that maps its terms to Raft's.
 
 use super::{catalogue::reading_keys, section::link};
-use crate::app::{CoursePart, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores, Section};
+use crate::app::{
+    AppState, CoursePart, LabRecord, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores,
+    Section, stage_title,
+};
 use crate::lesson::PracticeRole;
+use crate::protocol::script::Stage;
 use crate::share::{Route, write_route};
 use crate::text::say;
-use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{button, flag, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, send};
@@ -18,9 +23,14 @@ pub const PRACTICE: Section = Section::Practice(PracticeRole::Acceptor, 1);
 pub struct Record<'a> {
     pub progress: &'a Progress,
     pub scores: &'a Scores,
+    pub lab: &'a LabRecord,
 }
 
-impl Record<'_> {
+impl<'a> Record<'a> {
+    pub fn of(state: &'a AppState) -> Self {
+        Record { progress: &state.progress, scores: state.scores(), lab: state.lab_record() }
+    }
+
     pub fn total(self) -> Score {
         site_catalogue().learning_path(self.progress).iter().map(|lesson| lesson.score(self.scores)).sum()
     }
@@ -50,7 +60,7 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                 <label>
                     <progress max={count} value={done} />{ status }
                     if total.passed + total.missed > 0 { { leaf("span", "", score_text("learn-score", total)) } }
-                    { for scores.best_test().map(|best| leaf("span", "", score_text("learn-best-test", best))) }
+                    { other_results(record) }
                 </label>
                 if is_own_page || total.missed > 0 {
                     <p class="starts">if is_own_page { { start(record) } }{ review_button(dispatch, total) }</p>
@@ -59,14 +69,67 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                     { leaf(if is_own_page { "h2" } else { "h3" }, "", localized(part_key(lessons[0].1.part))) }
                     <ol>{ for lessons.iter().map(|(number, it)| lesson(*number, it, score(it), is_own_page)) }</ol>
                 }
+                if is_own_page {
+                    { leaf("h2", "", localized("lab-title")) }
+                    { lab_stages(record.lab) }
+                }
             </div>
             <p class="starts">
-                { link(&Section::Test(scores.next_test())) }{ lab_link() }{ link(&PRACTICE) }
+                { link(&Section::Test(scores.next_test())) }{ lab_link() }{ link(&Section::HandIn) }{ link(&PRACTICE) }
                 { button("line", localized("command-rules"), send(dispatch, LayoutChange::ToggleRules)) }
                 { link(&Section::Raft) }
             </p>
         </>
     }
+}
+
+/// Whether the site sets the final test.
+pub fn has_test() -> bool {
+    let catalogue = site_catalogue();
+    catalogue.has_personal_test() || !catalogue.learning_path(&Progress::default()).is_empty()
+}
+
+/// The result of the test that counts: the student's own, or else their best.
+pub fn test_score(scores: &Scores) -> Option<Score> {
+    if site_catalogue().has_personal_test() {
+        scores.sitting(scores.student().test_seed()?)?.score
+    } else {
+        scores.best_test()
+    }
+}
+
+/// Renders the results of the test and the lab, once the student has any.
+pub fn other_results(record: Record<'_>) -> Html {
+    let passed = Stage::all().filter(|&stage| record.lab.has_passed(stage)).count();
+    let lab = [("passed", passed.to_string().into()), ("total", Stage::all().count().to_string().into())];
+    let test = if site_catalogue().has_personal_test() { "learn-own-test" } else { "learn-best-test" };
+    html! {
+        <>
+            { for test_score(record.scores).map(|score| leaf("span", "", score_text(test, score))) }
+            if record.lab.has_code() { { leaf("span", "", say("learn-lab", &lab)) } }
+        </>
+    }
+}
+
+/// Renders a link to each stage of the lab, with the student's progress in it.
+pub fn lab_stages(lab: &LabRecord) -> Html {
+    let stage = |stage: Stage| {
+        let key = match (lab.has_passed(stage), lab.written(stage)) {
+            (true, _) if lab.has_shown_solution(stage) => "learn-stage-helped",
+            (true, _) => "learn-stage-passed",
+            (false, Some(_)) => "learn-stage-begun",
+            (false, None) => "learn-stage-new",
+        };
+        html! {
+            <li data-passed={flag(lab.has_passed(stage))}>
+                <a href={Location::Lab(Some(stage)).to_string()}>
+                    { leaf("span", "lesson-title", stage_title(stage)) }
+                    <span class="quiet">if lab.has_passed(stage) { { icon("check") } }{ localized(key) }</span>
+                </a>
+            </li>
+        }
+    };
+    html! { <ol class="stage-list">{ for Stage::all().map(stage) }</ol> }
 }
 
 /// Renders the link to the lab, which follows the course.

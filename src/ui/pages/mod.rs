@@ -4,6 +4,7 @@ pub mod catalogue;
 pub mod challenges;
 mod exam;
 pub mod glossary;
+pub mod hand_in;
 pub mod home;
 pub mod lab;
 pub mod ladder;

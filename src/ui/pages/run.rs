@@ -49,7 +49,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                 }
             </main>
             if let Some(guess) = &state.guess {
-                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default()) }</section>
+                <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default(), Vec::new()) }</section>
             }
             <Controls />
         </>

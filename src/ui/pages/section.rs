@@ -1,7 +1,7 @@
 //! Renders the current section: the home page or a page under it.
 
 use super::{
-    catalogue, challenges, exam::ExamPage, home::HomePage, learn, practice::PracticePage,
+    catalogue, challenges, exam, hand_in::HandInPage, home::HomePage, learn, practice::PracticePage,
     problems::ProblemSheet, reach::ReachPage,
 };
 use crate::app::Section;
@@ -19,17 +19,15 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
             scroller.set_scroll_top(0);
         }
     });
-    let (dispatch, record) =
-        (use_dispatch(), learn::Record { progress: &state.progress, scores: state.scores() });
+    let (dispatch, record) = (use_dispatch(), learn::Record::of(state));
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
-            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} query={state.search_query().to_owned()} {draft} run={state.kept.latest_run()} /> };
+            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab_record().clone()} query={state.search_query().to_owned()} {draft} run={state.kept.latest_run()} /> };
         }
         Section::Learn => learn::course(&dispatch, record, true),
-        Section::Test(seed) => {
-            html! { <ExamPage key={seed} {seed} scores={state.scores().clone()} course={record.total()} /> }
-        }
+        Section::Test(seed) => exam::page(state, seed),
+        Section::HandIn => html! { <HandInPage state={state.clone()} /> },
         Section::Raft => learn::raft(),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => catalogue::scenarios(),

@@ -6,6 +6,7 @@ pub mod document;
 pub mod dom;
 pub mod files;
 pub mod geometry;
+pub mod network;
 pub mod saved;
 pub mod storage;
 pub mod system;

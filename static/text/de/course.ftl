@@ -72,9 +72,9 @@ rulecard-log = Multi-Paxos
 
 # Der Abschlusstest.
 test-title = Abschlusstest
-test-lead = Test { $seed }. Bearbeite die Aufgaben ohne die Lektionen, wie in einer Klausur, und gib dann ab. Quoren sind Mehrheiten.
+test-lead = Test { $seed }. Bearbeite die Aufgaben ohne die Lektionen, wie in einer Klausur. Quoren sind Mehrheiten.
 test-review = Du kannst zuerst wiederholen, was du in den Lektionen nicht richtig hattest.
-test-hand-in = Abgeben
+test-finish = Test beenden
 test-unanswered = { $count } noch ohne Antwort
 test-score = Du hast { $passed } von { $total } richtig.
 test-skipped = Nicht beantwortet.

@@ -72,9 +72,9 @@ rulecard-log = Multi-Paxos
 
 # The final test.
 test-title = Final test
-test-lead = Test { $seed }. Work through the problems without the lessons, as in an exam, and then hand in. Quorums are majorities.
+test-lead = Test { $seed }. Work through the problems without the lessons, as in an exam. Quorums are majorities.
 test-review = You can first go back to what you missed in the lessons.
-test-hand-in = Hand in
+test-finish = Finish the test
 test-unanswered = { $count } not answered yet
 test-score = You got { $passed } of { $total } right.
 test-skipped = Not answered.

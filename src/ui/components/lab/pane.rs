@@ -10,6 +10,7 @@ use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
 use crate::ui::components::common::split_pane::SplitPane;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
 use crate::ui::hooks::motion::Motion;
+use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, Store, send, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -121,7 +122,11 @@ fn actions(dispatch: &Dispatch, view: &LabView, percent: Option<u32>) -> Html {
             { button("line", localized("lab-by-hand"), send(dispatch, LabAction::StepByHand)) }
             { for percent.map(|percent| progress(dispatch, percent)) }
             if view.is_own {
-                { if view.has_hint { minor("lab-hint", LabAction::Hint) } else { minor("lab-solve", LabAction::Solve) } }
+                if view.has_hint {
+                    { minor("lab-hint", LabAction::Hint) }
+                } else if site_catalogue().shows_solutions() {
+                    { minor("lab-solve", LabAction::Solve) }
+                }
                 if view.is_changed { { minor("lab-reset", LabAction::Reset) } }
                 if view.has_earlier { { minor("lab-restore", LabAction::RestoreEarlier) } }
             }

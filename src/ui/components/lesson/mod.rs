@@ -38,7 +38,7 @@ impl PartialEq for LessonProps {
     fn eq(&self, other: &Self) -> bool {
         let (a, b) = (&self.page, &other.page);
         self.author == other.author
-            && (self.task, self.standing, self.order) == (other.task, other.standing, other.order)
+            && (self.task, &self.standing, self.order) == (other.task, &other.standing, other.order)
             && a.session.terms == b.session.terms
             && std::rc::Rc::ptr_eq(&a.course, &b.course)
             && (a.stop, a.is_told, a.follows_script(), &a.answers)
@@ -95,7 +95,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
                     <key={format!("{}-{index}", page.at().part)}>{ item_html(&dispatch, page, (index, item), (props.task, props.order), &met) }</>
                 }
             </div>
-            { for props.standing.map(|standing| standing.render(&dispatch)) }
+            { for props.standing.clone().map(|standing| standing.render(&dispatch)) }
             if !page.follows_script() {
                 <div class="aside-note">
                     { leaf("p", "", localized("lesson-off-path")) }

@@ -1,6 +1,6 @@
 //! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
 
-use crate::app::{Feedback, Guess, LessonPage, OptionOrder, Quiz, Simulation};
+use crate::app::{Bar, Feedback, Guess, LessonPage, OptionOrder, Quiz, Simulation};
 use crate::lesson::{Exercise, Question};
 use crate::picture::decimal;
 use crate::scene::invitation;
@@ -23,6 +23,8 @@ struct Card {
     is_told: bool,
     /// The paragraphs of the feedback, shown once the answer is revealed. Each has an introduction and a text.
     why: Vec<(String, Html)>,
+    /// The result of a class's vote, by answer.
+    bars: Vec<Bar>,
 }
 
 /// Renders a lesson's question. If the run decides the answer, the explanation waits until it has. Terms link to the
@@ -45,8 +47,10 @@ pub fn without_feedback(
     page: &LessonPage,
     question: (usize, &Question),
     order: OptionOrder,
+    bars: &[Bar],
 ) -> Html {
-    card(lesson_card(dispatch, page, question, order, &Met::all()))
+    let bars = order.of(question.0, bars.len()).into_iter().map(|choice| bars[choice]).collect();
+    card(Card { bars, ..lesson_card(dispatch, page, question, order, &Met::all()) })
 }
 
 fn lesson_card(
@@ -74,6 +78,7 @@ fn lesson_card(
         right: page.right_answer(item).and_then(place),
         is_told: page.is_revealed(item),
         why: Vec::new(),
+        bars: Vec::new(),
     }
 }
 
@@ -103,9 +108,9 @@ fn paragraphs(feedback: Feedback, consequence: Html, explanation: Html) -> Vec<(
 }
 
 /// Renders a prediction question. The feedback on a wrong answer explains what would have had to be different.
-pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
+pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met, bars: Vec<Bar>) -> Html {
     let asked = &guess.prediction;
-    let missed = guess.given.map(|given| asked.answers[given].missed.as_str()).unwrap_or_default();
+    let missed = guess.mistake().map(|choice| asked.answers[choice].missed.as_str()).unwrap_or_default();
     let why = || {
         let watch = guess.consequence.as_ref().filter(|_| !missed.is_empty()).map(|address| {
             html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
@@ -126,6 +131,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met) -> Html {
                 right: Some(asked.right),
                 is_told: guess.is_told,
                 why: if guess.is_told { why() } else { Vec::new() },
+                bars,
             }) }
         </>
     }
@@ -149,6 +155,7 @@ fn card(card: Card) -> Html {
                     data-answer={mark(index)} onclick={Some(onclick).filter(|_| !is_closed)}>
                     { leaf("kbd", "", index + 1) }
                     { leaf("span", "", text) }
+                    { for card.bars.get(index).copied().map(bar) }
                     { mark(index).map(mark_icon).unwrap_or_default() }
                 </button>
             }
@@ -156,6 +163,17 @@ fn card(card: Card) -> Html {
                 <p class="explanation"><b>{ introduction }</b>{ " " }{ text }</p>
             }
         </div>
+    }
+}
+
+/// Renders an answer's share of the votes, after its share of the first round.
+fn bar(Bar { first, percent }: Bar) -> Html {
+    let text = |percent: usize| say("class-percent", &[("percent", percent.to_string().into())]);
+    html! {
+        <span class="vote-share" style={format!("--latest:{percent}%;--first:{}%", first.unwrap_or(0))}>
+            if let Some(first) = first { <span>{ text(first) }{ " → " }</span> }
+            <b>{ text(percent) }</b>
+        </span>
     }
 }
 
@@ -220,5 +238,6 @@ pub fn of_exercise(exercise: &Exercise, given: Option<usize>, answer: &Callback<
         right: Some(exercise.correct()),
         is_told: given.is_some(),
         why: Vec::new(),
+        bars: Vec::new(),
     })
 }

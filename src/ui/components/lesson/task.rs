@@ -74,10 +74,10 @@ fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: Tas
 }
 
 /// The standing in a lesson of the course.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub enum Standing {
-    /// The lesson has ended with this score, and this one at the first attempt.
-    Ended(Score, Score),
+    /// The lesson has ended with this score, and this one at the first attempt. The section lists its course.
+    Ended(Score, Score, Section),
     /// A review has this many items left.
     Reviewing(usize),
 }
@@ -88,14 +88,18 @@ impl Standing {
         let has_ended =
             page.stop == page.course.last_stop() && page.follows_script() && !page.waits_for_answer();
         let ended = || {
-            Some(Standing::Ended(state.lesson_score().filter(|_| has_ended)?, state.first_lesson_score()?))
+            Some(Standing::Ended(
+                state.lesson_score().filter(|_| has_ended)?,
+                state.first_lesson_score()?,
+                state.course_section(),
+            ))
         };
         state.review_left().map(Standing::Reviewing).or_else(ended)
     }
 
     pub fn render(self, dispatch: &Dispatch) -> Html {
-        let (score, first) = match self {
-            Standing::Ended(score, first) => (score, first),
+        let (score, first, course) = match self {
+            Standing::Ended(score, first, course) => (score, first, course),
             Standing::Reviewing(left) => {
                 let count = saturating_u32(left);
                 let args = [("count", count.into()), ("others", count.saturating_sub(1).into())];
@@ -116,7 +120,7 @@ impl Standing {
                 }
                 <p class="actions">
                     { review_button(dispatch, Score { missed: score.total - score.passed, ..score }) }
-                    <a class="button line small" href={Section::Learn.address()}>{ localized("learn-back") }</a>
+                    <a class="button line small" href={course.address()}>{ localized("learn-back") }</a>
                 </p>
             </div>
         }

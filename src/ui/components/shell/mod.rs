@@ -3,6 +3,7 @@
 pub mod announcement;
 pub mod backup;
 pub mod banner;
+pub mod class;
 pub mod help;
 pub mod offline;
 pub mod preview;

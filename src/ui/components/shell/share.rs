@@ -7,6 +7,7 @@ use crate::scene::{GridKind, Stretch};
 use crate::share::{LinkTooLong, Qr};
 use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
+use crate::ui::components::common::qr::qr_html;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::platform::files::read_file;
 use crate::ui::platform::{dom, system};
@@ -211,17 +212,6 @@ fn link_html(
                 </button>
             }
         </>
-    }
-}
-
-fn qr_html(qr: &Qr) -> Html {
-    let (quiet, all) = (-Qr::QUIET, qr.size + 2 * Qr::QUIET);
-    html! {
-        <svg class="qr" role="img" aria-label={localized_attr("share-qr")} viewBox={format!("{quiet} {quiet} {all} {all}")}
-            shape-rendering="crispEdges">
-            <rect class="qr-ground" x={quiet.to_string()} y={quiet.to_string()} width={all.to_string()} height={all.to_string()} />
-            <path class="qr-dark" d={qr.path.clone()} />
-        </svg>
     }
 }
 

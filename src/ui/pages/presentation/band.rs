@@ -36,17 +36,19 @@ pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
 
 /// Renders a task, or a question with a count of hands for each answer.
 fn card(dispatch: &Dispatch, state: &AppState, card: SlideCard) -> Html {
-    let met = Met::all();
+    let (met, bars) = (Met::all(), state.class().map(|class| class.bars()).unwrap_or_default());
+    // The bars already show the counts.
+    let is_charted = !bars.is_empty();
     let (content, item, counts, columns) = match (card, &state.guess, state.page.shown_lesson()) {
         (SlideCard::Prediction, Some(guess), _) => {
-            (quiz::of_guess(dispatch, guess, &met), None, guess.hands.clone(), 1)
+            (quiz::of_guess(dispatch, guess, &met, bars), None, guess.hands.clone(), 1)
         }
         (SlideCard::Question(item, columns), _, Some(page))
             if let Item::Ask(question) = &page.part().items[item] =>
         {
             let counts = (0..question.choices.len()).map(|choice| page.hands_for(item, choice)).collect();
             (
-                quiz::without_feedback(dispatch, page, (item, question), state.option_order()),
+                quiz::without_feedback(dispatch, page, (item, question), state.option_order(), &bars),
                 Some(item),
                 counts,
                 columns,
@@ -57,7 +59,7 @@ fn card(dispatch: &Dispatch, state: &AppState, card: SlideCard) -> Html {
         }
     };
     html! {
-        <div class="hall-question" style={format!("--answer-columns:{columns}")} data-counted={flag(counts.iter().any(|&count| count > 0))}>
+        <div class="hall-question" style={format!("--answer-columns:{columns}")} data-counted={flag(!is_charted && counts.iter().any(|&count| count > 0))}>
             { content }
             { quiz::hands(dispatch, item, &counts) }
         </div>

@@ -15,6 +15,7 @@ use crate::ui::components::companion::Companion;
 use crate::ui::components::companion::grid::GridView;
 use crate::ui::components::lab::pane::LabPane;
 use crate::ui::components::lesson::figure;
+use crate::ui::components::shell::class;
 use crate::ui::components::stage::chips::{choice_chip, status_chips};
 use crate::ui::components::stage::network::Network;
 use crate::ui::components::stage::pointer::pointer_overlay;
@@ -47,6 +48,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                 { band::band(dispatch, state, &slide) }
                 { pointer_overlay(state) }
             </main>
+            { class::panel(dispatch, state) }
             { toolbar::bar(dispatch, state, &report) }
             if presentation.is_blank {
                 <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Request::Presentation(PresentationAction::Blank))}></button>

@@ -7,6 +7,7 @@ use crate::app::{
 use crate::scene;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::components::shell::class;
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
@@ -40,6 +41,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     if state.view().is_some_and(|view| !scene::costs(&view).is_empty()) {
                         { toggle("command-costs", "costs", state.layout().shows_costs, LayoutChange::ToggleCosts) }
                     }
+                    { class::tools(dispatch, state) }
                     { tools(dispatch, presentation, &report.address) }
                 </div>
             </div>

@@ -75,7 +75,7 @@ async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
         page.wait_for(".exam fieldset").await?;
         let right = paxoscope::app::exam(1)[0].correct + 1;
         press(page, &format!(".exam li:first-child label:nth-of-type({right})")).await?;
-        page.click("button", "Hand in").await?;
+        page.click("button", "Finish the test").await?;
         wait_for_text(page, ".exam-result", "You got 1 of 13 right.").await?;
         page.check_light_and_dark("a marked test").await?;
         press(page, ".exam-result li a").await?;

@@ -5,6 +5,7 @@ pub mod catalogue;
 pub mod course;
 pub mod editor;
 pub mod glossary;
+mod hand_in;
 pub mod lesson;
 pub mod questions;
 pub mod starts;

@@ -1,6 +1,7 @@
 //! The layouts, the diagram, animation and presentation mode.
 
-pub mod motion;
+pub mod class;
+mod motion;
 pub mod overview;
 pub mod presentation;
 pub mod projector;

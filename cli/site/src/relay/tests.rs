@@ -1,0 +1,201 @@
+//! The relay, through its HTTP interface.
+
+use super::room::{LECTURER_ABSENCE, PHONES_MAX};
+use super::*;
+use axum::body::{Body, to_bytes};
+use axum::http::{Request, StatusCode};
+use serde_json::{Value, json};
+use tower::ServiceExt as _;
+
+const OWNER: usize = 1_000_000;
+
+fn secret(number: usize) -> String {
+    format!("{number:032x}")
+}
+
+fn code(lecturer: usize) -> String {
+    code_of(&secret(lecturer).try_into().expect("a key"))
+}
+
+fn poll(id: u64, phase: impl Into<Value>) -> Value {
+    json!({"id": id, "round": 1, "text": "Chosen?", "options": ["yes", "no"], "phase": phase.into()})
+}
+
+fn choices(tally: &Value) -> Vec<u64> {
+    let mut all: Vec<u64> =
+        tally["ballots"].as_object().expect("ballots").values().filter_map(Value::as_u64).collect();
+    all.sort_unstable();
+    all
+}
+
+struct Client(Router);
+
+impl Client {
+    fn new() -> Self {
+        Client(routes(secret(OWNER).try_into().expect("a key"), "https://example.org/join"))
+    }
+
+    async fn post(&self, path: &str, body: Value) -> (StatusCode, Value) {
+        let request =
+            Request::post(path).header(CONTENT_TYPE, "application/json").body(Body::from(body.to_string()));
+        let Ok(response) = self.0.clone().oneshot(request.expect("a request")).await;
+        let status = response.status();
+        let bytes = to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+        (status, serde_json::from_slice(&bytes).unwrap_or_default())
+    }
+
+    async fn update(&self, lecturer: usize, revision: u64, poll: Value) -> (StatusCode, Value) {
+        self.post("/relay/lecture", json!({"key": secret(lecturer), "revision": revision, "poll": poll}))
+            .await
+    }
+
+    async fn wait(&self, lecturer: usize, voter: usize, seen: Option<u64>) -> (StatusCode, Value) {
+        let path = format!("/relay/rooms/{}/wait", code(lecturer));
+        self.post(&path, json!({"voter": secret(voter), "seen": seen})).await
+    }
+
+    async fn vote(&self, lecturer: usize, voter: usize, poll: u64, choice: usize) -> StatusCode {
+        let path = format!("/relay/rooms/{}/vote", code(lecturer));
+        self.post(&path, json!({"voter": secret(voter), "poll": poll, "choice": choice})).await.0
+    }
+}
+
+#[tokio::test]
+async fn each_browser_has_one_vote_that_can_change_until_the_poll_closes() {
+    let relay = Client::new();
+    relay.update(1, 1, poll(1, "open")).await;
+    for (voter, choice) in [(1, 0), (2, 0), (1, 1)] {
+        assert_eq!(relay.vote(1, voter, 1, choice).await, StatusCode::OK);
+    }
+    assert_eq!(relay.vote(1, 3, 1, 2).await, StatusCode::UNPROCESSABLE_ENTITY);
+    assert_eq!(choices(&relay.update(1, 2, poll(1, "closed")).await.1), [0, 1]);
+    assert_eq!(relay.vote(1, 2, 1, 1).await, StatusCode::CONFLICT);
+    assert_eq!(relay.wait(1, 1, None).await.1["choice"], 1);
+}
+
+#[tokio::test]
+async fn next_poll_returns_the_last_ballots_and_renames_the_voters() {
+    let relay = Client::new();
+    relay.update(1, 1, poll(1, "open")).await;
+    relay.vote(1, 1, 1, 0).await;
+    let first = relay.update(1, 2, poll(2, "open")).await.1;
+    assert_eq!((first["poll"].clone(), choices(&first)), (json!(1), vec![0]));
+    assert_eq!(relay.wait(1, 1, None).await.1["choice"], Value::Null);
+    assert_eq!(relay.vote(1, 1, 1, 0).await, StatusCode::CONFLICT);
+    relay.vote(1, 1, 2, 0).await;
+    let second = relay.update(1, 2, poll(2, "open")).await.1;
+    assert_eq!(choices(&second), [0]);
+    assert_ne!(first["ballots"], second["ballots"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn waiting_phone_wakes_for_a_change_and_not_for_a_repeat() {
+    let relay = Client::new();
+    relay.update(1, 1, Value::Null).await;
+    let lecturer = async {
+        for (revision, poll) in [(1, Value::Null), (2, poll(2, "open"))] {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            assert_eq!(relay.update(1, revision, poll).await.1["phones"], 1);
+        }
+    };
+    let start = tokio::time::Instant::now();
+    let ((_, view), ()) = tokio::join!(relay.wait(1, 1, Some(1)), lecturer);
+    assert_eq!(view, json!({"revision": 2, "poll": poll(2, "open"), "choice": null}));
+    assert!(start.elapsed() < HOLD);
+}
+
+#[tokio::test]
+async fn other_keys_and_late_updates_leave_a_room_alone() {
+    let relay = Client::new();
+    relay.update(1, 5, poll(5, "open")).await;
+    relay.vote(1, 1, 5, 1).await;
+    assert!(choices(&relay.update(2, 9, poll(5, "closed")).await.1).is_empty());
+    relay.update(1, 4, Value::Null).await;
+    assert_eq!(relay.wait(1, 1, None).await.1, json!({"revision": 5, "poll": poll(5, "open"), "choice": 1}));
+}
+
+#[test]
+fn key_with_the_same_code_is_refused() {
+    let key = |number| Secret::try_from(secret(number)).expect("a key");
+    let update = Update { key: key(2), revision: 1, poll: None };
+    assert_eq!(Room::new(key(1)).update(update, "".into()).err(), Some(Refusal::CodeTaken));
+}
+
+#[tokio::test]
+async fn restarted_relay_gives_the_same_code_and_pseudonyms() {
+    let run = async || {
+        let relay = Client::new();
+        relay.update(1, 1, poll(1, "open")).await;
+        relay.vote(1, 7, 1, 1).await;
+        relay.update(1, 1, poll(1, "open")).await.1
+    };
+    let before = run().await;
+    assert_eq!(choices(&before), [1]);
+    assert_eq!(before, run().await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn rooms_are_limited_and_abandoned_ones_are_freed() {
+    let relay = Client::new();
+    for lecturer in 0..ROOMS_MAX {
+        assert_eq!(relay.update(lecturer, 0, Value::Null).await.0, StatusCode::OK);
+    }
+    assert_eq!(relay.update(ROOMS_MAX, 0, Value::Null).await.0, StatusCode::INSUFFICIENT_STORAGE);
+    assert_eq!(relay.update(OWNER, 0, Value::Null).await.0, StatusCode::OK);
+    tokio::time::advance(2 * LECTURER_ABSENCE).await;
+    assert_eq!(relay.wait(0, 1, None).await.0, StatusCode::NOT_FOUND);
+    assert_eq!(relay.update(ROOMS_MAX, 0, Value::Null).await.0, StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn full_room_keeps_its_voters_and_frees_the_places_of_absent_phones() {
+    let relay = Client::new();
+    relay.update(1, 1, poll(1, "open")).await;
+    for voter in 0..PHONES_MAX {
+        assert_eq!(relay.wait(1, voter, None).await.0, StatusCode::OK);
+    }
+    assert_eq!(relay.vote(1, PHONES_MAX, 1, 0).await, StatusCode::INSUFFICIENT_STORAGE);
+    assert_eq!(relay.vote(1, 0, 1, 0).await, StatusCode::OK);
+    tokio::time::advance(Duration::from_mins(1)).await;
+    let tally = relay.update(1, 1, poll(1, "open")).await.1;
+    assert_eq!((tally["phones"].clone(), choices(&tally)), (json!(1), vec![0]));
+}
+
+#[tokio::test]
+async fn hasty_phone_is_slowed_and_its_neighbour_is_not() {
+    let relay = Client::new();
+    relay.update(1, 1, poll(1, "open")).await;
+    let mut statuses = Vec::new();
+    for _ in 0..200 {
+        statuses.push(relay.vote(1, 1, 1, 0).await);
+    }
+    assert!(statuses.contains(&StatusCode::TOO_MANY_REQUESTS));
+    assert_eq!(relay.vote(1, 2, 1, 0).await, StatusCode::OK);
+}
+
+#[tokio::test]
+async fn invalid_updates_are_refused() {
+    let relay = Client::new();
+    let with = |field: &str, value: Value| {
+        let mut poll = poll(1, "open");
+        poll[field] = value;
+        poll
+    };
+    for (poll, status) in [
+        (with("text", "x".repeat(UPDATE_BYTES_MAX).into()), StatusCode::PAYLOAD_TOO_LARGE),
+        (with("options", json!([])), StatusCode::UNPROCESSABLE_ENTITY),
+        (
+            with("phase", json!({"revealed": {"link": "https://example.org/"}})),
+            StatusCode::UNPROCESSABLE_ENTITY,
+        ),
+    ] {
+        assert_eq!(relay.update(1, 1, poll).await.0, status);
+    }
+    let short_key = json!({"key": "1234", "revision": 1});
+    assert_eq!(relay.post("/relay/lecture", short_key).await.0, StatusCode::UNPROCESSABLE_ENTITY);
+}
+
+#[test]
+fn students_page_is_under_30_kb() {
+    assert!(FILES.iter().map(|(_, _, text)| text.len()).sum::<usize>() < 30_000);
+}

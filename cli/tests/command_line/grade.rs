@@ -1,0 +1,121 @@
+//! `paxoscope grade`: archives, problem files and the spreadsheet.
+
+use crate::paxoscope;
+use paxoscope::protocol::script::Stage;
+use serde_json::{Value, json};
+use std::io::{Cursor, Write};
+use std::path::Path;
+use zip::write::{SimpleFileOptions, ZipWriter};
+
+/// A file with one answer to the first question of `course-quorums`, whose second option is right.
+fn file(name: &str, number: &str, choice: usize) -> Value {
+    let answer = json!({"item": {"position": 1}, "first": {"choice": 0}, "latest": {"choice": choice}});
+    json!({
+        "paxoscope-hand-in": 1, "student": {"name": name, "number": number}, "course": null,
+        "created": format!("2027-01-15T10:00:0{number}.000Z"), "lessons": {"course-quorums": [answer]}, "tests": {}, "lab": {},
+    })
+}
+
+fn bytes(file: &Value) -> Vec<u8> {
+    file.to_string().into_bytes()
+}
+
+fn archive(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in files {
+        archive.start_file(*name, SimpleFileOptions::default()).unwrap();
+        archive.write_all(bytes).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+/// Grades a folder of files, with the CSV file written into it. Returns the exit code, the output and the CSV.
+fn grade(files: &[(&str, Vec<u8>)], options: &[&str]) -> (i32, String, String) {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, bytes) in files.iter().chain([&("grades.csv", b"from an earlier run".to_vec())]) {
+        std::fs::write(folder.path().join(name), bytes).unwrap();
+    }
+    let csv = folder.path().join("grades.csv");
+    let arguments = ["grade", folder.path().to_str().unwrap(), "--csv", csv.to_str().unwrap()];
+    let output = paxoscope(&[&arguments, options].concat());
+    (
+        output.status.code().unwrap(),
+        String::from_utf8(output.stdout).unwrap(),
+        std::fs::read_to_string(csv).unwrap(),
+    )
+}
+
+fn row<'a>(text: &'a str, part: &str) -> &'a str {
+    text.lines().find(|line| line.contains(part)).unwrap_or_else(|| panic!("no `{part}` in {text}"))
+}
+
+#[test]
+fn moodle_and_canvas_archives_give_a_row_per_student() {
+    let mut coder = file("=1+1\u{1b}[2J", "2", 2);
+    coder["lab"] = json!({"promise": {"code": Stage::Promise.starting_code()}, "whole": {"code": "fn ("}, "later": {"code": ""}});
+    let moodle = archive(&[
+        ("Zoë Ng_11_assignsubmission_file/paxoscope-1.json", bytes(&file("Zoë Ng", "1", 1))),
+        ("__MACOSX/._paxoscope-1.json", vec![0, 5]),
+        ("Coder_12_assignsubmission_file/work.ZIP", archive(&[("paxoscope-2.json", bytes(&coder))])),
+    ]);
+    let canvas = archive(&[("adaz_LATE_7_8_paxoscope-3.json", bytes(&file("Ada", "3", 1)))]);
+    let (code, table, csv) = grade(&[("moodle.zip", moodle), ("submissions.zip", canvas)], &[]);
+    assert_eq!((code, csv.lines().count()), (0, 4), "{table}");
+    assert!(csv.starts_with("\u{feff}\"Name\"") && !table.contains('\u{1b}'));
+    assert!(row(&csv, "Zoë").starts_with(r#""Zoë Ng","1","1","0","","","","","#), "{csv}");
+    assert!(
+        row(&csv, "=1+1").starts_with("\"'=1+1")
+            && row(&csv, "=1+1").contains(r#""stuck","","","","","invalid""#),
+        "{csv}"
+    );
+    assert!(
+        row(&table, "3 of 3").contains("A3 reports that it has never voted")
+            && table.contains("3 chose: Propose y")
+    );
+}
+
+#[test]
+fn each_problem_file_gets_a_row_and_stops_nothing() {
+    let (newer, mut older, mut renamed, mut foreign) =
+        (file("Ada", "5", 1), file("Ada", " 5", 0), file("Ada", "5", 1), file("Eve", "7", 1));
+    older["created"] = json!("2027-01-01T10:00:00.000Z");
+    renamed["student"] = json!({"name": "Bob", "number": "6"});
+    foreign["course"] = json!("Compilers");
+    let many: Vec<(String, Vec<u8>)> = (0..30).map(|index| (format!("{index}.txt"), Vec::new())).collect();
+    let many: Vec<(&str, Vec<u8>)> =
+        many.iter().map(|(name, bytes)| (name.as_str(), bytes.clone())).collect();
+    let class = archive(&[
+        ("1-bomb.json", vec![b' '; 5_000_000]),
+        ("2-many.zip", archive(&many)),
+        ("3-older.json", bytes(&older)),
+        ("4-newer.json", bytes(&newer)),
+        ("5-renamed.json", bytes(&renamed)),
+        ("6-foreign.json", bytes(&foreign)),
+        ("7-cut.json", bytes(&newer)[..60].to_vec()),
+        ("8-essay.pdf", b"%PDF-1.7\xff\xfe\x00".to_vec()),
+    ]);
+    let (code, table, csv) = grade(&[("class.zip", class), ("broken.zip", b"PK".to_vec())], &[]);
+    for (name, cause) in [
+        ("1-bomb.json:", "larger than 4 MB"),
+        ("2-many.zip:", "more than 20 files"),
+        ("3-older.json:", "duplicate: the same student number as the newer"),
+        ("5-renamed.json:", "duplicate: apart from the name and number"),
+        ("6-foreign.json:", "from the course \"Compilers\""),
+        ("7-cut.json:", "damaged"),
+        ("8-essay.pdf:", "not a hand-in file"),
+        ("broken.zip:", "not a readable ZIP archive"),
+    ] {
+        assert!(row(&table, name).contains(cause), "{name}\n{table}");
+    }
+    assert_eq!(code, 1);
+    assert!(row(&csv, "\"Ada\"").starts_with(r#""Ada","5","1","0","","","","","#), "{csv}");
+}
+
+#[test]
+fn released_file_keeps_its_marks() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat/hand-in");
+    let files = [("a.json", std::fs::read(folder.join("paxoscope-0071234.json")).unwrap())];
+    let (code, table, _) = grade(&files, &["--course", folder.join("course").to_str().unwrap()]);
+    let cells: Vec<&str> = row(&table, "0071234").split_whitespace().collect();
+    assert_eq!((code, &cells[2..]), (0, &["0071234", "2/2", "1/2", "4/13", "0/6"][..]), "{table}");
+}

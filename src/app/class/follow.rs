@@ -1,0 +1,173 @@
+//! Keeps the phones in step with the question on the screen, and feeds their votes into the show of hands.
+
+use super::Class;
+use super::record::{AskedQuestion, Origin, Wording};
+use crate::app::{AppState, Page};
+use crate::lesson::{Inline, Item};
+use crate::share::OWN;
+use crate::text::say;
+
+/// A longer link is left out, to keep within the relay's size limit.
+const LINK_BYTES_MAX: usize = 8_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Progress {
+    Waiting,
+    /// The run is on its way to the step that decides the question.
+    Playing,
+    Revealed,
+}
+
+/// The question at the current stop.
+struct Shown {
+    origin: Origin,
+    wording: Wording,
+    progress: Progress,
+}
+
+impl Class {
+    fn find(&self, shown: &Shown) -> Option<usize> {
+        let is_same = |asked: &AskedQuestion| {
+            asked.origin == shown.origin && asked.wording.options.len() == shown.wording.options.len()
+        };
+        match &shown.origin {
+            // Every press of Q makes a new question.
+            Origin::Prediction => {
+                self.shown.map(|(index, _)| index).filter(|&index| is_same(&self.questions[index]))
+            }
+            // All imported lessons share one slug.
+            Origin::Lesson { slug, .. } => self.questions.iter().rposition(|asked| {
+                is_same(asked) && (slug != OWN || asked.wording.text == shown.wording.text)
+            }),
+        }
+    }
+
+    /// `link` is the step of a new question. `is_on_slide` is false while the slides still lead up to the question.
+    fn follow(&mut self, shown: Option<Shown>, is_on_slide: bool, link: Option<String>) {
+        let known = shown.as_ref().and_then(|shown| self.find(shown));
+        let is_waiting = shown.as_ref().is_some_and(|shown| shown.progress == Progress::Waiting);
+        if known != self.latest || !is_waiting {
+            self.close_vote();
+        }
+        let (is_asked, was_asking) = (is_waiting && is_on_slide, self.asking());
+        self.shown = None;
+        let Some(Shown { origin, wording, progress }) = shown.filter(|_| known.is_some() || is_asked) else {
+            return;
+        };
+        let index = known.unwrap_or(self.questions.len());
+        if let Some(question) = self.questions.get_mut(index) {
+            question.wording = wording;
+            question.is_revealed |= progress == Progress::Revealed;
+        } else {
+            self.questions.push(AskedQuestion {
+                origin,
+                wording,
+                link,
+                rounds: Vec::new(),
+                is_revealed: false,
+                is_watched: false,
+            });
+        }
+        self.shown = Some((index, is_asked));
+        // A question that has a result shows it again. One that the lecturer only leafed past is asked afresh.
+        let question = &self.questions[index];
+        if is_asked
+            && was_asking != Some(index)
+            && question.open_round().is_none()
+            && question.results().next().is_none()
+        {
+            self.open_vote(index);
+        }
+    }
+}
+
+impl AppState {
+    pub(in crate::app) fn follow_class(&mut self) {
+        let Some(class) = self.class() else { return };
+        let shown = self.shown_question();
+        let is_on_slide = shown.is_some() && self.presentation().is_on && self.slide().card.is_some();
+        let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
+        let link = is_new.then(|| self.public_link()).flatten().filter(|link| link.len() <= LINK_BYTES_MAX);
+        let is_watching = self.extension().consequence_end.is_some();
+        self.change_class(|class| {
+            class.follow(shown, is_on_slide, link);
+            class.detour.take_if(|_| !is_watching);
+        });
+        self.copy_votes_to_hands();
+    }
+
+    /// Counts a raised hand towards the class's vote. Returns `false` if the question has none.
+    pub(in crate::app) fn count_class_hands(&mut self, option: usize, by: i16) -> bool {
+        let Some((index, _)) = self.class().and_then(|class| class.shown) else { return false };
+        self.change_class(|class| {
+            if let Some(count) =
+                class.questions[index].current_round_mut().and_then(|round| round.hands.get_mut(option))
+            {
+                *count = count.saturating_add_signed(by);
+            }
+        });
+        true
+    }
+
+    /// The feedback and the speaker window read the show of hands.
+    fn copy_votes_to_hands(&mut self) {
+        let Some(class) = self.class().cloned() else { return };
+        let Some(question) = class.shown.map(|(index, _)| &class.questions[index]) else { return };
+        let counts = question.public_counts();
+        match (&question.origin, &mut self.page) {
+            (Origin::Prediction, _) => self.set_prediction_hands(counts),
+            (&Origin::Lesson { part, item, .. }, Page::Lesson(page)) => {
+                for (option, count) in counts.into_iter().enumerate() {
+                    page.hands.insert((part, item, option), count);
+                }
+            }
+            (Origin::Lesson { .. }, _) => {}
+        }
+    }
+
+    fn shown_question(&self) -> Option<Shown> {
+        let lesson = self.page.shown_lesson();
+        let title = lesson.map_or_else(
+            || say("nav-sandbox", &[]),
+            |page| page.course.title_in(self.catalogue()).to_owned(),
+        );
+        if let Some(guess) = &self.guess {
+            let options = guess.prediction.answers.iter().map(|answer| answer.words.clone()).collect();
+            return Some(Shown {
+                origin: Origin::Prediction,
+                wording: Wording {
+                    title,
+                    text: guess.prediction.question.clone(),
+                    options,
+                    right: Some(guess.prediction.right),
+                },
+                progress: if guess.is_told { Progress::Revealed } else { Progress::Waiting },
+            });
+        }
+        let (page, item) = lesson.zip(self.current_question())?;
+        let Item::Ask(question) = page.visible().get(item)? else { return None };
+        let options = question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect();
+        Some(Shown {
+            origin: Origin::Lesson { slug: page.course.lesson.slug.clone(), part: page.at().part, item },
+            wording: Wording {
+                title,
+                text: Inline::plain(&question.text),
+                options,
+                right: page.right_answer(item),
+            },
+            progress: match (page.is_revealed(item), page.waits_for_answer()) {
+                (true, _) => Progress::Revealed,
+                (false, true) => Progress::Waiting,
+                (false, false) => Progress::Playing,
+            },
+        })
+    }
+
+    /// The URL fragment that opens this step in another browser.
+    fn public_link(&self) -> Option<String> {
+        match self.page.shown_lesson() {
+            Some(page) if page.is_on_path() && page.course.lesson.slug != OWN => Some(self.address()),
+            _ => self.session()?.link().ok().map(|link| self.in_language(link)),
+        }
+    }
+}

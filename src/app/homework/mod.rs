@@ -1,0 +1,56 @@
+//! Homework: the file that a student hands in, and its marking.
+//!
+//! The file holds answers, runs and code, but no score. [`AnswerKey`] marks it against the course, so editing the file or the
+//! browser's storage gains nothing that the student could not have entered.
+
+mod file;
+mod marking;
+pub(super) mod responses;
+mod student;
+
+pub use file::{HandIn, HandInError, LabCode};
+pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks};
+pub use student::Student;
+
+use super::course::path::PATH;
+use super::{AppState, Download};
+use crate::lesson::{Catalogue, Entry};
+use crate::text::say;
+
+impl Catalogue {
+    /// Whether the results in a lesson are kept. They are for Learn Paxos and for the site's own course.
+    pub(crate) fn is_scored(self, slug: &str) -> bool {
+        PATH.iter().any(|listing| listing.slug == slug) || self.is_in_course(slug)
+    }
+
+    /// The lessons that count towards a grade: the site's own course, and then what it offers of Learn Paxos.
+    pub(crate) fn homework(self) -> impl Iterator<Item = Entry> {
+        let own = self.syllabus().into_iter().flat_map(|course| &course.order).map(String::as_str);
+        let offered =
+            PATH.iter().map(|it| it.slug).filter(move |it| self.offers(it) && !self.is_in_course(it));
+        own.chain(offered).filter_map(move |slug| self.find(slug))
+    }
+
+    /// Whether each student takes the final test that belongs to their number.
+    pub(crate) fn has_personal_test(self) -> bool {
+        self.syllabus().is_some_and(|course| course.personal_test)
+    }
+
+    /// Whether the final test shows its answers, and the lab its solutions.
+    pub(crate) fn shows_solutions(self) -> bool {
+        self.syllabus().is_none_or(|course| !course.hides_solutions)
+    }
+}
+
+impl AppState {
+    /// Downloads the hand-in file, if the student has given a name and a number.
+    pub(super) fn write_hand_in(&mut self, created: String) {
+        if !self.scores().student().is_complete() {
+            return;
+        }
+        let file = HandIn::new(self.catalogue(), self.scores(), self.lab_record(), created);
+        let name = file.file_name();
+        self.extension_mut().notice = Some(say("hand-in-saved", &[("name", name.as_str().into())]));
+        self.requests_mut().offer(Download::HandIn, name, file.to_json().into());
+    }
+}

@@ -1,0 +1,94 @@
+//! The room code and the state of the vote: in a panel beside a slide, and in a bar on other pages.
+
+use crate::app::{AppState, Class, ClassAction, Playback, PresentationAction, Room};
+use crate::share::Qr;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::qr::qr_html;
+use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::platform::files::download;
+use crate::ui::store::{Dispatch, send};
+use std::rc::Rc;
+use yew::prelude::*;
+
+pub fn panel(dispatch: &Dispatch, state: &AppState) -> Html {
+    let Some(panel) = state.class().filter(|_| state.shows_class_panel()).map(|class| class.panel()) else {
+        return Html::default();
+    };
+    html! {
+        <aside class="class-panel" aria-label={localized_attr("class-label")}>
+            if let Some(room) = panel.room.filter(|_| panel.warning.is_none()) {
+                <JoinCode link={format!("{}?room={}", room.join, room.code)} />
+                { address(&room) }
+            }
+            <div aria-live="polite">
+                { for panel.warning.map(|text| leaf("p", "class-warning", text)) }
+                { for panel.heading.map(|text| leaf("h2", "", text)) }
+            </div>
+            { leaf("p", "class-count", panel.count) }
+            <p class="class-actions">
+                if panel.can_ask_again { { button("line", localized("class-ask-again"), send(dispatch, ClassAction::AskAgain)) } }
+                if let Some(label) = panel.next {
+                    <button type="button" class="line" onclick={send(dispatch, Playback::Step)}>{ label }{ icon("step") }</button>
+                }
+            </p>
+        </aside>
+    }
+}
+
+/// Renders the buttons for the presenter's toolbar.
+pub fn tools(dispatch: &Dispatch, state: &AppState) -> Html {
+    let Some(class) = state.class() else { return Html::default() };
+    let label = localized_attr("class-code");
+    html! {
+        <>
+            <button type="button" class="icon" aria-label={label.clone()} title={label} aria-pressed={flag(state.shows_class_panel())}
+                onclick={send(dispatch, ClassAction::ToggleCode)}>{ icon("phone") }</button>
+            { icon_button(localized_attr("class-download"), icon("disk"), !class.panel().has_counts, download_counts(class)) }
+        </>
+    }
+}
+
+pub fn bar(dispatch: &Dispatch, state: &AppState) -> Html {
+    let Some(class) = state.class() else { return Html::default() };
+    let panel = class.panel();
+    html! {
+        <aside class="class-bar" aria-label={localized_attr("class-label")}>
+            { for panel.room.as_ref().map(address) }
+            { panel.warning.map_or_else(|| leaf("p", "quiet", panel.count), |text| leaf("p", "class-warning", text)) }
+            if state.session().is_some() {
+                { button("line small", localized("class-present"), send(dispatch, PresentationAction::Present)) }
+            } else {
+                { leaf("p", "quiet", localized("class-start")) }
+            }
+            if panel.has_counts { { button("line small", localized("class-download"), download_counts(class)) } }
+        </aside>
+    }
+}
+
+fn download_counts(class: &Rc<Class>) -> Callback<MouseEvent> {
+    let class = Rc::clone(class);
+    Callback::from(move |_| download("votes.csv", &class.csv()))
+}
+
+fn address(room: &Room) -> Html {
+    // A phone's browser tries HTTPS by itself.
+    let join = room.join.strip_prefix("https://").unwrap_or(&room.join);
+    let (first, second) = room.code.split_at_checked(3).unwrap_or_default();
+    html! {
+        <p class="class-address">
+            <span>{ for join.split_inclusive('/').map(|part| html! { <>{ part }<wbr /></> }) }</span>{ " " }
+            { leaf("b", "class-code", format!("{first} {second}")) }
+        </p>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct JoinCodeProps {
+    link: String,
+}
+
+/// A component, so that the code is encoded once and not with every count.
+#[component]
+fn JoinCode(JoinCodeProps { link }: &JoinCodeProps) -> Html {
+    Qr::of(link).as_ref().map(qr_html).unwrap_or_default()
+}

@@ -1,0 +1,25 @@
+//! Requests to the server. Only a class's relay receives any.
+
+use super::window;
+use js_sys::Array;
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{AbortSignal, RequestInit, Response};
+
+const TIMEOUT_MS: u32 = 5_000;
+
+/// Posts JSON and returns the reply. The error has the HTTP status, if there was a response.
+pub async fn post_json(url: &str, body: &str) -> Result<String, Option<u16>> {
+    let options = RequestInit::new();
+    options.set_method("POST");
+    options.set_headers(&Array::of1(&Array::of2(&"Content-Type".into(), &"application/json".into())));
+    options.set_body(&body.into());
+    options.set_signal(Some(&AbortSignal::timeout_with_u32(TIMEOUT_MS)));
+    let response = JsFuture::from(window().fetch_with_str_and_init(url, &options)).await.map_err(|_| None)?;
+    let response: Response = response.unchecked_into();
+    if !response.ok() {
+        return Err(Some(response.status()));
+    }
+    let text = JsFuture::from(response.text().map_err(|_| None)?).await;
+    text.ok().and_then(|text| text.as_string()).ok_or(None)
+}

@@ -1,0 +1,98 @@
+//! Live questions, with one browser as the lecturer and another as a student.
+
+use crate::support::PHONE;
+use anyhow::{Context, Result, ensure};
+use clap::Parser;
+use paxoscope::lesson::Syllabus;
+use paxoscope_browser::{Session, Viewport};
+use paxoscope_site::Site;
+use paxoscope_site::serve::{Options, Server};
+use std::path::PathBuf;
+
+const LESSON: &str = "---\ntitle: Tea\nproposers: A wants tea\nacceptors: x y z\n---\n\n## Majorities\n\n```ask\nIs <b>one</b> of three enough?\n- Yes\n+ No\n= That is why.\n```\n";
+
+#[derive(Parser)]
+struct Arguments {
+    #[command(flatten)]
+    options: Options,
+}
+
+fn relay() -> Result<Server> {
+    let options = Arguments::parse_from(["serve", "--class", "--host=127.0.0.1", "--port=0"]).options;
+    let mut course = Syllabus::default();
+    course.order = vec!["tea".to_owned()];
+    course.sources.insert("tea".to_owned(), LESSON.to_owned());
+    let page =
+        std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
+    let server = Server::bind(&options)?;
+    server.show(Site::read(&page)?.with_course(&serde_json::to_value(course)?, [])?)?;
+    Ok(server)
+}
+
+/// Runs a new relay, which knows no room, for as long as `work` takes.
+async fn while_serving(server: &Server, work: impl Future<Output = Result<()>>) -> Result<()> {
+    tokio::select! {
+        result = server.serve() => result,
+        result = work => result,
+    }
+}
+
+async fn shows(page: &Session, selector: &str, text: &str) -> Result<()> {
+    page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
+}
+
+async fn choose(phone: &Session, option: usize) -> Result<()> {
+    phone.wait_for(&format!("#options [aria-disabled=false]:nth-child({option})")).await?.click().await?;
+    shows(phone, "#status", "change it").await
+}
+
+#[tokio::test]
+async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result<()> {
+    let (server, screen, phone) = (relay()?, Session::start().await?, Session::start().await?);
+    let link = server.lecturer_link().context("a link")?;
+    let (site, key) = link.split_once("lecture#").context("a key")?;
+    screen.resize(Viewport { width: 1280, height: 720 }).await?;
+    phone.resize(PHONE).await?;
+    while_serving(&server, async {
+        screen.client.goto(&link).await?;
+        let code = screen.wait_for(".class-code").await?.text().await?;
+        phone.open(&format!("{site}join")).await?;
+        phone.by_role("textbox", "Room code").await?.send_keys(&code.to_lowercase()).await?;
+        phone.click("button", "Join").await?;
+        screen.goto_route("#/lesson/tea/0").await?;
+        shows(&phone, "#question", "Is <b>one</b> of three").await?;
+        choose(&phone, 2).await?;
+        choose(&phone, 1).await?;
+        shows(&screen, ".class-count", "1 of 1").await?;
+        let is_secret = format!("!document.querySelector('.vote-share') && !(location.href + document.body.innerHTML).includes('{key}')");
+        ensure!(screen.evaluate(&is_secret).await? == true);
+        screen.check_light_and_dark("an open vote").await?;
+        phone.client.refresh().await?;
+        phone.wait_for("#options [aria-pressed=true]:first-child").await?;
+        phone.check_light_and_dark("a phone").await?;
+        let bytes = phone.evaluate("performance.getEntries().reduce((sum, it) => sum + (it.decodedBodySize ?? 0), 0)").await?;
+        ensure!(bytes.as_u64().is_some_and(|bytes| (5_000..30_000).contains(&bytes)), "{bytes} bytes");
+        Ok(())
+    })
+    .await?;
+    shows(&screen, ".class-warning", "No connection").await?;
+    while_serving(&server, async {
+        screen.client.refresh().await?;
+        screen.wait_for(".class-panel .qr").await?;
+        shows(&screen, ".class-count", "1 of 1").await?;
+        screen.press("PageDown").await?;
+        shows(&screen, ".vote-share", "100%").await?;
+        shows(&phone, "#status", "closed").await?;
+        ensure!(phone.evaluate("!document.querySelector('[data-right]')").await? == true);
+        screen.press("PageDown").await?;
+        shows(&phone, "#status", "again").await?;
+        choose(&phone, 2).await?;
+        shows(&screen, ".class-count", "1 of 1").await?;
+        screen.press("PageDown").await?;
+        shows(&screen, ".vote-share", "100% → 0%").await?;
+        screen.press("PageDown").await?;
+        shows(&phone, "#status", "Your answer is right").await?;
+        phone.wait_until("document.querySelector('#step').href.endsWith('/#/lesson/tea/0')").await
+    })
+    .await
+}
