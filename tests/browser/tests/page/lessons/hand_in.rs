@@ -25,8 +25,8 @@ async fn student_answers_takes_their_own_test_and_hands_in() -> Result<()> {
     let folder = tempfile::tempdir()?;
     Site::read(&page)?.with_course(&serde_json::to_value(&course)?, [])?.write(folder.path())?;
     let (server, page) = (PageServer::serve(folder.path()).await?, Session::start().await?);
-    page.resize(PHONE).await?;
     page.open(&server.url("/#/lesson/tea/0")).await?;
+    page.resize(PHONE).await?;
     page.press("2").await?;
     page.wait_until("document.querySelector('.score')?.textContent.includes('1 of 1')").await?;
 

@@ -52,11 +52,11 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
     let link = server.lecturer_link().context("a link")?;
     let (site, key) = link.split_once("lecture#").context("a key")?;
     screen.resize(Viewport { width: 1280, height: 720 }).await?;
-    phone.resize(PHONE).await?;
     while_serving(&server, async {
         screen.client.goto(&link).await?;
         let code = screen.wait_for(".class-code").await?.text().await?;
         phone.open(&format!("{site}join")).await?;
+        phone.resize(PHONE).await?;
         phone.by_role("textbox", "Room code").await?.send_keys(&code.to_lowercase()).await?;
         phone.click("button", "Join").await?;
         screen.goto_route("#/lesson/tea/0").await?;
