@@ -18,6 +18,7 @@ const RECORD_DOWNLOAD: &str =
 async fn student_answers_takes_their_own_test_and_hands_in() -> Result<()> {
     let mut course = Syllabus::default();
     (course.personal_test, course.hides_solutions, course.built_in) = (true, true, Some([].into()));
+    "Tea time".clone_into(&mut course.title);
     course.order = vec!["tea".to_owned()];
     course.sources.insert("tea".to_owned(), LESSON.to_owned());
     let page =

@@ -20,6 +20,7 @@ struct Arguments {
 fn relay() -> Result<Server> {
     let options = Arguments::parse_from(["serve", "--class", "--host=127.0.0.1", "--port=0"]).options;
     let mut course = Syllabus::default();
+    "Tea time".clone_into(&mut course.title);
     course.order = vec!["tea".to_owned()];
     course.sources.insert("tea".to_owned(), LESSON.to_owned());
     let page =
@@ -84,6 +85,8 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
         shows(&screen, ".vote-share", "100%").await?;
         shows(&phone, "#status", "closed").await?;
         ensure!(phone.evaluate("!document.querySelector('[data-right]')").await? == true);
+        // The page offers a second vote once it has heard that the phone is back.
+        shows(&screen, ".class-actions button:last-child", "Ask again").await?;
         screen.press("PageDown").await?;
         shows(&phone, "#status", "again").await?;
         choose(&phone, 2).await?;
