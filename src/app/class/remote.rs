@@ -5,7 +5,7 @@ use super::record::AskedQuestion;
 use super::{Class, ClassAction, Connection};
 use crate::app::{AppState, Guess, Jump, Navigation, Page, Playback, Request};
 
-/// Below this share of right answers, the class discusses and votes again (Crouch and Mazur, *Peer Instruction*, 2001).
+/// Below this share of right answers, the class discusses and votes again, as in peer instruction.
 const UNDERSTOOD_PERCENT: usize = 70;
 /// From this share on, a wrong answer is worth the time to play it.
 const POPULAR_PERCENT: usize = 10;
