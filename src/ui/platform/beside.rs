@@ -12,7 +12,7 @@ pub fn put_beside(note: &Element, anchor: &Element, clear_of: &str) {
     let own = geometry::rect_of(note);
     let obstacles: Vec<Rect> = dom::all(clear_of)
         .iter()
-        .filter(|other| !other.contains(Some(anchor)) && !anchor.contains(Some(other)))
+        .filter(|other| !anchor.contains(Some(other)))
         .map(geometry::rect_of)
         .collect();
     let at =

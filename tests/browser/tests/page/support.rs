@@ -1,16 +1,20 @@
 //! Helpers for driving the page, and the checks that run after every test.
 
 use std::ops::Deref;
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::elements::Element;
-use paxoscope_browser::{PageServer, Pointer, Session, Viewport};
+use paxoscope_browser::{Browser, PageServer, Pointer, Session, Viewport};
 use serde_json::{Value, json};
 
 /// A window large enough for the full layout.
 pub const DESKTOP: Viewport = Viewport { width: 1440, height: 900 };
 /// A phone in portrait orientation.
 pub const PHONE: Viewport = Viewport { width: 390, height: 844 };
+
+/// How long a test may take in `WebKit`, whose driver sometimes never answers a command.
+const WEBKIT_DEADLINE: Duration = Duration::from_mins(10);
 
 /// Records the workers that the page starts and whether each was terminated. The argument is prepended to each worker's
 /// URL.
@@ -66,7 +70,10 @@ async fn run_visit(
     session.resize(DESKTOP).await?;
     session.open(&server.url(&format!("/{route}"))).await?;
     let page = Visit { server, session };
-    if let Err(error) = act(&page).await {
+    let deadline = if page.browser == Browser::WebKit { WEBKIT_DEADLINE } else { Duration::MAX };
+    // The panic closes the browser, so that no other test gets it from the pool.
+    let outcome = tokio::time::timeout(deadline, act(&page)).await.expect("the driver should answer");
+    if let Err(error) = outcome {
         let location =
             page.evaluate("[location.hash, document.querySelector('p[role=status]')?.textContent]").await;
         bail!("{error:#}\nat {location:?}\nconsole: {:?}", page.console_errors().await);

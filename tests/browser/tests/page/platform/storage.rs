@@ -37,7 +37,7 @@ async fn draft_of_an_earlier_release_is_inherited_and_left_unchanged() -> Result
 #[tokio::test]
 async fn unsaved_progress_is_reported_and_a_backup_restores_it() -> Result<()> {
     const REFUSE: &str = "Storage.prototype.setItem = () => { throw new Error('full'); };
-        StorageManager.prototype.persist = async () => window.hasAsked = true";
+        Object.defineProperty(navigator, 'storage', { value: { persist: async () => window.hasAsked = true } })";
     first_visit("#/lesson/one-proposer/0", async |page| {
         page.client.execute(&[CAPTURE_DOWNLOADS, REFUSE].concat(), Vec::new()).await?;
         page.key("End").await?;
