@@ -6,10 +6,10 @@ use paxoscope::share::parse_cluster;
 use std::time::Instant;
 
 const SEEDS: u64 = 10;
-const CORRECT: [&str; 4] = ["multi-paxos", "pmmc", "synod", "three-phase-commit&termination=yes"];
+const CORRECT: [&str; 5] = ["multi-paxos", "pmmc", "synod", "three-phase-commit&termination=yes", "raft"];
 
 /// Clusters with a bug, and the goal. Without a goal, all properties and invariants are checked.
-const BUGS: [(&str, &str); 10] = [
+const BUGS: [(&str, &str); 16] = [
     ("multi-paxos&executed=overwritten", ""),
     ("multi-paxos&executed=overwritten", "slot-agreement"),
     ("multi-paxos&executed=overwritten", "servers-agree"),
@@ -20,6 +20,12 @@ const BUGS: [(&str, &str); 10] = [
     ("pmmc&commands=merged", ""),
     ("attempt-4-continued&numbers=plain&repeats=promised&server-ballots=shared", ""),
     ("attempt-4-continued&learns=first-vote", ""),
+    ("raft&commit=any-term", ""),
+    ("raft&votes=any-log", ""),
+    ("raft&votes=longest-log", ""),
+    ("raft&keep-vote=no", ""),
+    ("raft&truncate=always", ""),
+    ("raft&replies=any-term", ""),
 ];
 
 fn main() -> anyhow::Result<()> {

@@ -76,6 +76,9 @@ pub struct Reach {
     /// One cell per acceptor, BALLOT:VALUE or -, as in "1:x - 3:y"; or one log per acceptor, as in "1:x 1:y / 1:x - / - 2:z"
     #[arg(required = true, allow_hyphen_values = true)]
     pub cells: Vec<String>,
+    /// Read the cells as Raft logs, one word of terms per server, as in "111 1222 -"
+    #[arg(long)]
+    pub raft: bool,
 }
 
 pub fn parse() -> Command {

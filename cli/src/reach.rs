@@ -1,13 +1,28 @@
-//! `reach`: decides whether the acceptors can end up with the given last votes.
+//! `reach`: decides whether acceptors can end up with the given last votes, or Raft servers with the given logs.
 
 use crate::arguments::Reach;
 use anyhow::{Error, Result};
-use paxoscope::scene::reach_view;
+use paxoscope::scene::{raft_reach_view, reach_view};
 use paxoscope::share::{Run, write_link};
 use paxoscope::text::Terms;
 
 pub fn run(options: &Reach) -> Result<()> {
-    let view = reach_view(&options.cells.join(" ")).map_err(Error::msg)?;
+    // A cell may be `-`, so clap takes everything after the first cell for a cell.
+    let (flags, cells): (Vec<&str>, _) =
+        options.cells.iter().map(String::as_str).partition(|it| *it == "--raft");
+    let view = if options.raft || !flags.is_empty() {
+        // Several quoted arguments, such as "1 1 2" "1 1", are one log each.
+        let is_quoted = cells.len() > 1 && cells.iter().any(|it| it.trim().contains(' '));
+        raft_reach_view(&cells.join(if is_quoted { " / " } else { " " }))
+    } else {
+        let text = cells.join(" ");
+        let with_hint = |error| match raft_reach_view(&text) {
+            Ok(_) => format!("{error}. For Raft logs, add --raft"),
+            Err(_) => error,
+        };
+        reach_view(&text).map_err(with_hint)
+    };
+    let view = view.map_err(Error::msg)?;
     let mut lines = view.explanation;
     if let Some(run) = &view.run {
         lines.extend(

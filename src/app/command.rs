@@ -62,10 +62,10 @@ const DIGITS: &[&str] = &["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// All commands, in help dialog order.
 static COMMANDS: &[Command] = &[
-    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", has_run, |_, _| Playback::Step.into()),
-    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", has_run, |_, _| Jump::Back.into()),
-    command("first", &["Home"], "Home", has_run, |_, _| Jump::First.into()),
-    command("last", &["End"], "End", has_run, |_, _| Jump::Last.into()),
+    command("step", &["ArrowRight", "PageDown", "n"], "→ PgDn N", has_steps, |_, _| Playback::Step.into()),
+    command("back", &["ArrowLeft", "PageUp", "p"], "← PgUp P", has_steps, |_, _| Jump::Back.into()),
+    command("first", &["Home"], "Home", has_steps, |_, _| Jump::First.into()),
+    command("last", &["End"], "End", has_steps, |_, _| Jump::Last.into()),
     command("play", &[" "], "Space", has_run, |_, _| Playback::Play.into()),
     command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| {
         Playback::RunTo(Goal::Decision).into()
@@ -134,6 +134,10 @@ fn always(_: &AppState) -> bool {
 
 fn has_run(state: &AppState) -> bool {
     state.session().is_some()
+}
+
+fn has_steps(state: &AppState) -> bool {
+    has_run(state) || state.section().is_some_and(super::Section::has_steps)
 }
 
 fn shows_presentation(state: &AppState) -> bool {

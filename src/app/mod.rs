@@ -27,6 +27,11 @@ mod view;
 mod worker;
 
 pub(crate) use alert::Alert;
+#[cfg(feature = "full")]
+#[doc(hidden)]
+pub use catalogue::comparison::ComparedScript;
+#[cfg(all(feature = "full", feature = "ui"))]
+pub(crate) use catalogue::comparison::SCRIPTS;
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup};
 pub use catalogue::lists::SyllabusView;
 pub use catalogue::section::Section;
@@ -63,7 +68,9 @@ pub use playback::session::Session;
 pub use presentation::report::{AudienceQuestion, PresenterReport};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
 #[cfg(feature = "ui")]
-pub(crate) use presentation::{layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard};
+pub(crate) use presentation::{
+    layout::GridPlace, layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard,
+};
 pub use problem::{Problem, warnings_of};
 pub use request::{
     Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,

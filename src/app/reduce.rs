@@ -37,6 +37,10 @@ impl AppState {
         if self.unblank_screen(&request) {
             return;
         }
+        #[cfg(feature = "full")]
+        if self.step_comparison(&request) {
+            return;
+        }
         if request == Request::Jump(Jump::Back) && self.undo_run_to() {
             return self.record_progress();
         }

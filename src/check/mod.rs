@@ -21,7 +21,6 @@ mod standard;
 #[doc(hidden)]
 pub use ballots::{BallotCoverage, BallotSearch};
 pub use experiments::{Damage, Experiment, Trouble};
-#[doc(hidden)]
 pub use logs::{LogTable, log_problems};
 pub use preset::Preset;
 pub use properties::invariants::Invariant;
@@ -29,6 +28,9 @@ pub use properties::quorums::{QuorumPair, quorum_pairs};
 pub use properties::standstill::{Lack, lack};
 pub use properties::{Property, Verdict, judge, properties};
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
+#[doc(hidden)]
+#[cfg(feature = "full")]
+pub(crate) use protocols::raft::reach as raft_reach;
 pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
 pub(crate) use protocols::synod::experiments::LIST as SYNOD_EXPERIMENTS;
 pub use protocols::synod::idle::{Idle, idle_actions};

@@ -133,7 +133,7 @@ fn pill(view: &View<'_>, token: &Token, is_narrow: bool) -> Option<Pill> {
     let finished = view.step.into_iter().flat_map(|step| step.consumed.iter().chain(&step.lost));
     let packet = view.world.in_flight().iter().chain(finished).find(|packet| packet.id == token.id)?;
     let notation = view.notation();
-    let (mut short, kind) = (notation.short_content(&packet.message), view.terms.kind(token.kind));
+    let (mut short, kind) = (notation.short_content(&packet.message), notation.kind(token.kind));
     if !is_narrow && kind.len() <= SHORT_KIND_MAX && short != kind {
         short = [&kind, " ", &short].concat();
     }
@@ -213,6 +213,7 @@ impl Stage {
 
 fn node(placed: &PlacedCard) -> NodeLayout {
     NodeLayout {
+        countdown: None,
         card: placed.card.clone(),
         reports: Vec::new(),
         rect: placed.rect,

@@ -8,7 +8,17 @@ use crate::text::{Terms, say};
 /// Writes a range of steps as a `sequenceDiagram`. Each message appears at the step that delivered or lost it, local
 /// events and state changes appear as notes, and messages still in flight come last.
 pub fn mermaid(diagram: &Diagram, terms: Terms, theme: Theme, title: &str) -> String {
-    let mut script = Script { diagram, terms, text: String::new() };
+    sequence_diagram(diagram, &|field| terms.field(field), theme, title)
+}
+
+/// Like [`mermaid`], with the given names for the nodes' fields.
+pub(super) fn sequence_diagram(
+    diagram: &Diagram,
+    field_name: &dyn Fn(FieldKey) -> String,
+    theme: Theme,
+    title: &str,
+) -> String {
+    let mut script = Script { diagram, field_name, text: String::new() };
     if theme == Theme::Dark {
         script.text += "%%{init: {\"theme\": \"dark\"}}%%\n";
     }
@@ -33,7 +43,7 @@ fn is_in_flight(flight: &Flight, to: usize) -> bool {
 
 struct Script<'a> {
     diagram: &'a Diagram,
-    terms: Terms,
+    field_name: &'a dyn Fn(FieldKey) -> String,
     text: String,
 }
 
@@ -102,7 +112,7 @@ impl Script<'_> {
             SpanKind::Accepted { proposal, .. } => (FieldKey::Accepted, proposal),
             SpanKind::Down => return,
         };
-        self.note(span.lane, &format!("{} = {value}", self.terms.field(field)));
+        self.note(span.lane, &format!("{} = {value}", (self.field_name)(field)));
     }
 
     /// Writes a message arrow. `key` is the catalogue key for the message's outcome, or empty if it arrived.

@@ -27,7 +27,7 @@ use crate::scene::{
     StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
-use crate::text::{Arg, Terms, say};
+use crate::text::{Arg, Notation, Terms, say};
 
 /// The run to export, with its display settings.
 #[derive(Clone, Copy)]
@@ -94,15 +94,15 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         history.seek(end);
         diagram(&history, terms, lanes, stretch)
     };
+    let as_mermaid = |stretch: Stretch| {
+        let notation = Notation { setup: subject.history.world().setup(), terms };
+        let title = title(subject, wanted.motif);
+        mermaid::sequence_diagram(&whole(stretch), &|field| notation.field_name(field), wanted.theme, &title)
+    };
     let mut owners = Owners::default();
     let drawing = match (wanted.motif, wanted.form) {
-        (Motif::Stage(at), Form::Mermaid) => {
-            let seen = whole(Stretch { from: 0, to: at });
-            return mermaid(&seen, terms, wanted.theme, &title(subject, wanted.motif));
-        }
-        (Motif::Diagram(stretch), Form::Mermaid) => {
-            return mermaid(&whole(stretch), terms, wanted.theme, &title(subject, wanted.motif));
-        }
+        (Motif::Stage(at), Form::Mermaid) => return as_mermaid(Stretch { from: 0, to: at }),
+        (Motif::Diagram(stretch), Form::Mermaid) => return as_mermaid(stretch),
         (Motif::Stage(at), _) => {
             history.seek(at);
             let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };

@@ -1,5 +1,6 @@
 //! The trait that every protocol's nodes implement, and the effects that a handler can produce.
 
+use super::log_entry::Entry;
 use super::{Act, Ballot, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Sequence, Timer, Value};
 
 /// A node's immutable context.
@@ -121,6 +122,31 @@ pub trait Actor {
     /// The executed commands, in order; `None` if the node runs no state machine.
     fn executed(&self) -> Option<&Sequence> {
         None
+    }
+    /// The request that a local action applies to, if any.
+    #[doc(hidden)]
+    fn act_value(&self, _context: Context<'_, Self::Config>, _act: Act) -> Option<Value> {
+        None
+    }
+    /// The node's entry in a slot of the log, if any.
+    #[doc(hidden)]
+    fn log_entry(&self, _context: Context<'_, Self::Config>, _slot: u32) -> Option<Entry> {
+        None
+    }
+    /// The highest slot that the node uses; 0 if it uses none.
+    #[doc(hidden)]
+    fn last_slot(&self) -> u32 {
+        0
+    }
+    /// The slot of the last executed command.
+    #[doc(hidden)]
+    fn last_executed_slot(&self) -> u32 {
+        self.executed().map_or(0, Sequence::len)
+    }
+    /// Whether the node has finished with a slot and may have discarded it.
+    #[doc(hidden)]
+    fn has_passed(&self, _slot: u32) -> bool {
+        false
     }
 }
 

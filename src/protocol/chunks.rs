@@ -38,6 +38,14 @@ impl<T: Clone, const N: usize> Chunks<T, N> {
         self.0.push_back_mut(entry);
     }
 
+    /// Keeps only the first entries.
+    #[cfg(feature = "full")]
+    pub(crate) fn truncate(&mut self, length: usize) {
+        while self.len() > length {
+            self.0.drop_last_mut();
+        }
+    }
+
     /// The entries in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         (0..self.len()).map(|index| &self.0[index])

@@ -1,7 +1,8 @@
 //! The protocol-independent interface to a cluster configuration.
 
 use super::settings::{self, SettingError};
-use super::{MessageKind, NodeId, NodeSet, Numbering, Role, Value};
+use super::{MessageKind, NodeId, NodeSet, Numbering, Role, Timer, Value};
+use std::ops::RangeInclusive;
 
 /// A cluster of one protocol: its nodes, topology, quorums and settings.
 pub trait Cluster {
@@ -50,6 +51,26 @@ pub trait Cluster {
     /// Whether nodes elect a leader.
     fn elects(&self) -> bool {
         false
+    }
+    /// The number of the log's first slot, if the protocol has a log.
+    #[doc(hidden)]
+    fn first_slot(&self) -> Option<u32> {
+        None
+    }
+    /// Whether nodes ignore slots, so that a node's log is simply its execution order.
+    #[doc(hidden)]
+    fn executes_on_arrival(&self) -> bool {
+        false
+    }
+    /// The catalogue message whose attributes replace the messages of the same name, if the protocol has its own terms.
+    #[doc(hidden)]
+    fn vocabulary(&self) -> Option<&'static str> {
+        None
+    }
+    /// The range from which a timer's duration is drawn, in message delays, if timers count down in playback.
+    #[doc(hidden)]
+    fn duration(&self, _timer: Timer) -> Option<RangeInclusive<u32>> {
+        None
     }
     /// The values that nodes are configured to propose, in palette order.
     fn values(&self) -> Vec<&Value> {

@@ -68,9 +68,7 @@ impl Setup {
             Setup::Pmmc(_) => Some(Erratum::MergedCommands),
             Setup::Synod(config) => synod_erratum(config),
             Setup::Election(config) => synod_erratum(&config.paxos),
-            Setup::Attempt(_) | Setup::Bank(_) => None,
-            #[cfg(feature = "full")]
-            Setup::Script(_) => None,
+            _ => None,
         };
         let (key, value) = erratum?.setting();
         let mut released = self.clone();
@@ -84,9 +82,7 @@ impl Setup {
         match &mut self {
             Setup::Synod(config) => config.rank_proposers(),
             Setup::Election(config) => config.paxos.rank_proposers(),
-            Setup::Attempt(_) | Setup::Commit(_) | Setup::Bank(_) | Setup::Ladder(_) | Setup::Pmmc(_) => {}
-            #[cfg(feature = "full")]
-            Setup::Script(_) => {}
+            _ => {}
         }
         self
     }

@@ -24,6 +24,19 @@ pub trait ProtocolMessage {
     fn wanted_slots(&self) -> &[u32] {
         &[]
     }
+    /// The fields to show a reader, most important first, if [`Content`] cannot express them.
+    #[doc(hidden)]
+    fn details(&self) -> Vec<Detail> {
+        Vec::new()
+    }
+}
+
+/// A part of a message. The text catalogue words it under `detail-<key>`.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Detail {
+    pub(crate) key: &'static str,
+    pub(crate) facts: Vec<(&'static str, Fact)>,
 }
 
 /// The payload of a message.
@@ -120,6 +133,10 @@ impl Message {
     pub(crate) fn reported_slots(&self) -> impl Iterator<Item = u32> {
         let reports = if let Content::Reports(_, reports) = self.content() { reports } else { Vec::new() };
         reports.into_iter().map(|(slot, ..)| slot)
+    }
+
+    pub(crate) fn details(&self) -> Vec<Detail> {
+        self.inner().details()
     }
 
     pub(crate) fn wanted_slots(&self) -> &[u32] {

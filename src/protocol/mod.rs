@@ -29,6 +29,8 @@ pub(crate) mod log_entry;
 mod message;
 mod node;
 pub mod pmmc;
+#[cfg(feature = "full")]
+pub mod raft;
 pub mod script;
 mod saturating;
 mod sequence;
@@ -47,7 +49,7 @@ pub use fields::{Count, Field, FieldKey, FieldValue, LearnEntry, SlotEntry};
 pub use ids::{Ballot, NodeId, NodeSet, Numbering, Proposal, Role, Value};
 pub(crate) use letters::is_name;
 pub use letters::{is_letter, is_letter_or_digit, is_plain};
-pub use message::{Content, ProtocolMessage};
+pub use message::{Content, Detail, ProtocolMessage};
 pub use node::{Effects, Input};
 pub use registry::{Message, Node, Rule, Setup};
 pub use rules::Cited;

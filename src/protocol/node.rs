@@ -117,22 +117,7 @@ impl Node {
 
     /// The request that a local action applies to, if the action selects one of several.
     pub fn act_value(&self, setup: &Setup, me: NodeId, act: Act) -> Option<Value> {
-        match (self, setup) {
-            (Node::Ladder(node), Setup::Ladder(config)) => node.act_value(Context { config, me }, act),
-            (Node::Pmmc(node), Setup::Pmmc(config)) => node.act_value(Context { config, me }, act),
-            (
-                Node::Synod(_)
-                | Node::Attempt(_)
-                | Node::Commit(_)
-                | Node::Election(_)
-                | Node::Bank(_)
-                | Node::Ladder(_)
-                | Node::Pmmc(_),
-                _,
-            ) => None,
-            #[cfg(feature = "full")]
-            (Node::Script(_), _) => None,
-        }
+        with_context!(self, setup, me, |node, context| node.act_value(context, act))
     }
 
     /// The node as one that runs a student's code, if it is one.

@@ -3,9 +3,9 @@
 //!
 //! After adding a line, follow the compiler's errors; docs/developing.md describes the steps.
 
-#[cfg(feature = "full")]
-use super::script;
 use super::{Cited, Cluster, ProtocolMessage, attempts, bank, commit, election, ladder, pmmc, synod};
+#[cfg(feature = "full")]
+use super::{raft, script};
 
 protocols! {
     /// Single-decree Paxos, with separate roles or with servers that play them all.
@@ -24,12 +24,15 @@ protocols! {
     Pmmc: pmmc::Node,
     /// Single-decree Paxos with handlers that a student has written.
     Script: script::Node if "full",
+    /// Raft.
+    Raft: raft::Node if "full",
 }
 
 impl Setup {
     /// The names of the built-in protocols and their variants, as lessons and links write them.
     pub fn keys() -> impl Iterator<Item = &'static str> + Clone {
-        Setup::KEYS.into_iter().chain(cfg!(feature = "full").then_some(ladder::textbook::KEY))
+        let later = [ladder::textbook::KEY, "raft"];
+        Setup::KEYS.into_iter().chain(later.into_iter().filter(|_| cfg!(feature = "full")))
     }
 
     /// The first thirty of [`Setup::keys`].

@@ -33,6 +33,11 @@ impl<K: Ord, V> Map<K, V> {
         self.search(key).ok().map(|at| &self.0[at].1)
     }
 
+    #[cfg(feature = "full")]
+    pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
+        self.search(key).ok().map(|at| &mut self.0[at].1)
+    }
+
     /// Inserts a value and returns the key's previous value, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.search(&key) {

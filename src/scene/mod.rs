@@ -53,6 +53,9 @@ pub use panels::{
 pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neighbour_setup};
 pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
 pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, election_chart};
+#[cfg(feature = "full")]
+#[doc(hidden)]
+pub use protocols::raft::reach::raft_reach_view;
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
 pub(crate) use protocols::synod::reach::quorum_reports;
 pub use protocols::synod::reach::{ReachView, reach_view};

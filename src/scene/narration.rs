@@ -5,7 +5,6 @@ use super::choices::choices_of;
 use crate::protocol::saturating_u32;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
 use crate::sim::{Choice, Event, MsgId, Notice, Packet, World};
-use crate::text::Label as _;
 use crate::text::{Arg, Notation, Terms, has, say};
 
 /// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
@@ -13,7 +12,7 @@ use crate::text::{Arg, Notation, Terms, has, say};
 pub fn rule_name(setup: &Setup, key: &str) -> Option<String> {
     let text_key = format!("cluster-switch-{key}");
     let is_rule = setup.cluster().rules().iter().any(|(rule, _)| *rule == key);
-    (is_rule && has(&text_key)).then(|| say(&text_key, &[]))
+    (is_rule && has(&text_key)).then(|| setup.say(&text_key, &[]))
 }
 
 /// Describes a changed setting with one of three messages: rule enabled, rule disabled, or any other setting. Numeric
@@ -54,11 +53,11 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
                 Role::Client => "event-ask",
                 _ => "event-request",
             };
-            say(key, &[("node", node(*id)), ("value", value.as_str().into())])
+            world.setup().say(key, &[("node", node(*id)), ("value", value.as_str().into())])
         }
         Event::Act(id, act) => act_text(&notation, world, *id, *act),
         Event::Fire(id, timer) => {
-            let timer = timer.label();
+            let timer = notation.timer(*timer);
             say("event-fire", &[("node", node(*id)), ("timer", timer.into())])
         }
         Event::Crash(id) => say("event-crash", &[("node", node(*id))]),
@@ -168,7 +167,7 @@ pub(super) fn choice_text(notation: &Notation<'_>, choice: &Choice) -> String {
         ("slot", choice.slot.unwrap_or_default().into()),
     ];
     if choice.slot.is_some() {
-        return say("notice-chosen-slot", &args);
+        return notation.say("notice-chosen-slot", &args);
     }
     let is_numbered = choice.proposal.ballot != Ballot::UNNUMBERED;
     say(if is_numbered { "notice-chosen" } else { "notice-chosen-unnumbered" }, &args)

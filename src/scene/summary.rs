@@ -61,7 +61,7 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     let message = if packets.iter().all(|packet| packet.message == *first) {
         notation.describe(first)
     } else {
-        say("step-messages", &[("kind", notation.terms.kind(first.kind()).into())])
+        say("step-messages", &[("kind", notation.kind(first.kind()).into())])
     };
     let receivers: NodeSet = packets.iter().map(|packet| packet.to).collect();
     let args = [

@@ -16,6 +16,8 @@ pub use analysis::causality::Causality;
 pub use analysis::compare::{Comparison, Difference, compare};
 pub use analysis::costs::Costs;
 pub(crate) use analysis::shared_ballots::{BallotLog, SharedBallot};
+#[cfg(feature = "full")]
+pub(crate) use analysis::side_by_side;
 pub(crate) use analysis::transpose::translate_event;
 pub use analysis::transpose::{Transposed, transpose};
 pub use event::{Event, MsgId, NotEnabled};

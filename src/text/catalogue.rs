@@ -39,12 +39,12 @@ pub fn say(key: &str, args: &[(&str, Arg)]) -> String {
 
 /// Formats a message in a deck's own terms, or in the standard ones if the deck has none.
 pub fn say_as(key: &str, deck: &str, args: &[(&str, Arg)]) -> String {
-    with_catalogues(|catalogue| catalogue.format(key, Some(deck), args)).unwrap_or_else(|| say(key, args))
+    attribute(key, deck, args).unwrap_or_else(|| say(key, args))
 }
 
-/// A deck's own term for a key, if it has one.
-pub(super) fn deck_term(key: &str, deck: &str) -> Option<String> {
-    with_catalogues(|catalogue| catalogue.format(key, Some(deck), &[]))
+/// Formats a message's attribute, if it has that one.
+pub(super) fn attribute(key: &str, name: &str, args: &[(&str, Arg)]) -> Option<String> {
+    with_catalogues(|catalogue| catalogue.format(key, Some(name), args))
 }
 
 /// Whether a message exists.

@@ -1,7 +1,7 @@
 //! The glossary from `static/text/<language>/glossary.ftl`: each term's definition, its name in each deck, and its
 //! inflected forms. This module splits a text at those forms so that the page can link them.
 
-use super::catalogue::{deck_term, has, say};
+use super::catalogue::{attribute, has, say};
 use super::language::{in_english, spoken};
 use crate::protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};
@@ -101,7 +101,7 @@ impl Term {
     /// `kind-` entries. A deck that uses the standard name gets the English one, because all decks are in English.
     pub fn word_of(self, deck: &str) -> Option<String> {
         let kind = format!("kind-{}", self.key);
-        let word = deck_term(&format!("term-{}", self.key), deck);
+        let word = attribute(&format!("term-{}", self.key), deck, &[]);
         let word = word.or_else(|| has(&kind).then(|| super::say_as(&kind, deck, &[])));
         Some(word.unwrap_or_else(|| in_english(|| self.name()))).filter(|word| word != "–")
     }

@@ -13,6 +13,7 @@ mod places;
 mod pvalues;
 mod script;
 mod states;
+mod vocabulary;
 
 pub use catalogue::{Arg, has, keys, say, say_as};
 pub use code::code_lines;

@@ -47,11 +47,7 @@ impl Terms {
             Setup::Ladder(config) if config.is_textbook() => Terms::Standard,
             Setup::Ladder(_) => Terms::Meling,
             Setup::Pmmc(_) => Terms::Krishnamurthy,
-            Setup::Synod(_) | Setup::Attempt(_) | Setup::Commit(_) | Setup::Election(_) | Setup::Bank(_) => {
-                Terms::Standard
-            }
-            #[cfg(feature = "full")]
-            Setup::Script(_) => Terms::Standard,
+            _ => Terms::Standard,
         }
     }
 
@@ -283,7 +279,7 @@ impl Notation<'_> {
             }
             (_, Content::Order(_, value, _)) => value.to_string(),
             (Some(ballot), _) => self.ballot(ballot),
-            (None, Content::Nothing) => self.terms.kind(message.kind()),
+            (None, Content::Nothing) => self.kind(message.kind()),
             (None, Content::Sequence(state, server)) if self.setup.textbook().is_none() => {
                 self.executed(state, Some(server))
             }
@@ -293,7 +289,7 @@ impl Notation<'_> {
 
     /// Formats a message: `accept (8,A) foo`, or `ACCEPT(4, 5)`.
     pub fn message(&self, message: &Message) -> String {
-        let kind = self.terms.kind(message.kind());
+        let kind = self.kind(message.kind());
         let key = match message.content() {
             Content::Nothing => return kind,
             // The deck omits the kind of client requests and replies.
@@ -313,7 +309,7 @@ impl Notation<'_> {
             FieldValue::Proposal(proposal) => proposal.as_ref().map_or_else(none, |p| self.proposal(p)),
             FieldValue::Value(value) => value.as_ref().map_or_else(none, ToString::to_string),
             FieldValue::Count(count) => format!("{}/{}", count.have, count.of),
-            FieldValue::Phase(phase) => phase.label(),
+            FieldValue::Phase(phase) => self.phase(*phase),
             FieldValue::Tally(tally) if tally.is_empty() => none(),
             FieldValue::Tally(tally) => {
                 let entries = tally
@@ -347,14 +343,19 @@ impl Notation<'_> {
 
     /// Formats a field's name and value: `highest proposed = (8,A)`.
     pub fn field(&self, field: &Field) -> String {
-        format!("{} = {}", self.terms.field(field.key), self.value(&field.value))
+        format!("{} = {}", self.field_name(field.key), self.value(&field.value))
     }
 
     /// Formats the explanation of a rule that a node applied.
     pub fn rule(&self, node: NodeId, rule: &Rule) -> String {
-        let mut args = vec![("node", Arg::Text(self.node(node)))];
-        args.extend(rule.facts().into_iter().map(|(name, fact)| (name, self.fact(&fact))));
-        self.terms.say(&format!("rule-{}", rule.key()), &args)
+        let mut facts = rule.facts();
+        facts.insert(0, ("node", Fact::Node(node)));
+        self.with_facts(&format!("rule-{}", rule.key()), &facts)
+    }
+
+    /// Formats a catalogue message whose arguments come from a protocol.
+    pub(crate) fn with_facts(&self, key: &str, facts: &[(&str, Fact)]) -> String {
+        self.say(key, &facts.iter().map(|(name, fact)| (*name, self.fact(fact))).collect::<Vec<_>>())
     }
 
     /// Returns a rule's citation.

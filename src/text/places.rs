@@ -11,7 +11,7 @@ impl Notation<'_> {
     /// Formats a slot: "slot 2".
     pub(crate) fn slot(&self, slot: u32) -> String {
         let key = if self.setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
-        say(key, &[("slot", slot.to_string().into())])
+        self.say(key, &[("slot", slot.to_string().into())])
     }
 
     /// Formats some slots: "slot 2" or "slots 1, 3".
@@ -36,8 +36,16 @@ impl Notation<'_> {
         Some(say("token-commit-index", &[("slot", commit.to_string().into())]))
     }
 
-    /// Returns a message's ballot and slot, as far as it has them: "ballot 1" and "slot 2".
+    /// Returns a message's ballot and slot, as far as it has them: "ballot 1" and "slot 2". If it has details,
+    /// returns those.
     pub(crate) fn places(&self, message: &Message) -> Vec<String> {
+        let details = message.details();
+        if !details.is_empty() {
+            return details
+                .iter()
+                .map(|it| self.with_facts(&format!("detail-{}", it.key), &it.facts))
+                .collect();
+        }
         let ballot = |ballot| self.terms.say("grid-in-round", &[("ballot", self.ballot(ballot).into())]);
         message.ballot().map(ballot).into_iter().chain(message.slot().map(|slot| self.slot(slot))).collect()
     }
@@ -47,7 +55,7 @@ impl Notation<'_> {
     pub(crate) fn describe(&self, message: &Message) -> String {
         let places: Vec<String> =
             self.places(message).into_iter().chain(Self::commit_index(message)).collect();
-        let (kind, places) = (self.terms.kind(message.kind()), places.join(", "));
+        let (kind, places) = (self.kind(message.kind()), places.join(", "));
         match message.content() {
             Content::Sequence(..) if self.terms != Terms::Meling => {
                 format!("{kind} {}", self.short_content(message))
@@ -55,7 +63,7 @@ impl Notation<'_> {
             _ if places.is_empty() || matches!(self.terms, Terms::Meling | Terms::Krishnamurthy) => {
                 self.message(message)
             }
-            Content::Order(_, value, _) => format!("{kind} {value} ({places})"),
+            Content::Order(_, value, _) | Content::Command(value) => format!("{kind} {value} ({places})"),
             Content::Reports(ballot, votes) if (1..=REPORTS_MAX).contains(&votes.len()) => {
                 let vote = |(slot, voted, value): (u32, Ballot, &Value)| {
                     let args = [
@@ -72,7 +80,9 @@ impl Notation<'_> {
                 )
             }
             Content::Answered(..) => format!("{kind} ({places})"),
-            Content::Number(_) if message.commit_index().is_some() => format!("{kind} ({places})"),
+            Content::Number(_) if message.commit_index().is_some() || !message.details().is_empty() => {
+                format!("{kind} ({places})")
+            }
             Content::Slot(_) if !message.wanted_slots().is_empty() => {
                 format!("{kind} ({})", self.slots_named(message.wanted_slots()))
             }

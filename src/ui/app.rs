@@ -211,7 +211,9 @@ fn dialog_html(state: &Store) -> Html {
             let (preparing, problem) = (state.requests().words(), state.problem.clone());
             html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
         }
-        _ if state.layout().shows_rules => html! { <RulesCard /> },
+        _ if state.layout().shows_rules => {
+            html! { <RulesCard setup={state.session().map(|it| Rc::clone(it.history.world().setup()))} /> }
+        }
         _ => Html::default(),
     }
 }

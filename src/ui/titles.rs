@@ -75,5 +75,5 @@ pub fn slug(state: &AppState) -> String {
     if let Some(stage) = state.lab_stage() {
         return stage.key().to_owned();
     }
-    state.section().map_or_else(|| state.route().text().unwrap_or_default().to_owned(), Section::address)
+    state.section().map_or_else(|| state.route().text().unwrap_or_default().to_owned(), Section::page_address)
 }

@@ -1,9 +1,7 @@
 //! The pages under the home page, the Learn Paxos course and search.
 
 use crate::common::student::{at, page};
-use paxoscope::app::{
-    Action, LayoutChange, PathLesson, PlayedLesson, Progress, Scores, Section, home, learning_path,
-};
+use paxoscope::app::{Action, LayoutChange, PlayedLesson, Progress, Scores, Section, home, learning_path};
 use paxoscope::lesson::{Block, Inline, Item, index, library, start_library};
 use paxoscope::text::{Terms, speak};
 use std::rc::Rc;
@@ -17,6 +15,11 @@ fn sections_keep_their_addresses() {
         "deck/meling",
         "deck/none",
         "scenarios",
+        "raft-logs/111/1,2/-",
+        "raft-problems/3",
+        "compare/gaps/2",
+        "compare/own/0",
+        "compare/lead-1,split-12,heal/3",
         "challenges",
         "experiments",
         "practice/proposer/7",
@@ -26,7 +29,14 @@ fn sections_keep_their_addresses() {
         state.reduce(Action::Arrive("#/".to_owned()));
         assert_eq!(state.section(), Some(&Section::Front));
     }
-    for address in ["#/deck/nobody", "#/practice/client/1", "#/practice/acceptor/x", "#/challenges/none"] {
+    for address in [
+        "#/deck/nobody",
+        "#/practice/client/1",
+        "#/practice/acceptor/x",
+        "#/challenges/none",
+        "#/compare/lead-6",
+        "#/compare/gaps/x",
+    ] {
         assert!(at(address).problem.is_some(), "{address}");
     }
 }
@@ -39,8 +49,26 @@ fn challenges_and_experiments_have_addresses() {
 
 /// Returns the lessons of the course in the current language.
 fn course() -> Vec<Rc<PlayedLesson>> {
-    let open = |lesson: &PathLesson| Rc::clone(&page(&at(&format!("#/lesson/{}", lesson.entry.slug))).course);
-    learning_path(&Progress::default()).iter().map(open).collect()
+    slugs().iter().map(|slug| Rc::clone(&page(&at(&format!("#/lesson/{slug}"))).course)).collect()
+}
+
+/// Returns the course with its optional part.
+fn slugs() -> Vec<&'static str> {
+    let optional = index().map(|entry| entry.slug).filter(|slug| slug.starts_with("course-raft-"));
+    learning_path(&Progress::default()).iter().map(|lesson| lesson.entry.slug).chain(optional).collect()
+}
+
+#[test]
+fn raft_lessons_are_optional() {
+    assert_eq!([learning_path(&Progress::default()).len(), slugs().len()], [24, 29]);
+    let next = |slug: &str| {
+        let mut state = at(&format!("#/lesson/{slug}"));
+        state.handle(paxoscope::app::Jump::Last);
+        state.neighbour(true).map(|it| it.slug)
+    };
+    assert_eq!(next("course-raft-elections"), Some("course-raft-repair"));
+    assert_eq!(next("course-raft-and-paxos"), None);
+    assert_eq!(next("course-lost-disk"), None, "the test follows the course");
 }
 
 /// Returns the texts of each question's answers, and the index of the correct one.
@@ -60,14 +88,17 @@ fn questions(course: &PlayedLesson) -> Vec<(Vec<String>, usize)> {
 
 #[test]
 fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
-    let (path, order) = (learning_path(&Progress::default()), index().skip(1));
-    assert!(path.iter().zip(order).all(|(lesson, entry)| lesson.entry.slug == entry.slug));
-    for (listed, course) in path.iter().zip(course()) {
+    assert!(slugs().into_iter().zip(index().skip(1)).all(|(slug, entry)| slug == entry.slug));
+    let path = learning_path(&Progress::default());
+    for (at, course) in course().iter().enumerate() {
         let tasks = course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
-        let questions = questions(&course);
+        let questions = questions(course);
         assert!(tasks >= 1 && questions.len() >= 3, "{}", course.lesson.slug);
         assert!(questions.iter().all(|(answers, _)| answers.len() >= 3), "{}", course.lesson.slug);
-        assert_eq!(listed.score(&Scores::default()).total as usize, tasks + questions.len());
+        assert!(
+            path.get(at)
+                .is_none_or(|it| it.score(&Scores::default()).total as usize == tasks + questions.len())
+        );
     }
 }
 

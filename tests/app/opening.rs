@@ -91,7 +91,8 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
         home(&state.progress, "").entries().filter(|entry| entry.reading == Some(Reading::Done)).count();
     assert_eq!(
         done,
-        index().count() - learning_path(&state.progress).len(),
+        index().filter(|entry| !entry.slug.starts_with("course-raft-")).count()
+            - learning_path(&state.progress).len(),
         "the course needs its tasks solved"
     );
 }

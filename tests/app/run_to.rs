@@ -362,7 +362,11 @@ fn every_protocol_reaches_its_next_decision_and_phase() {
         let setup = Setup::usual(key).expect("a protocol");
         let choices = Goal::choices(&setup, Terms::Standard);
         let has_phases = choices.iter().any(|(goal, _)| *goal == Goal::Phase);
-        assert_eq!(has_phases, key == "pmmc" || key == "synod" || key.starts_with("attempt"), "{key}");
+        assert_eq!(
+            has_phases,
+            ["pmmc", "synod", "raft"].contains(&key) || key.starts_with("attempt"),
+            "{key}"
+        );
         for (goal, name) in choices {
             if matches!(goal, Goal::Decision | Goal::Phase) {
                 let mut state = open();

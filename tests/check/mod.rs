@@ -20,6 +20,7 @@ mod pmmc_abstraction;
 mod pmmc_linear;
 mod presets;
 mod quorums;
+mod raft;
 mod random;
 mod reach;
 mod refinement;

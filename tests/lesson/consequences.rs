@@ -90,7 +90,7 @@ fn trial_address_opens_its_run() {
             }
         }
     }
-    assert_eq!(trials, 61);
+    assert_eq!(trials, 64);
 }
 
 /// Plays a lesson in which A proposes foo, with `consequence` after the wrong answer.

@@ -44,7 +44,7 @@ fn invalid_front_matter_is_reported_with_position_and_cause() {
     check("---\ntitle: T\nsummary: S\n---\n", "1:1", "Missing front-matter key \"proposers\"");
     let head = |lines: &str| format!("---\ntitle: T\nsummary: S\n{lines}\n---\n## P\n");
     let with = |line: &str| head(&format!("{line}\nproposers: A\nacceptors: a"));
-    check(&with("protocol: raft"), "4:11", "not one of: synod");
+    check(&with("protocol: zab"), "4:11", "not one of: synod");
     check(&with("deck: lamport"), "4:7", "marshall, meling, helwer");
     check(&with("terms: klingon"), "4:8", "standard, marshall");
     check(&with("numbers: roman"), "4:10", "pairs, plain");

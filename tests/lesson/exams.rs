@@ -192,7 +192,7 @@ fn lessons_that_need_the_full_feature_are_marked() {
         let (parsed, source) =
             (format!("{kept:?}"), paxoscope::lesson::BUILT_IN.iter().find(|it| it.0 == lesson.slug));
         let needs_it = ["Claim(", "Wipe(", "Reboot("].iter().any(|variant| parsed.contains(variant))
-            || lesson.setup.key() == "textbook-multi-paxos"
+            || ["textbook-multi-paxos", "raft"].contains(&lesson.setup.key())
             || source.is_some_and(|(_, source)| source.contains("reads: local"));
         assert_eq!(list.contains(&format!("\n{} (full)\n", lesson.slug)), needs_it, "{}", lesson.slug);
     }

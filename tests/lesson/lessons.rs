@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 #[test]
 fn built_in_lessons_pass() {
     let report = report::check(BUILT_IN);
-    assert_eq!(report.text, "151 lessons, 4668 steps, 2496 expectations: all hold");
+    assert_eq!(report.text, "156 lessons, 5214 steps, 2512 expectations: all hold");
     assert!(report.holds);
 }
 
@@ -160,7 +160,7 @@ fn coverage_report_locates_every_scene() {
 fn documentation_examples_pass() {
     let text = concat!(include_str!("../../docs/lessons.md"), include_str!("../../docs/protocols.md"));
     let examples: Vec<_> = text.split("````lesson\n").skip(1).collect();
-    assert_eq!(examples.len(), 12);
+    assert_eq!(examples.len(), 13);
     for example in examples {
         let (source, _) = example.split_once("````").expect("a closing fence");
         let lesson = parse("example", source).unwrap_or_else(|error| panic!("{error}\n{source}"));

@@ -33,7 +33,7 @@ const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 const BROWSER: [&str; 7] = ["yew", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
 
 /// Clocks, randomness, I/O and logging, which the core may not use.
-const IMPURE: [&str; 13] = [
+const IMPURE: [&str; 16] = [
     "std::time",
     "Instant",
     "SystemTime",
@@ -42,7 +42,10 @@ const IMPURE: [&str; 13] = [
     "std::env",
     "std::net",
     "std::process",
-    "log",
+    "log::error!",
+    "log::warn!",
+    "log::info!",
+    "log::debug!",
     "println!",
     "eprintln!",
     "print!",

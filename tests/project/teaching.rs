@@ -74,7 +74,7 @@ fn plans() -> Vec<Vec<Row<'static>>> {
 #[test]
 fn plan_minutes_add_up() {
     let plans = plans();
-    assert_eq!(plans.len(), 5);
+    assert_eq!(plans.len(), 6);
     for plan in plans {
         let ends = std::iter::once(0).chain(plan.iter().map(|row| row.1));
         assert!(plan.iter().zip(ends).all(|(row, end)| row.0 == end && row.1 > row.0), "{plan:?}");

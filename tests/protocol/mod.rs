@@ -7,6 +7,7 @@ mod election;
 mod errata;
 mod ladder;
 mod pmmc;
+mod raft;
 mod registry;
 mod script;
 mod synod;

@@ -123,7 +123,7 @@ fn lessons_show_gaps_and_conflicts_but_not_during_a_question() {
 fn every_cell_links_to_a_step_at_its_node() {
     for_every_step(|slug, history, view| {
         let Some(grid) = grid(history, view, GridWindow::default()) else { return };
-        for row in grid.rows.iter().filter(|row| row.name != "chosen") {
+        for row in grid.rows.iter().filter(|row| !["chosen", "committed"].contains(&row.name.as_str())) {
             for (cell, header) in row.cells.iter().zip(&grid.columns[1..]) {
                 let Some(at) = cell.step else { continue };
                 let node = history.moment(history.line()[at]).step.as_ref().and_then(|step| step.place());

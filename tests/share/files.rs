@@ -158,7 +158,7 @@ fn invalid_files_get_specific_errors() {
     assert_refused("\"paxoscope\": 1", "\"other\": 1", &FileError::NotOurs);
     assert_refused("\"paxoscope\": 1", "\"paxoscope\": 0", &FileError::NotOurs);
     assert_refused("\"paxoscope\": 1", "\"paxoscope\": 2", &FileError::Newer(2));
-    assert_refused("\"protocol\":\"synod\"", "\"protocol\":\"raft\"", &member(None, "protocol", "raft"));
+    assert_refused("\"protocol\":\"synod\"", "\"protocol\":\"zab\"", &member(None, "protocol", "zab"));
     assert_refused("\"cluster\"", "\"clutter\"", &member(None, "cluster", None));
     assert_refused("\"name\":\"A\"", "\"name\":\"\"", &member(None, "name", ""));
     assert_refused("\"name\":\"B\"", "\"name\":\"A\"", &FileError::Cluster(ConfigError::Names));

@@ -213,7 +213,9 @@ fn every_key_of_the_catalogue_is_used() {
     let groups: BTreeSet<String> =
         paxoscope::lesson::starts().map(|start| format!("starts-{}", start.chapter)).collect();
     // The keys of a switch's options are built from the switch and the option.
+    let raft = Setup::usual("raft").expect("a protocol");
     let options: BTreeSet<String> = crate::common::synod_rules()
+        .chain([("votes", raft.cluster().options("votes"))])
         .flat_map(|(key, options)| options.iter().map(move |option| format!("option-switch-{key}-{option}")))
         .collect();
     // Each glossary term has three keys, built from the term's own.
@@ -230,4 +232,15 @@ fn every_key_of_the_catalogue_is_used() {
     };
     let unused: Vec<String> = keys().into_iter().filter(|key| !is_used(key)).collect();
     assert_none(&unused);
+}
+
+/// A misspelt attribute would silently leave the Paxos term in place.
+#[test]
+fn vocabulary_replaces_existing_messages() {
+    let source = include_str!("../../static/text/en/raft.ftl");
+    let vocabulary =
+        source.lines().skip_while(|it| !it.starts_with("vocabulary-")).take_while(|it| !it.is_empty());
+    let names = vocabulary.filter_map(|line| line.strip_prefix("    .")?.split(' ').next());
+    assert!(names.clone().count() > 30);
+    assert_none(&names.filter(|name| !text::has(name)).map(str::to_owned).collect::<Vec<_>>());
 }

@@ -1,5 +1,8 @@
 //! Listing and searching lessons and scenarios.
 
+#[cfg(feature = "full")]
+#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
+pub(crate) mod comparison;
 #[cfg(feature = "ui")]
 pub(crate) mod duel;
 pub(crate) mod home;

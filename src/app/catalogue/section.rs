@@ -14,7 +14,7 @@ pub enum Section {
     Front,
     /// The Learn Paxos course.
     Learn,
-    /// The table that maps the course's terms to Raft's.
+    /// The course's optional part on Raft.
     Raft,
     /// The course's final test, with its seed.
     Test(u32),
@@ -37,6 +37,18 @@ pub enum Section {
     /// The form that writes the student's hand-in file.
     #[doc(hidden)]
     HandIn,
+    /// "Can these Raft logs occur?", with each server's log as typed.
+    #[doc(hidden)]
+    #[cfg(feature = "full")]
+    RaftLogs(Vec<String>),
+    /// A sheet of those problems, with its seed.
+    #[doc(hidden)]
+    #[cfg(feature = "full")]
+    RaftProblems(u32),
+    /// Raft beside Multi-Paxos.
+    #[doc(hidden)]
+    #[cfg(feature = "full")]
+    Compare(super::comparison::ComparedScript),
 }
 
 /// The maximum number of cells parsed, which is enough to report that a table is too large.
@@ -48,6 +60,14 @@ pub(in crate::app) fn segments(hash: &str) -> Vec<&str> {
 
 fn table_segment(cells: &str) -> String {
     escaped(cells).replace("%3A", ":").replace("%2C", ",").replace('.', "%2E")
+}
+
+fn parse_rows(rows: &[&str]) -> Option<Vec<String>> {
+    rows.iter().take(CELLS_MAX).map(|row| Some(unescaped(row)?.replace(',', " "))).collect()
+}
+
+fn with_rows(page: &str, rows: &[String]) -> String {
+    rows.iter().fold(page.to_owned(), |path, row| format!("{path}/{}", table_segment(&row.replace(' ', ","))))
 }
 
 impl Section {
@@ -73,10 +93,15 @@ impl Section {
                     .map(str::to_owned)
                     .collect(),
             ),
-            ["logs", ref rows @ ..] => {
-                let row = |row: &&str| Some(unescaped(row)?.replace(',', " "));
-                Section::Logs(rows.iter().take(CELLS_MAX).map(row).collect::<Option<_>>()?)
+            ["logs", ref rows @ ..] => Section::Logs(parse_rows(rows)?),
+            #[cfg(feature = "full")]
+            ["raft-logs", ref rows @ ..] => Section::RaftLogs(parse_rows(rows)?),
+            #[cfg(feature = "full")]
+            ["raft-problems", ref seed @ ..] => {
+                Section::RaftProblems(seed.first().unwrap_or(&"1").parse().ok()?)
             }
+            #[cfg(feature = "full")]
+            ["compare", ref rest @ ..] => Section::Compare(super::comparison::ComparedScript::parse(rest)?),
             ["problems"] => Section::Problems(1),
             ["problems", seed] => Section::Problems(seed.parse().ok()?),
             ["practice"] => Section::Practice(PracticeRole::Acceptor, 1),
@@ -100,11 +125,29 @@ impl Section {
             Section::Experiments => "#/experiments".to_owned(),
             Section::Reach(cells) if cells.is_empty() => "#/reach".to_owned(),
             Section::Reach(cells) => format!("#/reach/{}", table_segment(&cells.join(","))),
-            Section::Logs(rows) => rows.iter().fold("#/logs".to_owned(), |path, row| {
-                format!("{path}/{}", table_segment(&row.replace(' ', ",")))
-            }),
+            Section::Logs(rows) => with_rows("#/logs", rows),
+            #[cfg(feature = "full")]
+            Section::RaftLogs(rows) => with_rows("#/raft-logs", rows),
+            #[cfg(feature = "full")]
+            Section::RaftProblems(seed) => format!("#/raft-problems/{seed}"),
+            #[cfg(feature = "full")]
+            Section::Compare(script) => script.address(),
             Section::Problems(seed) => format!("#/problems/{seed}"),
             Section::Practice(role, seed) => format!("#/practice/{}/{seed}", role.key()),
+        }
+    }
+
+    /// Whether the section has steps, which the stepping keys move through.
+    pub(crate) fn has_steps(&self) -> bool {
+        self.page_address() != self.address()
+    }
+
+    /// The address without a step. A change of step is no new page.
+    pub(crate) fn page_address(&self) -> String {
+        match self {
+            #[cfg(feature = "full")]
+            Section::Compare(_) => "#/compare".to_owned(),
+            _ => self.address(),
         }
     }
 
@@ -124,6 +167,12 @@ impl Section {
             Section::Reach(_) => "reach-title",
             Section::Logs(_) => "logs-title",
             Section::Problems(_) => "problems-title",
+            #[cfg(feature = "full")]
+            Section::RaftLogs(_) => "terms-title",
+            #[cfg(feature = "full")]
+            Section::RaftProblems(_) => "problems-raft-title",
+            #[cfg(feature = "full")]
+            Section::Compare(_) => "compare-title",
             Section::Practice(..) => "practice-title",
         };
         say(key, &[])

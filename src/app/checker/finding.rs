@@ -36,7 +36,7 @@ pub fn goals(setup: &Setup) -> Vec<(String, String)> {
         (Goal::Breaks(*property).write(), text)
     }));
     if setup.quorums().is_some() {
-        goals.push((Goal::Chosen(None).write(), say("check-goal-chosen", &[])));
+        goals.push((Goal::Chosen(None).write(), setup.say("check-goal-chosen", &[])));
     }
     // If the protocol chooses a single value, each value has a goal that asks whether it can still be chosen.
     for value in setup.cluster().values().into_iter().filter(|_| checks(setup).has_value_goals) {
@@ -65,7 +65,7 @@ pub fn loopless(setup: &Setup) -> Option<String> {
     checks(setup).livelock.err().map(|reason| match reason {
         NoLivelock::FixedOrder => say("check-no-livelock-bank", &[]),
         NoLivelock::OneCoordinator => say("check-no-livelock-commit", &[]),
-        NoLivelock::DrivenByClocks => say("check-no-livelock-election", &[]),
+        NoLivelock::DrivenByClocks => setup.say("check-no-livelock-election", &[]),
         #[cfg(feature = "full")]
         NoLivelock::UnknownCode => say("check-no-livelock-script", &[]),
         NoLivelock::NoQuorums => {

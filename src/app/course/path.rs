@@ -13,6 +13,8 @@ pub enum CoursePart {
     Basics,
     /// What real systems add.
     InPractice,
+    /// From Paxos to Raft. It is optional, and comes after the final test.
+    Raft,
 }
 
 #[derive(Clone, Copy)]
@@ -31,6 +33,10 @@ const fn basics(slug: &'static str, minutes: u32) -> Listing {
 
 const fn in_practice(slug: &'static str, minutes: u32) -> Listing {
     Listing { part: CoursePart::InPractice, ..basics(slug, minutes) }
+}
+
+const fn raft(slug: &'static str, minutes: u32) -> Listing {
+    Listing { part: CoursePart::Raft, ..basics(slug, minutes) }
 }
 
 impl Listing {
@@ -65,6 +71,15 @@ pub(crate) const PATH: &[Listing] = &[
     in_practice("course-local-reads", 8).replacing(&["course-stale-read"]),
     in_practice("course-ordered-reads", 7).replacing(&["course-log-read"]),
     in_practice("course-lost-disk", 7),
+];
+
+/// The optional part. It counts towards neither the course's progress nor a grade.
+pub(crate) const RAFT_PATH: &[Listing] = &[
+    raft("course-raft-elections", 7),
+    raft("course-raft-repair", 8),
+    raft("course-raft-restriction", 7),
+    raft("course-raft-figure-8", 9),
+    raft("course-raft-and-paxos", 8),
 ];
 
 /// A lesson of the Learn Paxos course.
@@ -103,6 +118,16 @@ impl PathLesson {
 impl Catalogue {
     /// Returns the lessons of the course, in order.
     pub fn learning_path(self, progress: &Progress) -> Vec<PathLesson> {
+        self.path(PATH, progress)
+    }
+
+    /// Returns the lessons of the optional part on Raft, in order.
+    #[cfg(feature = "ui")]
+    pub(crate) fn raft_path(self, progress: &Progress) -> Vec<PathLesson> {
+        self.path(RAFT_PATH, progress)
+    }
+
+    fn path(self, listings: &[Listing], progress: &Progress) -> Vec<PathLesson> {
         let lesson = |&Listing { slug, part, minutes, replaces }: &Listing| {
             let mut reached = progress.lessons.get(slug).copied().unwrap_or_default();
             reached.is_done |=
@@ -111,6 +136,6 @@ impl Catalogue {
                 Route::Lesson { slug: slug.to_owned(), stop: if reached.is_done { 0 } else { reached.stop } };
             Some(PathLesson { entry: self.find(slug)?, part, minutes, reading: reading(reached), route })
         };
-        PATH.iter().filter(|listing| self.offers(listing.slug)).filter_map(lesson).collect()
+        listings.iter().filter(|listing| self.offers(listing.slug)).filter_map(lesson).collect()
     }
 }

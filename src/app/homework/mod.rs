@@ -12,7 +12,7 @@ pub use file::{HandIn, HandInError, LabCode};
 pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks};
 pub use student::Student;
 
-use super::course::path::PATH;
+use super::course::path::{PATH, RAFT_PATH};
 use super::{AppState, Download};
 use crate::lesson::{Catalogue, Entry};
 use crate::text::say;
@@ -20,7 +20,7 @@ use crate::text::say;
 impl Catalogue {
     /// Whether the results in a lesson are kept. They are for Learn Paxos and for the site's own course.
     pub(crate) fn is_scored(self, slug: &str) -> bool {
-        PATH.iter().any(|listing| listing.slug == slug) || self.is_in_course(slug)
+        PATH.iter().chain(RAFT_PATH).any(|listing| listing.slug == slug) || self.is_in_course(slug)
     }
 
     /// The lessons that count towards a grade: the site's own course, and then what it offers of Learn Paxos.

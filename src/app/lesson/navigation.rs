@@ -1,6 +1,6 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
-use crate::app::course::path::PATH;
+use crate::app::course::path::{PATH, RAFT_PATH};
 use crate::app::{AppState, Page, Section};
 use crate::lesson::{Catalogue, Entry};
 use crate::share::Route;
@@ -36,6 +36,13 @@ impl AppState {
             return None;
         }
         let slug = &page.course.lesson.slug;
+        // The decks, which follow in the catalogue, start again from the basics.
+        if is_ahead
+            && RAFT_PATH.last().is_some_and(|it| it.slug == slug)
+            && !self.catalogue().is_in_course(slug)
+        {
+            return None;
+        }
         let sequence = sequence_of(self.catalogue(), slug);
         let at = sequence.iter().position(|other| other == slug)?;
         self.catalogue().find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)

@@ -56,7 +56,7 @@ impl Goal {
         match self {
             Goal::Decision => say("goal-decision", &[]),
             Goal::Phase => say("goal-phase", &[]),
-            Goal::Message(kind) => message_goal(notation.terms, *kind),
+            Goal::Message(kind) => message_goal(notation, *kind),
             Goal::PropertyBreaks => say("goal-property", &[]),
             Goal::Predicate(predicate) => predicate.words(notation),
         }
@@ -70,7 +70,7 @@ impl Goal {
             goals.push((Goal::Phase, say("goal-phase", &[])));
         }
         goals.push((Goal::PropertyBreaks, say("goal-property", &[])));
-        let message = |kind| (Goal::Message(kind), message_goal(terms, kind));
+        let message = |kind| (Goal::Message(kind), message_goal(&Notation { setup, terms }, kind));
         goals.extend(setup.cluster().kinds().into_iter().map(message));
         goals
     }
@@ -81,6 +81,6 @@ fn chooses(setup: &Setup) -> bool {
     setup.quorums().is_some() && setup.cluster().speaks_of_choices()
 }
 
-fn message_goal(terms: Terms, kind: MessageKind) -> String {
-    say("goal-message", &[("kind", Arg::from(terms.kind(kind)))])
+fn message_goal(notation: &Notation<'_>, kind: MessageKind) -> String {
+    say("goal-message", &[("kind", Arg::from(notation.kind(kind)))])
 }

@@ -29,12 +29,17 @@ pub(super) const STEP: f32 = 2.0 * LINE + GAP;
 /// The largest share of the screen that text takes from the picture before it continues on another slide.
 const BAND_SHARE_MAX: f32 = 0.3;
 
+/// A log grid with more slots leaves no room for legible cards.
+const SLOTS_BESIDE_STAGE_MAX: usize = 6;
+
 /// The place of the ballot table or log grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum GridPlace {
     Beside,
     Below,
+    /// Instead of the stage.
+    Alone,
 }
 
 /// The layout of a part's slides, or of the sandbox.
@@ -219,6 +224,7 @@ impl Inputs {
             match grid {
                 Some((GridPlace::Beside, format)) => stage.width -= format.size.width,
                 Some((GridPlace::Below, format)) => stage.height -= format.size.height,
+                Some((GridPlace::Alone, _)) => stage = body,
                 None => {}
             }
             let room =
@@ -242,14 +248,24 @@ impl Inputs {
         };
         let formats =
             if self.wants_grid { GridFormat::all(history, &view, lesson.is_none()) } else { Vec::new() };
-        let places = formats.into_iter().flat_map(|it| [(GridPlace::Beside, it), (GridPlace::Below, it)]);
-        let mut grids: Vec<_> = places.map(Some).collect();
+        let is_wide = lesson.is_some() && scene::slots_used(view.world) > SLOTS_BESIDE_STAGE_MAX;
+        let places = |it| grid_places(is_wide, has_round_bar).iter().map(move |&place| Some((place, it)));
+        let mut grids: Vec<_> = formats.into_iter().flat_map(places).collect();
         grids.resize(grids.len().max(1), None);
         let lower = |band: &f32| (*band > least).then(|| (band - LINE).max(least));
         let bands = std::iter::successors(Some(wanted), lower);
         let attempts = bands.flat_map(|band| grids.iter().map(move |&grid| attempt(grid, band)));
         let best = attempts.reduce(|best, next| if next.0 > best.0 { next } else { best });
         best.expect("there is at least one layout").1
+    }
+}
+
+/// Returns the places to try for a table. In a lesson, a wide one replaces the stage, unless a task needs the stage.
+fn grid_places(is_wide: bool, has_task: bool) -> &'static [GridPlace] {
+    match (is_wide, has_task) {
+        (false, _) => &[GridPlace::Beside, GridPlace::Below],
+        (true, false) => &[GridPlace::Alone],
+        (true, true) => &[],
     }
 }
 

@@ -54,6 +54,11 @@ pub struct WordsDraft {
 }
 
 impl WordsDraft {
+    #[cfg(feature = "ui")]
+    pub(crate) fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
     fn of(setup: &Setup) -> Self {
         let mut settings = setup.all_settings();
         // The lab's editor sets these.

@@ -72,6 +72,22 @@ pub enum Property {
     /// No server has executed a request twice. Evaluated on the current state only.
     #[cfg(feature = "full")]
     ExecutedOnce,
+    /// Raft: at most one leader is elected in a term.
+    #[cfg(feature = "full")]
+    ElectionSafety,
+    /// Raft: a leader never overwrites or deletes entries in its log. Evaluated on the current leaders only.
+    #[cfg(feature = "full")]
+    LeaderAppendOnly,
+    /// Raft: two logs that have an entry with the same index and term are identical up to it. Evaluated on the current
+    /// state only.
+    #[cfg(feature = "full")]
+    LogMatching,
+    /// Raft: an entry that is committed in a term is in the logs of the leaders of all higher terms.
+    #[cfg(feature = "full")]
+    LeaderCompleteness,
+    /// Raft: no two servers apply different entries at the same index.
+    #[cfg(feature = "full")]
+    StateMachineSafety,
 }
 
 /// Returns the properties that a cluster must satisfy, under the names that its lecture deck uses.
@@ -116,7 +132,10 @@ impl Property {
             }
             Property::Validity | Property::LearnedIsChosen => votes,
             Property::ExecutedIsChosen | Property::SlotAgreement => votes && has_log,
-            Property::OneValue | Property::SafeProposals => has_ballots,
+            // A protocol with its own terms does not propose values in ballots.
+            Property::OneValue | Property::SafeProposals => {
+                has_ballots && setup.cluster().vocabulary().is_none()
+            }
             Property::PromisesKept => has_ballots && checks(setup).records_promises,
             Property::SameState | Property::ServersAgree | Property::LogsAgree => has_log,
             Property::OneLeader => checks(setup).has_leader,
@@ -128,14 +147,22 @@ impl Property {
             #[cfg(feature = "full")]
             Property::CodeRuns => setup.script().is_some(),
             #[cfg(feature = "full")]
-            Property::ExecutedOnce => properties(setup).contains(&self),
+            Property::ExecutedOnce
+            | Property::ElectionSafety
+            | Property::LeaderAppendOnly
+            | Property::LogMatching
+            | Property::LeaderCompleteness
+            | Property::StateMachineSafety => properties(setup).contains(&self),
         }
     }
 
     /// Whether a violation lasts for the rest of the run. The other properties describe only the current state.
     pub(crate) fn is_permanent(self) -> bool {
         #[cfg(feature = "full")]
-        if matches!(self, Property::CodeRuns | Property::ExecutedOnce) {
+        if matches!(
+            self,
+            Property::CodeRuns | Property::ExecutedOnce | Property::LeaderAppendOnly | Property::LogMatching
+        ) {
             return false;
         }
         !matches!(self, Property::Durability | Property::NonBlocking | Property::OneLeader)
@@ -208,6 +235,10 @@ pub enum Verdict {
     /// This server has executed this request twice.
     #[cfg(feature = "full")]
     ExecutedTwice(NodeId, Value),
+    /// The property is violated. These are the arguments of its description in the text catalogue, `broken-<key>`.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Violated(Vec<(&'static str, crate::protocol::Fact)>),
 }
 
 impl Verdict {
@@ -261,6 +292,12 @@ pub fn judge(property: Property, world: &World) -> Verdict {
         }
         #[cfg(feature = "full")]
         Property::ExecutedOnce => super::protocols::ladder::textbook::executed_once(world),
+        #[cfg(feature = "full")]
+        Property::ElectionSafety
+        | Property::LeaderAppendOnly
+        | Property::LogMatching
+        | Property::LeaderCompleteness
+        | Property::StateMachineSafety => super::protocols::raft::properties::judge(property, world),
     }
 }
 

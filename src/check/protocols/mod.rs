@@ -7,6 +7,8 @@ pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
 #[cfg(feature = "full")]
+pub(crate) mod raft;
+#[cfg(feature = "full")]
 mod script;
 pub(crate) mod synod;
 
@@ -35,16 +37,23 @@ pub(crate) struct Checks<'a> {
     /// Whether "can this value be chosen?" is offered for each configured value.
     pub has_value_goals: bool,
     pub needed_quorum: NeededQuorum,
+    /// How the livelock search identifies states, or why it does not apply.
     pub livelock: Result<&'a dyn Contention, NoLivelock>,
+    /// The state abstraction, if there is one.
     pub reduction: Option<&'a dyn Reducible>,
+    /// Identifies messages that no shortest run delivers. `None` is always sound.
     pub obsolescence: Option<&'a dyn Obsolescence>,
+    /// The result that coverage counts.
     pub milestone: Option<Milestone>,
-    /// Whether a second node can take over as leader or proposer.
+    /// Whether a second node can take over as leader or proposer. If so, a verdict warns when none did.
     pub changes_leader: bool,
+    /// The standard check.
     pub preset: &'a dyn HasPreset,
+    /// The clusters, commands, invariants and assumptions of the random search.
     pub workload: &'a dyn Workload,
     /// `None` if the ballot search does not apply.
     pub ballots: Option<&'a dyn BallotDriver>,
+    /// What counts as outstanding and completed work, for the goal `stuck`.
     pub backlog: &'a dyn Backlog,
     pub experiments: &'static Experiments,
 }
@@ -93,5 +102,7 @@ pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
         Setup::Pmmc(config) => pmmc::checks(config),
         #[cfg(feature = "full")]
         Setup::Script(config) => script::checks(config),
+        #[cfg(feature = "full")]
+        Setup::Raft(config) => raft::checks(config),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::check::properties::invariants::Invariant;
 use crate::check::{Property, properties};
-use crate::protocol::{Member, NodeId, Setup};
+use crate::protocol::{Member, NodeId, Role, Setup, Value};
 use crate::sim::{Event, Step, World};
 
 pub(crate) trait Workload {
@@ -11,6 +11,11 @@ pub(crate) trait Workload {
 
     /// Returns the commands that may be submitted in this state.
     fn commands(&self, world: &World) -> Vec<&'static str>;
+
+    /// Returns the request that an exhaustive search may make to each node. By default, each replica gets its own value.
+    fn direct_requests(&self, setup: &Setup) -> Vec<(NodeId, Value)> {
+        setup.with_role(Role::Replica).zip(setup.cluster().values().into_iter().cloned()).collect()
+    }
 
     /// Returns the properties that the protocol claims under its assumptions.
     fn properties(&self, setup: &Setup) -> Vec<Property> {

@@ -3,7 +3,8 @@
 //! Identical messages to one node count as one move. Deliveries to crashed nodes are skipped, because leaving a message
 //! in flight allows everything that losing it does.
 
-use crate::protocol::{Ballot, NodeId, NodeSet, Role, Setup};
+use crate::check::checks;
+use crate::protocol::{Ballot, NodeId, NodeSet, Setup};
 use crate::sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
@@ -301,16 +302,14 @@ pub(super) fn splits(world: &World) -> Vec<Event> {
     sides.filter(cuts_a_link).map(|sides| Event::Partition(sides.to_vec())).collect()
 }
 
-/// Returns one request per replica, each with a distinct value, for clusters without clients.
+/// Returns the requests that may be made directly to a node, in a cluster without clients.
 fn requests(world: &World) -> Vec<Event> {
     let setup = world.setup();
-    let values = setup.cluster().values();
-    let replicas = setup.with_role(Role::Replica);
-    let candidates = replicas.zip(values).filter(|(id, value)| {
+    let candidates = checks(setup).workload.direct_requests(setup).into_iter().filter(|(id, value)| {
         let node = world.node(*id);
         !world.is_down(*id) && node.takes_requests() && !node.would_repeat(setup, value)
     });
-    candidates.map(|(node, value)| Event::Request(node, value.clone())).collect()
+    candidates.map(|(node, value)| Event::Request(node, value)).collect()
 }
 
 /// Whether an identical older message is in flight, making this one redundant as a move.

@@ -67,6 +67,10 @@ impl Goal {
     pub(in crate::check) fn is_ledger_only(&self) -> bool {
         match self {
             Goal::Chosen(_) => true,
+            #[cfg(feature = "full")]
+            Goal::Breaks(
+                Property::ElectionSafety | Property::LeaderCompleteness | Property::StateMachineSafety,
+            ) => true,
             Goal::Breaks(property) => matches!(
                 property,
                 Property::Agreement
@@ -105,6 +109,12 @@ impl Goal {
             Goal::Breaks(Property::UnanimousCommit) => 0,
             #[cfg(feature = "full")]
             Goal::Breaks(Property::CodeRuns) => node.script().is_some_and(|it| it.error().is_some()).into(),
+            #[cfg(feature = "full")]
+            Goal::Breaks(Property::ExecutedOnce) => fingerprint_of(&node.executed()),
+            #[cfg(feature = "full")]
+            Goal::Breaks(Property::LeaderAppendOnly | Property::LogMatching) => {
+                crate::check::protocols::raft::properties::view(node)
+            }
             // Execution stays visible, because coverage counts it.
             _ if self.is_ledger_only() => fingerprint_of(&node.executed()),
             // Any other goal may read everything.

@@ -79,7 +79,7 @@ impl Traffic {
             return Some(place.error("lesson-never-content", &[("text", text.into())]));
         }
         let args = [
-            ("kind", in_english(|| notation.terms.kind(pattern.kind)).into()),
+            ("kind", in_english(|| notation.kind(pattern.kind)).into()),
             ("from", setup.name(pattern.from).into()),
             ("to", setup.name(pattern.to).into()),
         ];

@@ -17,7 +17,7 @@ use crate::check::{Property, judge, properties};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
 use crate::protocol::saturating_u32;
-use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup};
+use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup, SlotEntry};
 use crate::sim::{Step, World};
 use crate::text::{Notation, Terms, in_english, say};
 
@@ -233,6 +233,11 @@ impl Evidence<'_> {
         // Standard terms also allow ballots written round.server, and all terms allow a state written with σ.
         let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
         let has_value = |field: &Field, text: &str| {
+            if let (FieldKey::Log, FieldValue::Slots(entries)) = (field.key, &field.value)
+                && has_terms(entries, text)
+            {
+                return true;
+            }
             let sigma =
                 matches!(field.value, FieldValue::Sequence(_) | FieldValue::Seen(_)).then_some(Terms::Meling);
             [self.notation.terms].into_iter().chain(dotted).chain(sigma).any(|terms| {
@@ -306,6 +311,14 @@ impl Evidence<'_> {
             }
         })
     }
+}
+
+/// Whether the text lists the terms of a Raft log: `1 1 2`, `112`, `[1, 1, 2]` or `none`.
+fn has_terms(entries: &[SlotEntry], text: &str) -> bool {
+    let terms: Vec<String> = entries.iter().map(|entry| entry.round.round.to_string()).collect();
+    let listed =
+        text.split([' ', ',', '[', ']']).filter(|it| !it.is_empty() && *it != "-" && !means_none(it));
+    listed.eq(terms.iter()) || text == terms.concat() && text.len() == terms.len()
 }
 
 /// Parses the text after `expect`.

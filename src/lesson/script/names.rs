@@ -14,12 +14,16 @@ pub(in crate::lesson) fn field_key(
 ) -> Result<FieldKey, LessonError> {
     let fields = notation.setup.start()[node.index()].fields(notation.setup, node);
     let keys: Vec<FieldKey> = fields.iter().map(|field| field.key).collect();
-    let by_any_deck = |key: &FieldKey| Terms::ALL.iter().any(|(_, terms)| name.is(&terms.field(*key)));
+    let by_any_deck = |key: &FieldKey| {
+        Terms::ALL.iter().any(|&(_, terms)| {
+            name.text.eq_ignore_ascii_case(&Notation { terms, ..*notation }.field_name(*key))
+        })
+    };
     in_english(|| {
         notation.terms.field_named(name.text, &keys).or_else(|| keys.iter().copied().find(by_any_deck))
     })
     .ok_or_else(|| {
-        let known: Vec<String> = in_english(|| fields.iter().map(|f| notation.terms.field(f.key)).collect());
+        let known: Vec<String> = in_english(|| fields.iter().map(|f| notation.field_name(f.key)).collect());
         let node = Arg::from(notation.setup.name(node));
         let args = [("text", name.text.into()), ("node", node), ("fields", known.join(", ").into())];
         name.error("lesson-unknown-field", &args)

@@ -215,7 +215,9 @@ pub(in crate::lesson) fn format_ordinal(nth: usize) -> String {
 /// Parses the name of a message kind, in the deck's terms or the standard ones.
 pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: Span<'_>) -> Result<MessageKind, LessonError> {
     synonyms::kind(notation, name.text).ok_or_else(|| {
-        let kinds = in_english(|| MessageKind::ALL.map(|kind| notation.terms.kind(kind)).join(", "));
+        let kinds = notation.setup.cluster().kinds();
+        let kinds =
+            in_english(|| kinds.iter().map(|&kind| notation.kind(kind)).collect::<Vec<_>>().join(", "));
         name.error("lesson-unknown-kind", &[("text", name.text.into()), ("kinds", kinds.into())])
     })
 }

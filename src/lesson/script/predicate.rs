@@ -8,7 +8,6 @@ use crate::lesson::LessonError;
 use crate::lesson::source::Span;
 use crate::protocol::{Ballot, FieldKey, FieldValue, NodeId, Phase};
 use crate::sim::World;
-use crate::text::Label as _;
 use crate::text::{Notation, Terms, in_english};
 use std::cmp::Ordering;
 
@@ -126,7 +125,7 @@ impl Predicate {
         format!(
             "{}.{} {operator} {}",
             notation.node(self.node),
-            in_english(|| notation.terms.field(self.key)),
+            in_english(|| notation.field_name(self.key)),
             self.text
         )
     }
@@ -233,7 +232,7 @@ fn parse_operand(
             Operand::Count(count.map_err(|_| text.quoting_error("predicate-count"))?)
         }
         FieldValue::Phase(_) => {
-            let label = |phase: Phase| in_english(|| phase.label());
+            let label = |phase: Phase| in_english(|| notation.phase(phase));
             let phase = PHASES.into_iter().find(|phase| label(*phase) == text.text).ok_or_else(|| {
                 let all = PHASES.map(label).join(", ");
                 text.error("predicate-phase", &[("text", text.text.into()), ("phases", all.into())])

@@ -127,7 +127,9 @@ impl Recorder<'_> {
             // Scripts cannot name round 0, so the line asks for the node's next ballot.
             Event::Act(node, Act::Prepare { round: 0 }) => format!("{} prepares", name(*node)),
             Event::Act(node, act) => format!("{} {}", name(*node), self.action_text(world, *node, *act)?),
-            Event::Fire(node, timer) => format!("fire {} {}", timer.key(), name(*node)),
+            Event::Fire(node, timer) => {
+                format!("fire {} {}", self.notation.setup.identifier("timer", timer.key()), name(*node))
+            }
             Event::Crash(node) => format!("crash {}", name(*node)),
             Event::Restart(node) => format!("restart {}", name(*node)),
             #[cfg(feature = "full")]
@@ -154,8 +156,7 @@ impl Recorder<'_> {
             let value = world.node(node).act_value(world.setup(), node, act)?;
             Some(format!("{verb} {value}"))
         };
-        let sends =
-            |kind: MessageKind| Some(format!("sends {}", in_english(|| self.notation.terms.kind(kind))));
+        let sends = |kind: MessageKind| Some(format!("sends {}", in_english(|| self.notation.kind(kind))));
         match act {
             Act::Prepare { round } => Some(format!("prepares {round}")),
             Act::Ask => Some("asks".to_owned()),
@@ -219,7 +220,7 @@ impl Recorder<'_> {
                 self.patterns(first, &route).into_iter().map(move |pattern| (pattern, count))
             });
         // A list is easier to split, so `every` is used only if it covers more.
-        let kind = in_english(|| self.notation.terms.kind(first.message.kind()));
+        let kind = in_english(|| self.notation.kind(first.message.kind()));
         let every = (packets.len() > receivers.len().max(senders.len()))
             .then(|| (format!("every {kind}"), packets.len()));
         let mut lines = every
@@ -233,7 +234,7 @@ impl Recorder<'_> {
     fn patterns(&self, packet: &Packet, route: &str) -> Vec<String> {
         let message = &packet.message;
         let copy = if packet.copy_of.is_some() { "copy " } else { "" };
-        let kind = in_english(|| self.notation.terms.kind(message.kind()));
+        let kind = in_english(|| self.notation.kind(message.kind()));
         let slot = message.index().map(|index| match message.kind() {
             MessageKind::Learn => format!("{index} "),
             _ => format!("slot {index} "),

@@ -44,7 +44,9 @@ pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: &str) -> Option<Mes
         };
         let by =
             |terms: Terms| kinds.iter().copied().find(|&kind| terms.kind(kind).eq_ignore_ascii_case(name));
-        exact
+        let own = kinds.iter().copied().find(|&kind| notation.kind(kind).eq_ignore_ascii_case(name));
+        own.filter(|_| notation.setup.cluster().vocabulary().is_some())
+            .or(exact)
             .or(common)
             .or_else(|| by(notation.terms))
             .or_else(|| Terms::ALL.into_iter().find_map(|(_, terms)| by(terms)))

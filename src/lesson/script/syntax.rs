@@ -133,16 +133,18 @@ fn every(text: Span<'_>) -> Option<Span<'_>> {
 /// Parses `TIMER NODE`, `TIMER NODE, NODE` or `every TIMER`.
 fn fire(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
     if let Some(all) = every(text) {
-        return Ok(vec![Command::FireEvery(timer(all)?)]);
+        return Ok(vec![Command::FireEvery(timer(notation, all)?)]);
     }
     let (word, names) = text.word();
-    let timer = timer(word)?;
+    let timer = timer(notation, word)?;
     each(notation, names, |node| Event::Fire(node, timer))
 }
 
-fn timer(name: Span<'_>) -> Result<Timer, LessonError> {
-    Timer::named(&name.text.to_lowercase()).ok_or_else(|| {
-        let known = Timer::ALL.map(Timer::key).join(", ");
+fn timer(notation: &Notation<'_>, name: Span<'_>) -> Result<Timer, LessonError> {
+    let identifier = |timer: Timer| notation.setup.identifier("timer", timer.key());
+    let own = Timer::ALL.into_iter().find(|&timer| name.is(&identifier(timer)));
+    own.or_else(|| Timer::named(&name.text.to_lowercase())).ok_or_else(|| {
+        let known = Timer::ALL.map(identifier).join(", ");
         name.error("lesson-unknown-timer", &[("text", name.text.into()), ("timers", known.into())])
     })
 }

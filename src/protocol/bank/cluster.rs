@@ -103,4 +103,12 @@ impl Cluster for Config {
     fn options(&self, key: &str) -> &'static [&'static str] {
         if key == "order" { &ORDERS } else { &[] }
     }
+
+    fn first_slot(&self) -> Option<u32> {
+        Some(self.executes_on_arrival().into())
+    }
+
+    fn executes_on_arrival(&self) -> bool {
+        self.order == Order::Arrival
+    }
 }

@@ -1,6 +1,7 @@
 //! A replica of the account.
 
 use super::{Command, Config, Message, Order, Rule};
+use crate::protocol::log_entry::Entry;
 use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Value};
 
 type Context<'a> = crate::protocol::Context<'a, Config>;
@@ -129,5 +130,16 @@ impl crate::protocol::Actor for Replica {
 
     fn executed(&self) -> Option<&Sequence> {
         Some(&self.executed)
+    }
+
+    fn log_entry(&self, ctx: Context<'_>, slot: u32) -> Option<Entry> {
+        if ctx.config.order == Order::Arrival {
+            return Entry::executed(&self.executed, slot);
+        }
+        Some(Entry::decided(slot < self.executed.len(), self.entries.get(slot as usize)?.as_ref()?))
+    }
+
+    fn last_slot(&self) -> u32 {
+        crate::protocol::saturating_u32(self.entries.len()).saturating_sub(1)
     }
 }

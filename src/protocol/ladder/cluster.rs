@@ -270,4 +270,12 @@ impl Cluster for Config {
         let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..]), ("no-ops", &NO_YES[..])]);
         all.find(|(other, _)| *other == key).map_or(&[], |(_, options)| options)
     }
+
+    fn first_slot(&self) -> Option<u32> {
+        Some(1)
+    }
+
+    fn executes_on_arrival(&self) -> bool {
+        !self.keeps_slots()
+    }
 }

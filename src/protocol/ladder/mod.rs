@@ -49,6 +49,7 @@ pub use rule::Rule;
 pub use rungs::Rung;
 pub use server::{Accepted, Learned, Server};
 
+use super::log_entry::{Entry, Status};
 use super::{Act, Ballot, Field, NodeId, NodeSet, Observation, Proposal, Sequence, Timer, Value, store};
 
 /// The context of a ladder node.
@@ -410,5 +411,38 @@ impl super::Actor for Node {
 
     fn executed(&self) -> Option<&Sequence> {
         self.server().map(|server| &server.executed)
+    }
+
+    fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
+        Node::act_value(self, ctx, act)
+    }
+
+    fn log_entry(&self, ctx: Context<'_>, slot: u32) -> Option<Entry> {
+        let server = self.server()?;
+        let accepted = || self.accepted_in(slot).map(Entry::accepted);
+        if !ctx.config.keeps_slots() {
+            Entry::executed(&server.executed, slot).or_else(|| {
+                let queued = server.queue.get(slot.checked_sub(server.executed.len() + 1)? as usize)?;
+                Some(Entry::new(Status::Accepted, &queued.value))
+            })
+        } else if slot <= server.done {
+            // An unsafe rung may overwrite a slot after executing it. Skipped duplicates shift the sequence.
+            let actual =
+                Entry::executed(&server.executed, slot).filter(|_| server.executed.len() == server.done);
+            let held = accepted().filter(|held| actual.as_ref().is_none_or(|it| it.command == held.command));
+            held.map(|held| Entry { status: Status::Executed, ..held }).or(actual)
+        } else {
+            let learned = server.learned_entry(ctx, slot);
+            learned.map(|it| Entry::new(Status::Learned, &it.request.value).at(it.round)).or_else(accepted)
+        }
+    }
+
+    fn last_slot(&self) -> u32 {
+        let queued = |it: &Server| it.executed.len() + super::saturating_u32(it.queue.len());
+        self.server().map_or(0, |it| it.accepted.highest().max(queued(it)))
+    }
+
+    fn last_executed_slot(&self) -> u32 {
+        self.server().map_or(0, |it| it.done.max(it.executed.len()))
     }
 }

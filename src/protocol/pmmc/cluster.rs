@@ -221,4 +221,8 @@ impl Cluster for Config {
     fn options(&self, key: &str) -> &'static [&'static str] {
         key.parse().map_or(&[], Choice::options)
     }
+
+    fn first_slot(&self) -> Option<u32> {
+        Some(self.first_slot)
+    }
 }

@@ -53,6 +53,7 @@ pub use storage::Keeps;
 
 pub use crate::compat::renamed::Office;
 
+use super::log_entry::{Entry, Status};
 use super::synod::Adoption;
 use super::{Act, Ballot, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};
 
@@ -402,6 +403,44 @@ impl super::Actor for Node {
         match self {
             Node::Replica(replica) => Some(&replica.executed),
             _ => None,
+        }
+    }
+
+    fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
+        Node::act_value(self, ctx, act)
+    }
+
+    fn log_entry(&self, _: Context<'_>, slot: u32) -> Option<Entry> {
+        match self {
+            Node::Replica(replica) => match replica.decisions.get(slot) {
+                Some(command) => Some(Entry::decided(slot < replica.slot_out, &command.value)),
+                None => Some(Entry::new(Status::Proposed, &replica.proposals.get(&slot)?.value)),
+            },
+            Node::Leader(leader) => {
+                Some(Entry::new(Status::Proposed, &leader.proposals.get(slot)?.command.value))
+            }
+            Node::Acceptor(_) | Node::Client(_) => self.accepted_in(slot).map(Entry::accepted),
+        }
+    }
+
+    fn last_slot(&self) -> u32 {
+        match self {
+            Node::Replica(it) => it.decisions.end().max(it.slot_in).saturating_sub(1),
+            Node::Leader(it) => it.proposals.end().saturating_sub(1),
+            Node::Acceptor(it) => it.accepted.iter().next_back().map_or(0, |(slot, _)| slot),
+            Node::Client(_) => 0,
+        }
+    }
+
+    fn last_executed_slot(&self) -> u32 {
+        if let Node::Replica(replica) = self { replica.slot_out.saturating_sub(1) } else { 0 }
+    }
+
+    fn has_passed(&self, slot: u32) -> bool {
+        match self {
+            Node::Replica(replica) => slot < replica.slot_out,
+            Node::Acceptor(acceptor) => slot < acceptor.collected,
+            Node::Leader(_) | Node::Client(_) => false,
         }
     }
 }

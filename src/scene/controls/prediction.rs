@@ -133,7 +133,7 @@ fn question_for(world: &World, notation: &Notation<'_>, event: &Event) -> Option
             (!world.is_down(packet.to)).then(|| (packet.to, say("predict-message", &args)))
         }
         Event::Fire(node, timer) => {
-            let timer = notation.terms.say(&format!("timer-{}", timer.key()), &[]);
+            let timer = notation.timer(*timer);
             let args = [("node", Arg::from(notation.node(*node))), ("timer", timer.into())];
             Some((*node, say("predict-timer", &args)))
         }

@@ -66,7 +66,7 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
     let message = if packets.iter().all(|packet| packet.message == member.message) {
         labels(view, &member.message).get(Form::Full).text()
     } else if packets.iter().all(|packet| packet.message.kind() == kind) {
-        view.terms.kind(kind)
+        notation.kind(kind)
     } else {
         say("round-replies", &[])
     };

@@ -206,7 +206,7 @@ impl Scope<'_> {
         let commands: Vec<&str> = executed.iter().map(Value::as_str).collect();
         let args =
             [("node", Arg::from(self.notation().node(node))), ("commands", commands.join(", ").into())];
-        say("diagram-executed", &args)
+        self.notation().say("diagram-executed", &args)
     }
 
     /// Describes the state that a node keeps and loses in the crash at this step.

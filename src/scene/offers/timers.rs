@@ -51,5 +51,5 @@ pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String
         Timer::Timeout if !step.sent.is_empty() => "fire-resend",
         Timer::Timeout => "fire-time-out",
     };
-    say(key, &[])
+    view.setup().say(key, &[])
 }

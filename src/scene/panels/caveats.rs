@@ -8,7 +8,7 @@ use crate::text::Label as _;
 use crate::text::{has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
-const NOT_RULES: [&str; 14] = [
+const NOT_RULES: [&str; 15] = [
     "application",
     "begins",
     "collect",
@@ -23,6 +23,7 @@ const NOT_RULES: [&str; 14] = [
     "rejections",
     "stride",
     "termination",
+    "timeouts",
 ];
 
 /// The options that never break safety, whatever protocol they depart from. `tests/check/matrix.rs` checks them.
@@ -199,21 +200,21 @@ pub fn coverage_words(coverage: &Coverage, setup: &Setup) -> String {
     let has_log = setup.first_slot().is_some();
     let slots = |count: u32| [("slots", count.into())];
     let result = coverage.milestone.map(|milestone| match (milestone, coverage.slots) {
-        (Milestone::Choice, 0) => say("coverage-no-choice", &[]),
-        (Milestone::Choice, count) if has_log => say("coverage-slots", &slots(count)),
-        (Milestone::Choice, _) => say("coverage-choice", &[]),
-        (Milestone::Decision, 0) => say("coverage-no-decision", &[]),
-        (Milestone::Decision, _) => say("coverage-decision", &[]),
-        (Milestone::Execution, 0) => say("coverage-no-execution", &[]),
-        (Milestone::Execution, count) => say("coverage-execution", &slots(count)),
+        (Milestone::Choice, 0) => setup.say("coverage-no-choice", &[]),
+        (Milestone::Choice, count) if has_log => setup.say("coverage-slots", &slots(count)),
+        (Milestone::Choice, _) => setup.say("coverage-choice", &[]),
+        (Milestone::Decision, 0) => setup.say("coverage-no-decision", &[]),
+        (Milestone::Decision, _) => setup.say("coverage-decision", &[]),
+        (Milestone::Execution, 0) => setup.say("coverage-no-execution", &[]),
+        (Milestone::Execution, count) => setup.say("coverage-execution", &slots(count)),
     });
     let change = coverage.can_change_leader.then(|| {
         match (coverage.slots_with_leader_change, checks(setup).has_leader) {
-            (None, true) => say("coverage-no-change", &[]),
-            (None, false) => say("coverage-no-rival", &[]),
-            (Some(count @ 1..), true) if has_log => say("coverage-change-slots", &slots(count)),
-            (Some(_), true) => say("coverage-change", &[]),
-            (Some(_), false) => say("coverage-rival", &[]),
+            (None, true) => setup.say("coverage-no-change", &[]),
+            (None, false) => setup.say("coverage-no-rival", &[]),
+            (Some(count @ 1..), true) if has_log => setup.say("coverage-change-slots", &slots(count)),
+            (Some(_), true) => setup.say("coverage-change", &[]),
+            (Some(_), false) => setup.say("coverage-rival", &[]),
         }
     });
     result.into_iter().chain(change).collect::<Vec<_>>().join(" ")

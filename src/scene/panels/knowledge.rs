@@ -79,7 +79,9 @@ impl Knowledge {
         }
         for choice in world.ledger().chosen.iter() {
             let has_accepted = world.ledger().acceptors_of(setup, choice).contains(knower);
-            if proves_choice(setup, &received, choice, has_accepted.then_some(knower)) {
+            let has_learned =
+                choice.slot.is_some_and(|slot| world.node(knower).knows_decision(setup, knower, slot));
+            if has_learned || proves_choice(setup, &received, choice, has_accepted.then_some(knower)) {
                 known.choices.push(choice.step as usize);
             }
         }

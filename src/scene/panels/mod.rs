@@ -93,7 +93,7 @@ pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
         }
     });
     let timers = view.world.timers().iter().map(|pending| {
-        let timer = pending.timer.label();
+        let timer = notation.timer(pending.timer);
         let args = [("timer", Arg::from(timer)), ("node", notation.node(pending.node).into())];
         TimerRow { label: say("timer-of", &args), event: Event::Fire(pending.node, pending.timer) }
     });
@@ -158,7 +158,7 @@ pub fn message_panel(view: &View<'_>, id: MsgId) -> Option<MessagePanel> {
         (say("message-to", &[]), notation.node(packet.to)),
     ];
     match packet.message.ballot() {
-        Some(ballot) => fields.push((say("message-number", &[]), notation.ballot(ballot))),
+        Some(ballot) => fields.push((notation.say("message-number", &[]), notation.ballot(ballot))),
         None if packet.message.content() == Content::Nothing => {}
         None => fields.push((say("message-says", &[]), notation.content(&packet.message))),
     }

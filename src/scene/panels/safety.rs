@@ -119,14 +119,16 @@ pub fn safety(view: &View<'_>) -> Safety {
 
 /// Summarizes the chosen values or, in a log, the latest choice. Empty for protocols without voting.
 fn chosen_summary(view: &View<'_>) -> String {
-    if let Some(Choice { slot: Some(slot), proposal, .. }) = latest_choice(view.world) {
-        return say(
-            "chosen-in-slot",
-            &[("value", proposal.value.as_str().into()), ("slot", slot.to_string().into())],
-        );
+    let latest = latest_choice(view.world).and_then(|it| Some((it.slot?, it.proposal.value)));
+    let later = latest.as_ref().map_or(1, |(slot, _)| slot + 1)..;
+    let committed =
+        later.map_while(|slot| Some((slot, view.world.ledger().slots.committed(slot)?.1.clone())));
+    if let Some((slot, value)) = committed.last().or(latest) {
+        let args = [("value", value.as_str().into()), ("slot", slot.to_string().into())];
+        return view.setup().say("chosen-in-slot", &args);
     }
     if view.setup().first_slot().is_some() && view.setup().quorums().is_some() {
-        return say("chosen-no-slot", &[]);
+        return view.setup().say("chosen-no-slot", &[]);
     }
     let mut values: Vec<&Value> = Vec::new();
     for choice in view.world.ledger().chosen.iter() {
@@ -198,6 +200,8 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
             "broken-executed-once",
             &[("node", notation.node(*node).into()), ("value", request.as_str().into())],
         ),
+        #[cfg(feature = "full")]
+        Verdict::Violated(facts) => notation.with_facts(&format!("broken-{}", property.key()), facts),
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];
             say(&format!("broken-{}", property.key()), &args)
@@ -374,8 +378,8 @@ fn standstill(view: &View<'_>) -> Option<Standstill> {
     let of = view.setup().quorums()?.voters.len();
     let args = [("have", have.into()), ("need", need.into()), ("of", of.into())];
     Some(Standstill {
-        words: say(&format!("standstill-{cause}"), &args),
-        short: say(&format!("standstill-short-{cause}"), &args),
+        words: view.setup().say(&format!("standstill-{cause}"), &args),
+        short: view.setup().say(&format!("standstill-short-{cause}"), &args),
     })
 }
 

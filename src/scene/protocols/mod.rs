@@ -7,6 +7,8 @@ pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
 #[cfg(feature = "full")]
+pub(crate) mod raft;
+#[cfg(feature = "full")]
 mod script;
 pub(crate) mod synod;
 
@@ -28,7 +30,25 @@ pub(crate) trait Depiction {
 
     /// Returns the reason why the node refused a message, if this rule is a refusal.
     fn refusal(&self, rule: &Rule) -> Option<Refusal>;
+
+    #[cfg(feature = "ui")]
+    fn rule_card(&self) -> RuleCard {
+        PAXOS_RULES
+    }
 }
+
+/// The catalogue key of each section of the rules card, with the attributes that hold its rules.
+#[cfg(feature = "ui")]
+pub(crate) type RuleCard = &'static [(&'static str, &'static [&'static str])];
+
+#[cfg(feature = "ui")]
+pub(crate) const PAXOS_RULES: RuleCard = &[
+    ("rulecard-proposer", &["prepare", "propose"]),
+    ("rulecard-acceptor", &["promise", "accept", "refuse"]),
+    ("rulecard-learner", &["chosen"]),
+    ("rulecard-storage", &["acceptor", "proposer"]),
+    ("rulecard-log", &["prepare", "repair", "execute", "commit"]),
+];
 
 pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
     match setup {
@@ -41,6 +61,8 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
         Setup::Pmmc(config) => config,
         #[cfg(feature = "full")]
         Setup::Script(config) => config,
+        #[cfg(feature = "full")]
+        Setup::Raft(config) => config,
     }
 }
 
@@ -82,6 +104,8 @@ pub(crate) enum LogStyle {
     Rounds,
     /// Entries are coloured in the order of the requests.
     Requests,
+    /// Entries are labelled and coloured by their term, and a log has no gaps.
+    Terms,
 }
 
 /// The width of the text on a wide and on a narrow card, and the number of lines below the name.

@@ -2,7 +2,7 @@
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
 use crate::scene::fields::{FieldRow, field_rows};
-use crate::scene::protocols::depiction;
+use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::{View, node_slot, owner_slot, value_slot};
 use crate::text::Label as _;
 use crate::text::say;
@@ -92,14 +92,15 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     // In a log, only the latest choice is marked.
     let choices =
         world.ledger().chosen.iter().rev().enumerate().take_while(|(age, it)| *age == 0 || it.slot.is_none());
-    let chose =
-        choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && !view.is_secret);
+    // In Raft's grid a check mark has another meaning.
+    let is_marked = !view.is_secret && depiction(view.setup()).style().entries != Some(LogStyle::Terms);
+    let chose = choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && is_marked);
     let name = notation.node(node);
     let state = field_rows(&notation, world, node).iter().map(FieldRow::text).collect::<Vec<_>>().join(", ");
     let is_down = world.is_down(node);
     let mut state = if is_down { say("card-down", &[]) } else { state };
     if chose.is_some() {
-        state = format!("{state}. {}", say("card-chose", &[]));
+        state = format!("{state}. {}", notation.say("card-chose", &[]));
     }
     let role_name = role.label();
     let spoken = say(
@@ -178,6 +179,6 @@ impl CardBuilder<'_> {
     }
 
     pub(crate) fn label(&self, key: &str) -> String {
-        self.view.terms.say(key, &[])
+        self.view.notation().say(key, &[])
     }
 }

@@ -113,7 +113,7 @@ impl Labels {
 
 pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
     let notation = view.notation();
-    let kind = view.terms.kind(message.kind());
+    let kind = notation.kind(message.kind());
     let row = |words: &[&str], value: Option<&Value>| {
         let words: Vec<&str> = words.iter().copied().filter(|word| !word.is_empty()).collect();
         LabelRow { text: words.join(" "), value: value.map(|value| pill(view, value)) }
@@ -150,6 +150,7 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         [whole.clone(), whole, vec![head]]
     };
     let [full, stacked, short] = match message.content() {
+        _ if !message.details().is_empty() => with_details(view, message, &row(&[&kind], message.request())),
         Content::Number(_) if message.commit_index().is_some() => in_log(None),
         Content::Number(_) | Content::Report(_, None) => simple(&ballot, None),
         Content::Proposal(proposal) => simple(&ballot, Some(&proposal.value)),
@@ -193,6 +194,16 @@ fn with_places(view: &View<'_>, message: &Message, head: &LabelRow) -> [Vec<Labe
     // A heartbeat has nothing else to say.
     let essential = commit.clone().filter(|_| head.value.is_none());
     [under(vec![places.join(" · ")], commit.clone()), under(places, commit), under(Vec::new(), essential)]
+}
+
+/// Returns the forms of a message with details: all of them, two to a row, or the first two, or none.
+fn with_details(view: &View<'_>, message: &Message, head: &LabelRow) -> [Vec<LabelRow>; 3] {
+    let details = view.notation().places(message);
+    let under = |details: &[String], per_row| {
+        let rows = details.chunks(per_row).map(|row| LabelRow { text: row.join(" · "), value: None });
+        [head.clone()].into_iter().chain(rows).collect()
+    };
+    [under(&details, 2), under(&details[..details.len().min(2)], 1), vec![head.clone()]]
 }
 
 /// Returns the forms of a promise that reports several votes: a row for each of the last ones, or only their slots.

@@ -7,9 +7,9 @@ use super::frame::Frame;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
-use crate::protocol::NodeId;
+use crate::protocol::{NodeId, Timer};
 use crate::scene::{View, value_slot};
-use crate::sim::Event;
+use crate::sim::{Event, World};
 use crate::text::say;
 
 /// A node's card and its position.
@@ -26,6 +26,15 @@ pub struct NodeLayout {
     pub refusal: Option<RefusalTag>,
     /// What the current step did to the node.
     pub effect: Option<Effect>,
+    pub(crate) countdown: Option<Countdown>,
+}
+
+/// The time left on a node's election timer, in percent of the longest timeout.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Countdown {
+    pub now: u32,
+    /// The time left just before the next step, which may follow a quiet spell.
+    pub next: u32,
 }
 
 impl NodeLayout {
@@ -79,9 +88,18 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),
+            countdown: countdown(view.world, node),
         }
     };
     view.shown().map(layout).collect()
+}
+
+fn countdown(world: &World, node: NodeId) -> Option<Countdown> {
+    let longest = *world.setup().cluster().duration(Timer::Detector)?.end();
+    let left =
+        world.time_left(*world.timers().iter().find(|it| (it.node, it.timer) == (node, Timer::Detector))?)?;
+    let wait = world.next_timeout().filter(|_| world.is_quiet()).map_or(0, |(_, wait)| wait);
+    Some(Countdown { now: 100 * left / longest, next: 100 * (left - wait) / longest })
 }
 
 fn spoken(ReportLine { line, wins }: &ReportLine) -> String {

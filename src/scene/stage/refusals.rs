@@ -21,6 +21,9 @@ pub(crate) enum Refusal {
     /// A student's code did nothing, for a reason that only the student knows.
     #[cfg(feature = "full")]
     Unexplained,
+    /// The catalogue words the reason under `refusal-<rule>`, with the rule's arguments.
+    #[cfg(feature = "full")]
+    Explained,
 }
 
 /// Whether ignoring a message denies its sender anything.
@@ -72,6 +75,11 @@ pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag
             Refusal::NotAdopted => ("refusal-not-adopted", Severity::Refused),
             #[cfg(feature = "full")]
             Refusal::Unexplained => ("refusal-ignored", Severity::Harmless),
+            #[cfg(feature = "full")]
+            Refusal::Explained => {
+                let text = notation.with_facts(&format!("refusal-{}", rule.key()), &rule.facts());
+                return Some(RefusalTag { text, severity: Severity::Refused });
+            }
         };
         Some(RefusalTag { text: say(key, &[]), severity })
     })

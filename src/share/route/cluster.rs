@@ -202,7 +202,7 @@ mod tests {
         let value =
             |setting: &str, value: &str| ClusterError::Value { setting: setting.into(), value: value.into() };
         for (query, error) in [
-            ("protocol=raft", ClusterError::Protocol("raft".to_owned())),
+            ("protocol=zab", ClusterError::Protocol("zab".to_owned())),
             ("acceptors=0", ClusterError::Config(ConfigError::Acceptors(0))),
             ("acceptors=10", ClusterError::Config(ConfigError::Acceptors(10))),
             ("acceptors=1000000000", value("acceptors", "1000000000")),

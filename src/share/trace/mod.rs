@@ -6,7 +6,7 @@ use super::Run;
 use super::file::header;
 use super::file::json::compact;
 use super::file::schema::write_event;
-use crate::protocol::{Ballot, Content, NodeId, Proposal, Set, Setup};
+use crate::protocol::{Ballot, Content, Fact, NodeId, Proposal, Set, Setup};
 use crate::sim::{Causality, Event, Packet, Step};
 use crate::text::Notation;
 use serde_json::{Value as Json, json};
@@ -95,7 +95,7 @@ pub(super) fn packet_json(setup: &Setup, packet: &Packet) -> Json {
     let message = &packet.message;
     let mut json = json!({
         "id": packet.id.0,
-        "kind": message.kind().key(),
+        "kind": setup.identifier("kind", message.kind().key()),
         "from": setup.name(packet.from),
         "to": setup.name(packet.to),
         "number": ballot_json(setup, message.ballot().unwrap_or(Ballot::UNNUMBERED)),
@@ -113,6 +113,17 @@ pub(super) fn packet_json(setup: &Setup, packet: &Packet) -> Json {
             json["value"] = json!(value.as_str());
         }
         _ => {}
+    }
+    // All messages of a protocol need the same members, because a set's elements share one type.
+    if setup.cluster().vocabulary().is_some() {
+        let details = message.details();
+        let facts = details.iter().flat_map(|detail| detail.facts.iter().map(move |fact| (detail.key, fact)));
+        let number = |(key, (name, fact)): (&str, &(&str, Fact))| match fact {
+            Fact::Count(count) => Some(json!([format!("{key}.{name}"), count])),
+            _ => None,
+        };
+        json["details"] = json!({ "#map": facts.filter_map(number).collect::<Json>() });
+        json["command"] = option_json(message.request().map(|command| json!(command.as_str())));
     }
     json
 }

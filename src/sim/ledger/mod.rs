@@ -6,9 +6,12 @@
 
 pub(super) mod issued;
 pub(super) mod slots;
+#[cfg(feature = "full")]
+mod terms;
 
 use crate::protocol::{
-    Ballot, Chunks, Map, NodeId, NodeSet, Observation, Outcome, Proposal, Role, Sequence, Set, Setup, Value,
+    Ballot, Chunks, Map, Node, NodeId, NodeSet, Observation, Outcome, Proposal, Role, Sequence, Set, Setup,
+    Value,
 };
 use issued::{Issued, breaches};
 use slots::SlotBook;
@@ -169,8 +172,27 @@ impl Ledger {
             .map(|decision| decision.node)
     }
 
-    /// Records a node's observation at the given step.
-    pub(super) fn record(&mut self, setup: &Setup, node: NodeId, step: u32, observation: Observation) {
+    /// Records the observations of one handler call. `state` is the node's state after it.
+    #[cfg_attr(not(feature = "full"), expect(unused_variables, reason = "only Raft's record reads it"))]
+    pub(super) fn record_all(
+        &mut self,
+        setup: &Setup,
+        (node, state): (NodeId, &Node),
+        step: u32,
+        observations: Vec<Observation>,
+    ) {
+        for observation in observations {
+            #[cfg(feature = "full")]
+            if let Node::Raft(crate::protocol::raft::Node::Server(server)) = state {
+                self.record(setup, node, step, observation.clone());
+                self.slots.record_raft(node, server, &observation);
+                continue;
+            }
+            self.record(setup, node, step, observation);
+        }
+    }
+
+    fn record(&mut self, setup: &Setup, node: NodeId, step: u32, observation: Observation) {
         match observation {
             Observation::Proposed(value) => {
                 if !self.proposed.contains(&value) {

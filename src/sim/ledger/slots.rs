@@ -18,6 +18,8 @@ pub struct SlotBook {
     pub premature: Option<(NodeId, Value)>,
     /// The slot of each node's latest acceptance.
     pub latest: Map<NodeId, u32>,
+    #[cfg(feature = "full")]
+    pub(crate) terms: super::terms::TermBook,
 }
 
 /// The proposals and acceptances for one slot.
@@ -53,6 +55,18 @@ impl SlotBook {
     /// Returns the records of all slots, in order, up to the highest slot with a proposal.
     pub fn pages(&self) -> impl Iterator<Item = &SlotPage> {
         self.slots.iter()
+    }
+
+    /// Returns the term and command that Raft has committed at an index. With a wrong commit rule, they need not be chosen.
+    #[cfg_attr(
+        not(feature = "full"),
+        expect(unused_variables, clippy::unused_self, reason = "Raft needs `full`")
+    )]
+    pub(crate) fn committed(&self, index: u32) -> Option<(u32, &Value)> {
+        #[cfg(feature = "full")]
+        return self.terms.committed(index).map(|entry| (entry.term, &entry.command));
+        #[cfg(not(feature = "full"))]
+        None
     }
 
     /// Returns a mutable reference to the proposals issued for a slot.

@@ -32,13 +32,20 @@ impl Schedule {
     /// Returns the next event for this state, or `None` if there is nothing left to do.
     pub fn next(&self, world: &World) -> Option<Event> {
         match self {
-            Schedule::InOrder => in_order(world),
-            Schedule::Synchronous => synchronous(world),
-            Schedule::RoundRobin => round_robin(world),
+            Schedule::InOrder => due_timer(world).or_else(|| in_order(world)),
+            Schedule::Synchronous => due_timer(world).or_else(|| synchronous(world)),
+            Schedule::RoundRobin => due_timer(world).or_else(|| round_robin(world)),
             Schedule::Random(random) => random.next(world),
             Schedule::Duel => duel::next(world),
         }
     }
+}
+
+/// Returns the timeout of a countdown that has run out, once the current round's messages have arrived.
+fn due_timer(world: &World) -> Option<Event> {
+    let (pending, left) = world.next_timeout()?;
+    let is_round_over = || !world.in_flight().iter().any(|it| !it.is_held && world.is_in_round(it.id));
+    (left == 0 && is_round_over()).then_some(Event::Fire(pending.node, pending.timer))
 }
 
 fn in_order(world: &World) -> Option<Event> {
@@ -50,8 +57,12 @@ fn in_order(world: &World) -> Option<Event> {
 }
 
 /// Returns the first timeout. Fault-free schedulers fire timers only when nothing else can happen, a failure detector
-/// only if its suspicion is correct, and a Multi-Paxos leader's heartbeat only if it has news.
+/// only if its suspicion is correct, and a Multi-Paxos leader's heartbeat only if it has news. Timers that count down
+/// fire in the order in which they run out.
 fn first_timer(world: &World) -> Option<Event> {
+    if let Some((pending, _)) = world.next_timeout() {
+        return Some(Event::Fire(pending.node, pending.timer));
+    }
     let is_accurate = |node: NodeId| {
         let is_cut = |other: NodeId| world.cuts().contains(&Link::new(node, other));
         let up =
@@ -69,11 +80,18 @@ fn first_timer(world: &World) -> Option<Event> {
     due.next().map(|pending| Event::Fire(pending.node, pending.timer))
 }
 
-/// Whether a Multi-Paxos leader's heartbeat would tell a server about its ballot or a chosen slot. Returns `None` for
-/// other nodes.
+/// Whether a leader's heartbeat would tell a server about its ballot or its log. Returns `None` if the protocol's
+/// heartbeats carry neither.
 fn has_news(world: &World, leader: NodeId) -> Option<bool> {
-    let (config, server) = (world.setup().textbook()?, world.node(leader).server()?);
     let is_reached = |&it: &NodeId| !world.is_down(it) && !world.cuts().contains(&Link::new(leader, it));
+    if world.is_timed() {
+        let progress = |id| {
+            let node = world.node(id);
+            (node.promised().map(|it| it.round), node.last_executed_slot(), node.last_slot())
+        };
+        return Some(world.setup().proposers().filter(is_reached).any(|it| progress(it) < progress(leader)));
+    }
+    let (config, server) = (world.setup().textbook()?, world.node(leader).server()?);
     let is_behind = |id: NodeId| {
         let other = world.node(id).server().filter(|it| !it.has_retired(Context { config, me: id }));
         other.is_some_and(|it| (it.round, it.commit_index()) < (server.round, server.commit_index()))
@@ -108,8 +126,10 @@ fn round_robin(world: &World) -> Option<Event> {
 }
 
 /// Returns the steps that nodes take spontaneously: those that their state requires, and the first prepare of a
-/// proposer that has a value. Later prepares are left to timers and the user.
+/// proposer that has a value. Later prepares are left to timers and the user. If timers count down, nothing happens
+/// spontaneously until they have produced a leader.
 pub(super) fn spontaneous(world: &World) -> impl Iterator<Item = Event> + '_ {
-    let up = world.setup().nodes().filter(|&node| !world.is_down(node));
+    let awaits_election = world.is_timed() && world.leaders().is_empty();
+    let up = world.setup().nodes().filter(move |&node| !world.is_down(node) && !awaits_election);
     up.filter_map(|node| world.node(node).wish(world.setup(), node).map(|act| Event::Act(node, act)))
 }

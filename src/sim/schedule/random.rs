@@ -244,6 +244,11 @@ impl SeededRng {
         Self::stream(seed, 3, 0)
     }
 
+    /// Returns the random source for the duration of a timer that a node sets at this step.
+    pub(crate) fn for_timer(node: NodeId, step: u32) -> Self {
+        Self::stream(node.0.into(), 4, step)
+    }
+
     pub(crate) fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
         range.start() + self.below(range.end() + 1 - range.start()).expect("the range is not empty")
     }

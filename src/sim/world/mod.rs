@@ -8,6 +8,7 @@ pub(super) mod divergence;
 pub(super) mod enabled;
 pub(super) mod fingerprint;
 
+mod clock;
 mod parts;
 
 pub use parts::Parts;
@@ -21,6 +22,7 @@ use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
     TimerChange,
 };
+use clock::Clock;
 use std::rc::Rc;
 
 /// The state of a cluster at one moment. Clones share the nodes and messages.
@@ -36,6 +38,7 @@ pub struct World {
     steps: u32,
     messages_sent: u32,
     turn: Turn,
+    clock: Clock,
     costs: CostBook,
     ledger: Rc<Ledger>,
     divergence: Divergence,
@@ -85,6 +88,7 @@ impl World {
             steps: 0,
             messages_sent: 0,
             turn: Turn::default(),
+            clock: Clock::default(),
             costs: CostBook::default(),
             ledger: Rc::default(),
             divergence: Divergence::default(),
@@ -242,7 +246,9 @@ impl World {
         self.check(event)?;
         self.steps += 1;
         let receiver = event.message().and_then(|id| self.packet(id)).map(|packet| packet.to);
+        let round = self.turn.round;
         self.turn.record(event, receiver, MsgId(self.messages_sent));
+        self.advance_clock(event, self.turn.round > round);
         let mut step = Step::of(event.clone());
         let chosen_before = self.ledger.chosen.len();
         match event {
@@ -396,13 +402,17 @@ impl World {
             self.timers.retain(|t| (t.node, t.timer) != (node, timer));
             if matches!(change, TimerChange::Set(_)) {
                 self.timers.push(PendingTimer { node, timer, set_at: self.steps });
+                self.start_countdown(node, timer);
             }
         }
         if !effects.observations.is_empty() {
-            let ledger = Rc::make_mut(&mut self.ledger);
-            for observation in effects.observations {
-                ledger.record(&self.setup, node, self.steps, observation);
-            }
+            let observer = (node, &*self.nodes[node.index()]);
+            Rc::make_mut(&mut self.ledger).record_all(
+                &self.setup,
+                observer,
+                self.steps,
+                effects.observations,
+            );
         }
     }
 

@@ -1,6 +1,6 @@
 //! Splits a `World` into parts and reassembles it, so that the model checker can share parts between states.
 
-use super::{Packet, PendingTimer, World};
+use super::{Clock, Packet, PendingTimer, World};
 use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
 use crate::sim::analysis::costs::CostBook;
 use crate::sim::schedule::turn::Turn;
@@ -44,6 +44,7 @@ impl World {
             steps,
             messages_sent,
             turn,
+            clock: Clock::default(),
             costs,
             ledger,
             divergence: Divergence::default(),

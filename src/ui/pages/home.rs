@@ -130,6 +130,7 @@ fn activities() -> Html {
                     { tile(write_route(&first_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
                     { section(Section::Scenarios, "home-scenarios") }
                     { tile(Location::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
+                    if cfg!(feature = "full") { { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") } }
                 </div>
             </section>
             <section>

@@ -1,4 +1,4 @@
-//! The Learn Paxos course, and the table that maps its terms to Raft's.
+//! The Learn Paxos course, and its optional part on Raft.
 
 use super::{catalogue::reading_keys, section::link};
 use crate::app::{
@@ -72,6 +72,7 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                 if is_own_page {
                     { leaf("h2", "", localized("lab-title")) }
                     { lab_stages(record.lab) }
+                    { raft_lessons(record) }
                 }
             </div>
             <p class="starts">
@@ -141,6 +142,7 @@ fn part_key(part: CoursePart) -> &'static str {
     match part {
         CoursePart::Basics => "learn-part-basics",
         CoursePart::InPractice => "learn-part-practice",
+        CoursePart::Raft => "learn-part-raft",
     }
 }
 
@@ -188,7 +190,35 @@ fn lesson(number: u32, lesson: &PathLesson, score: Score, has_summary: bool) -> 
     }
 }
 
-pub fn raft() -> Html {
+/// Renders the optional part, if the site offers it.
+fn raft_lessons(record: Record<'_>) -> Html {
+    let path = site_catalogue().raft_path(record.progress);
+    let score = |it: &PathLesson| {
+        if it.is_scored(record.scores) { it.score(record.scores) } else { Score::default() }
+    };
+    html! {
+        if !path.is_empty() {
+            { leaf("h2", "", localized(part_key(CoursePart::Raft))) }
+            <ol>{ for (1..).zip(&path).map(|(number, it)| lesson(number, it, score(it), true)) }</ol>
+        }
+    }
+}
+
+/// Renders the links to the other pages on Raft.
+fn raft_links() -> Html {
+    #[cfg(feature = "full")]
+    return html! {
+        <>
+            <a class="button solid" href="#/compare">{ localized("compare-title") }</a>
+            <a class="button line" href="#/sandbox?protocol=raft">{ localized("raft-sandbox") }</a>
+            { link(&Section::RaftLogs(Vec::new())) }
+        </>
+    };
+    #[cfg(not(feature = "full"))]
+    Html::default()
+}
+
+pub fn raft(record: Record<'_>) -> Html {
     const ROWS: [&str; 7] = [
         "raft-ballot",
         "raft-slot",
@@ -201,6 +231,8 @@ pub fn raft() -> Html {
     html! {
         <>
             <p class="lead">{ localized("raft-lead") }</p>
+            <div class="deck path">{ raft_lessons(record) }</div>
+            <p class="starts">{ raft_links() }</p>
             <table class="plain-table">
                 <thead><tr><th scope="col">{ "Multi-Paxos" }</th><th scope="col">{ "Raft" }</th></tr></thead>
                 <tbody>

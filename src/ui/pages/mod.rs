@@ -2,6 +2,8 @@
 
 pub mod catalogue;
 pub mod challenges;
+#[cfg(feature = "full")]
+mod compare;
 mod exam;
 pub mod glossary;
 pub mod hand_in;

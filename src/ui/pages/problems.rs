@@ -2,7 +2,7 @@
 
 use crate::app::Section;
 use crate::check::{LogTable, VoteTable, log_problems, problem_sheet};
-use crate::scene::reach_view;
+use crate::scene::{ReachView, reach_view};
 use crate::text::{node_label, say};
 use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::{url, window};
@@ -23,21 +23,57 @@ pub fn ProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
     html! {
         <div class="problems">
             <p class="lead">{ say("problems-lead", &[("seed", seed.to_string().into())]) }</p>
-            <p class="actions">
-                { button("solid", localized("problems-print"), Callback::from(|_| drop(window().print()))) }
-                <a class="button line" href={Section::Problems(seed.wrapping_add(1)).address()}>{ localized("problems-next") }</a>
-            </p>
+            { actions(&Section::Problems(seed.wrapping_add(1))) }
             <ol>{ for tables.iter().map(|table| html! { <li>{ vote_table(table) }</li> }) }</ol>
             <p>{ localized("problems-logs") }</p>
             <ol start={(tables.len() + 1).to_string()}>{ for logs.iter().map(|table| html! { <li>{ log_table(table) }</li> }) }</ol>
             <details>
                 <summary>{ localized("problems-key") }</summary>
                 <ol>
-                    { for tables.iter().map(|table| answer(&table.to_string(), &Section::Reach(cells(table)))) }
-                    { for logs.iter().map(|table| answer(&table.to_string(), &Section::Logs(rows(table)))) }
+                    { for tables.iter().map(|table| answer(reach_view(&table.to_string()), &Section::Reach(cells(table)))) }
+                    { for logs.iter().map(|table| answer(reach_view(&table.to_string()), &Section::Logs(rows(table)))) }
                 </ol>
             </details>
         </div>
+    }
+}
+
+#[cfg(feature = "full")]
+#[component]
+pub fn RaftProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
+    use crate::check::raft_reach::{TermTable, raft_problems};
+    use_language();
+    let tables = use_memo(seed, |&seed| raft_problems(seed));
+    let problem = |table: &TermTable| {
+        let length = table.logs.iter().map(Vec::len).max().unwrap_or(0);
+        let row = |log: &Vec<u32>| {
+            (0..length).map(|at| log.get(at).map(u32::to_string).unwrap_or_default()).collect()
+        };
+        html! { <li>{ server_table(&table.logs.iter().map(row).collect::<Vec<_>>(), |index| index.to_string()) }</li> }
+    };
+    let solution = |table: &TermTable| {
+        let page = Section::RaftLogs(table.logs.iter().map(|log| TermTable::write_log(log)).collect());
+        answer(crate::scene::raft_reach_view(&table.to_string()), &page)
+    };
+    html! {
+        <div class="problems">
+            <p class="lead">{ say("problems-terms", &[("seed", seed.to_string().into())]) }</p>
+            { actions(&Section::RaftProblems(seed.wrapping_add(1))) }
+            <ol>{ for tables.iter().map(problem) }</ol>
+            <details>
+                <summary>{ localized("problems-key") }</summary>
+                <ol>{ for tables.iter().map(solution) }</ol>
+            </details>
+        </div>
+    }
+}
+
+fn actions(next: &Section) -> Html {
+    html! {
+        <p class="actions">
+            { button("solid", localized("problems-print"), Callback::from(|_| drop(window().print()))) }
+            <a class="button line" href={next.address()}>{ localized("problems-next") }</a>
+        </p>
     }
 }
 
@@ -55,13 +91,15 @@ pub fn vote_table(table: &VoteTable) -> Html {
 }
 
 pub fn log_table(table: &LogTable) -> Html {
-    let rows = table.cells();
-    let slot = |slot: usize| say("grid-slot", &[("slot", slot.to_string().into())]);
+    server_table(&table.cells(), |slot| say("grid-slot", &[("slot", slot.to_string().into())]))
+}
+
+fn server_table(rows: &[Vec<String>], header: fn(usize) -> String) -> Html {
     html! {
         <table class="plain-table">
-            <thead><tr><td></td>for number in 1..=rows[0].len() { <th scope="col">{ slot(number) }</th> }</tr></thead>
+            <thead><tr><td></td>for number in 1..=rows[0].len() { <th scope="col">{ header(number) }</th> }</tr></thead>
             <tbody>
-                for (number, row) in (1..).zip(&rows) {
+                for (number, row) in (1..).zip(rows) {
                     <tr><th scope="row">{ node_label(&format!("S{number}")) }</th>for cell in row { <td>{ cell }</td> }</tr>
                 }
             </tbody>
@@ -69,8 +107,8 @@ pub fn log_table(table: &LogTable) -> Html {
     }
 }
 
-fn answer(table: &str, page: &Section) -> Html {
-    let view = reach_view(table).expect("every table on a sheet is decidable");
+fn answer(view: Result<ReachView, String>, page: &Section) -> Html {
+    let view = view.expect("every table on a sheet is decidable");
     let address = url::address_without_hash() + &page.address();
     html! {
         <li>

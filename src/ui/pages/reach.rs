@@ -1,4 +1,4 @@
-//! "Can this state happen?" and "Can these logs occur?": a form for the acceptors' last votes, and the answer.
+//! "Can this state happen?" and "Can these logs occur?": a form for each node's last votes or log, and the answer.
 
 use super::section::link;
 use crate::app::{Location, Navigation, Section};
@@ -14,25 +14,86 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// What the form asks about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum TableKind {
+    Votes,
+    Logs,
+    #[cfg(feature = "full")]
+    Terms,
+}
+
+impl TableKind {
+    const ALL: &[Self] = &[
+        Self::Votes,
+        Self::Logs,
+        #[cfg(feature = "full")]
+        Self::Terms,
+    ];
+
+    fn answer(self, cells: &[String]) -> Result<ReachView, String> {
+        match self {
+            Self::Votes => reach_view(&cells.join(" ")),
+            Self::Logs => reach_view(&cells.join(" / ")),
+            // The last separator keeps a single log with spaces in one piece.
+            #[cfg(feature = "full")]
+            Self::Terms => crate::scene::raft_reach_view(&(cells.join(";") + ";")),
+        }
+    }
+
+    /// Returns the page that answers the question for these typed fields.
+    fn section(self, typed: &[String]) -> Section {
+        let typed = typed.iter().map(|it| it.trim());
+        match self {
+            Self::Votes => Section::Reach(typed.map(cell).collect()),
+            Self::Logs => Section::Logs(typed.map(LogTable::normalized_row).collect()),
+            #[cfg(feature = "full")]
+            Self::Terms => {
+                Section::RaftLogs(typed.map(|it| if it.is_empty() { "-" } else { it }.to_owned()).collect())
+            }
+        }
+    }
+
+    /// Returns the key of the introduction, an example, the most nodes and the problem sheet.
+    fn facts(self) -> (&'static str, [&'static str; 3], usize, Section) {
+        match self {
+            Self::Votes => ("reach-lead", ["1:x", "2:y", "3:x"], Config::ACCEPTORS_MAX, Section::Problems(1)),
+            Self::Logs => (
+                "logs-lead",
+                ["1:x 1:y -", "1:x 2:z 2:w", "- 2:z -"],
+                Config::ACCEPTORS_MAX,
+                Section::Problems(1),
+            ),
+            #[cfg(feature = "full")]
+            Self::Terms => (
+                "terms-lead",
+                ["111", "1222", "1113"],
+                crate::protocol::raft::Config::SERVERS_MAX,
+                Section::RaftProblems(1),
+            ),
+        }
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ReachProps {
-    /// Each acceptor's vote, or its log.
+    /// Each node's vote, or its log.
     pub cells: Vec<String>,
-    #[prop_or_default]
-    pub has_logs: bool,
+    pub kind: TableKind,
 }
 
 #[component]
-pub fn ReachPage(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
+pub fn ReachPage(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
     use_language();
-    let text = cells.join(if has_logs { " / " } else { " " });
-    let answer = use_memo((text, spoken()), |(text, _)| (!text.is_empty()).then(|| reach_view(text)));
+    let answer =
+        use_memo((cells.clone(), spoken()), |(cells, _)| (!cells.is_empty()).then(|| kind.answer(cells)));
+    let (lead, .., sheet) = kind.facts();
     let run = answer.as_ref().as_ref().and_then(|answer| answer.as_ref().ok()?.run.clone());
     html! {
         <div class="exercise">
             <div>
-                <p>{ localized(if has_logs { "logs-lead" } else { "reach-lead" }) }</p>
-                <VoteForm cells={cells.clone()} {has_logs} />
+                <p>{ localized(lead) }</p>
+                <VoteForm cells={cells.clone()} {kind} />
                 <div class="feedback">
                     { match &*answer {
                         None => Html::default(),
@@ -40,7 +101,10 @@ pub fn ReachPage(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
                         Some(Ok(view)) => verdict(view),
                     } }
                 </div>
-                <p class="actions">{ link(&if has_logs { Section::Reach(Vec::new()) } else { Section::Logs(Vec::new()) }) }{ link(&Section::Problems(1)) }</p>
+                <p class="actions">
+                    { for TableKind::ALL.iter().filter(|&&other| other != kind).map(|other| link(&other.section(&[]))) }
+                    { link(&sheet) }
+                </p>
             </div>
             if let Some(run) = run { <Replay history={Rc::new(run)} from=0 rest_ms=100 has_details=true /> }
         </div>
@@ -66,13 +130,12 @@ fn verdict(view: &ReachView) -> Html {
 }
 
 #[component]
-fn VoteForm(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
+fn VoteForm(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
-    let draft = use_state(|| {
-        let example = if has_logs { ["1:x 1:y -", "1:x 2:z 2:w", "- 2:z -"] } else { ["1:x", "2:y", "3:x"] };
-        if cells.is_empty() { example.map(str::to_owned).to_vec() } else { cells.clone() }
-    });
+    let (has_logs, (_, example, nodes_max, _)) = (kind != TableKind::Votes, kind.facts());
+    let draft =
+        use_state(|| if cells.is_empty() { example.map(str::to_owned).to_vec() } else { cells.clone() });
     let field = |(index, cell): (usize, &String)| {
         let draft = draft.clone();
         let oninput = move |event: InputEvent| {
@@ -88,15 +151,11 @@ fn VoteForm(&ReachProps { ref cells, has_logs }: &ReachProps) -> Html {
     };
     let resize = |label, count: usize| {
         let (draft, mut cells) = (draft.clone(), draft.to_vec());
-        let disabled = count <= usize::from(has_logs) || count > Config::ACCEPTORS_MAX.max(cells.len());
+        let disabled = count <= usize::from(has_logs) || count > nodes_max.max(cells.len());
         cells.resize(count, String::new());
         html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ localized(label) }</button> }
     };
-    let asked = if has_logs {
-        Section::Logs(draft.iter().map(|typed| LogTable::normalized_row(typed)).collect())
-    } else {
-        Section::Reach(draft.iter().map(|typed| cell(typed)).collect())
-    };
+    let asked = kind.section(&draft);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         dispatch.dispatch(Navigation::Go(Location::Section(asked.clone())));

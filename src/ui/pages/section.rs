@@ -1,8 +1,13 @@
 //! Renders the current section: the home page or a page under it.
 
 use super::{
-    catalogue, challenges, exam, hand_in::HandInPage, home::HomePage, learn, practice::PracticePage,
-    problems::ProblemSheet, reach::ReachPage,
+    catalogue, challenges, exam,
+    hand_in::HandInPage,
+    home::HomePage,
+    learn,
+    practice::PracticePage,
+    problems::ProblemSheet,
+    reach::{ReachPage, TableKind},
 };
 use crate::app::Section;
 use crate::text::ENGLISH;
@@ -14,7 +19,7 @@ use yew::prelude::*;
 #[component]
 pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     let section = state.section().cloned().unwrap_or_default();
-    use_effect_with(section.clone(), |_| {
+    use_effect_with(section.page_address(), |_| {
         for scroller in dom::all("html, main") {
             scroller.set_scroll_top(0);
         }
@@ -28,16 +33,26 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Learn => learn::course(&dispatch, record, true),
         Section::Test(seed) => exam::page(state, seed),
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
-        Section::Raft => learn::raft(),
+        Section::Raft => learn::raft(record),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => catalogue::scenarios(),
         Section::Challenges => challenges::challenges(state),
         Section::Experiments => challenges::experiments(),
-        Section::Reach(ref cells) => html! { <ReachPage key={section.address()} cells={cells.clone()} /> },
+        Section::Reach(ref cells) => {
+            html! { <ReachPage key={section.address()} cells={cells.clone()} kind={TableKind::Votes} /> }
+        }
         Section::Logs(ref rows) => {
-            html! { <ReachPage key={section.address()} cells={rows.clone()} has_logs=true /> }
+            html! { <ReachPage key={section.address()} cells={rows.clone()} kind={TableKind::Logs} /> }
         }
         Section::Problems(seed) => html! { <ProblemSheet {seed} /> },
+        #[cfg(feature = "full")]
+        Section::RaftLogs(ref rows) => {
+            html! { <ReachPage key={section.address()} cells={rows.clone()} kind={TableKind::Terms} /> }
+        }
+        #[cfg(feature = "full")]
+        Section::RaftProblems(seed) => html! { <super::problems::RaftProblemSheet {seed} /> },
+        #[cfg(feature = "full")]
+        Section::Compare(ref script) => html! { <super::compare::ComparePage script={script.clone()} /> },
         Section::Practice(role, seed) => {
             html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }
         }

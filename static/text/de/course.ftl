@@ -31,6 +31,8 @@ move-kind-start = noch ein Vorschlag oder noch eine Anfrage
 # Punkte und die Wiederholung verpasster Fragen.
 learn-part-basics = Teil 1: Wie Paxos funktioniert
 learn-part-practice = Teil 2: Paxos in der Praxis
+learn-part-raft = Optional: Von Paxos zu Raft
+raft-sandbox = Raft in der Sandbox
 learn-score = Punkte: { $passed } von { $total }
 learn-best-test = Bester Test: { $passed } von { $total }
 learn-points = { $passed } von { $total } richtig

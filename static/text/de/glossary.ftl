@@ -32,7 +32,7 @@ forms-proposer = Proposer, Proposers, Proposern
 term-leader = Leader
     .marshall = distinguished proposer
     .javed = master proposer
-meaning-leader = Der eine Proposer, dem die anderen den Vortritt lassen, damit er beide Phasen abschließen kann. Paxos braucht einen Leader für Liveness, aber nicht für Safety.
+meaning-leader = Der eine Proposer, dem die anderen den Vortritt lassen, damit er beide Phasen abschließen kann. Paxos braucht einen Leader für Liveness, aber nicht für Safety. In Raft beruht Safety darauf, dass jeder Term höchstens einen Leader hat.
 forms-leader = Leader, Leaders, Leadern, distinguished proposer
 
 term-acceptor = Acceptor

@@ -48,3 +48,36 @@ problems-logs = Jede Tabelle zeigt die letzte Stimme (Ballot:Befehl) dreier Mult
 logs-bad-cell = Ungültige Zelle „{ $text }“: Schreibe ein Log als 1:x - 2:y, mit Ballot:Befehl oder - für jeden Slot, oder als {"{"}1:(1,x), 3:(2,y){"}"}, mit jedem Slot einmal
 logs-led-ballot = { $node } führt Ballot { $ballot }, mit Promises von { $nodes }.
 logs-rest = Nicht genannte Slots bekommen in diesem Ballot keine Stimme: Der Leader hört vorher auf, oder seine Accepts gehen verloren.
+
+terms-title = Können diese Raft-Logs vorkommen?
+terms-lead = Gib das Log jedes Servers als die Terms seiner Einträge ein, etwa 1122, oder - für ein leeres Log. Ein Leader hängt kein No-op an, ein AppendEntries trägt beliebig viele Einträge, und spätere Terms können vergangen sein.
+terms-reign = { $node } gewinnt Term { $term } mit den Stimmen von { $voters }{ $count ->
+    [0] {" "}und hängt nichts an.
+    [one] {" "}und hängt einen Eintrag an. Sein Log ist dann { $log }.
+   *[other] {" "}und hängt { $count } Einträge an. Sein Log ist dann { $log }.
+}
+terms-copies = Es repliziert { $copies }.
+terms-copy = { $log } auf { $nodes }
+terms-electable = Die nächste Wahl gewinnen kann: { $nodes }.
+terms-safe = { $count ->
+    [0] Kein Eintrag ist sicher: Jeder kann im Log eines künftigen Leaders fehlen.
+    [one] Sicher ist der Eintrag an Index 1 aus Term { $log }. Tun die bisherigen Leader nichts mehr, wird jeder künftige Leader ihn haben.
+   *[other] Sicher sind die Einträge bis Index { $count } des Logs { $log }. Tun die bisherigen Leader nichts mehr, wird jeder künftige Leader sie haben.
+}
+terms-safe-undecided = Die Suche nach den sicheren Einträgen hat ihre Grenze erreicht.
+terms-decreasing = Die Terms im Log von { $node } fallen an Index { $index }. Ein Leader hat keinen Eintrag aus einem späteren Term, also fallen die Terms in einem Log nie.
+terms-two-beginnings = { $a } und { $b } haben vor ihrem ersten Eintrag aus Term { $term } verschiedene Einträge. Ein Term hat einen Leader, und ein Follower nimmt dessen Einträge nur hinter demselben Anfang an (Log Matching).
+terms-leader-log = Der Leader von Term { $term } wurde mit { $length ->
+    [0] leerem Log gewählt, denn der erste Eintrag dieses Terms hat Index 1.
+   *[other] dem Log { $log } gewählt, denn darauf folgt der erste Eintrag dieses Terms.
+}
+terms-ahead = Mit seinen Einträgen aus früheren Terms, { $log }, ist { $node } aktueller und verweigert die Stimme.
+terms-too-hard = Keine Antwort: Die Suche überschreitet ihre Grenze von { $max } Zwischentabellen. Nimm weniger Server oder Terms, die näher beieinander liegen
+terms-no-election = Damit bleiben weniger als { $need } Stimmen. Ein Server könnte erst abstimmen und seine alten Einträge von einem späteren Leader bekommen, aber die Suche über alle solchen Reihenfolgen hat keine gefunden, die mit diesen Logs endet.
+terms-no-order = Jeder dieser Leader braucht { $need } Stimmen, also müssen manche Server erst abstimmen und ihre alten Einträge von einem späteren Leader bekommen. Die Suche über alle solchen Reihenfolgen hat keine gefunden, die mit diesen Logs endet.
+terms-bad-log = Ungültiges Log „{ $text }“: Schreib die Terms seiner Einträge, ab 1, als 112 oder [1, 1, 12], oder - für ein leeres Log
+terms-too-large = Eine Tabelle hat höchstens { $servers } Server, { $length } Einträge in einem Log und Terms bis { $term }. Trenne die Logs mit Leerzeichen
+problems-raft-title = Aufgabenblatt zu Raft
+problems-terms = Blatt { $seed }. Jede Tabelle zeigt die Terms der Einträge in den Logs eines Raft-Clusters. Ein Leader hängt kein No-op an, und spätere Terms können vergangen sein. Können diese Logs vorkommen? Gib einen Lauf oder einen Grund an. Wenn ja: Wer kann die nächste Wahl gewinnen, und welche Einträge sind sicher?
+lesson-bad-terms = Erwartet war „SERVER: log = TERMS“, etwa "S1: log = 1 1 2; S2: log = 1", gefunden wurde „{ $text }“
+lesson-needs-batch = ein Leader darf nur einen Teil seines Logs schicken. Ergänze "batch: 1" im Front Matter

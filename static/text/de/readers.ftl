@@ -197,7 +197,7 @@ lesson-foreign-ballot = Das Ballot „{ $text }“ gehört nicht { $node }
 lesson-ambiguous-link = „{ $text }“ kann mehrere Verbindungen bedeuten. Setz Leerzeichen um den Strich zwischen den beiden Namen
 lesson-value-none = ein gewählter Wert namens none. Ohne Anführungszeichen heißt none, dass nichts gewählt ist; schreib chosen = "none"
 lesson-given-late = „given“-Zeilen müssen zusammen vor dem ersten Schritt der Lektion stehen
-lesson-given-protocol = „given“ und „expect unreachable“ brauchen Single-Decree-Paxos mit allen Regeln, Multi-Paxos oder PMMC
+lesson-given-protocol = „given“ und „expect unreachable“ brauchen Single-Decree-Paxos mit allen Regeln, Multi-Paxos, PMMC oder Raft
 lesson-bad-given = Ungültiger Zustand „{ $text }“: Erwartet wird „ACCEPTOR: accepted = (BALLOT, WERT)“ oder „ACCEPTOR: promised = BALLOT“
 lesson-given-twice = „{ $text }“ nennt ein Feld zum zweiten Mal
 lesson-given-pair = Das Ballot „{ $text }“ nennt keinen Proposer. Schreib (3,P) oder 3.1, oder setz „numbers: plain“

@@ -31,6 +31,8 @@ move-kind-start = another proposal or request
 # Scores and the review of missed questions.
 learn-part-basics = Part 1: How Paxos works
 learn-part-practice = Part 2: Paxos in practice
+learn-part-raft = Optional: From Paxos to Raft
+raft-sandbox = Raft in the sandbox
 learn-score = Score: { $passed } of { $total }
 learn-best-test = Best test: { $passed } of { $total }
 learn-points = { $passed } of { $total } right

@@ -34,7 +34,7 @@ forms-proposer = proposer, proposers
 term-leader = leader
     .marshall = distinguished proposer
     .javed = master proposer
-meaning-leader = The one proposer that the others defer to, so that it can finish both phases. Paxos needs a leader for liveness, but not for safety.
+meaning-leader = The one proposer that the others defer to, so that it can finish both phases. Paxos needs a leader for liveness, but not for safety. In Raft, safety depends on each term having at most one leader.
 forms-leader = leader, leaders, distinguished proposer
 
 term-acceptor = acceptor

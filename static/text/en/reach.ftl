@@ -48,3 +48,36 @@ problems-logs = Each table shows the last vote (ballot:command) of three Multi-P
 logs-bad-cell = Invalid cell "{ $text }": write a log as 1:x - 2:y, with ballot:command or - for each slot, or as {"{"}1:(1,x), 3:(2,y){"}"}, with each slot once
 logs-led-ballot = { $node } leads ballot { $ballot }, with promises from { $nodes }.
 logs-rest = Slots that are not named get no vote in that ballot: the leader stops first, or its accepts are lost.
+
+terms-title = Can these Raft logs occur?
+terms-lead = Enter each server’s log as the terms of its entries, such as 1122, or - for an empty log. A leader appends no no-op, an AppendEntries carries any number of entries, and later terms may have passed.
+terms-reign = { $node } wins term { $term } with the votes of { $voters }{ $count ->
+    [0] , and appends nothing.
+    [one] , and appends one entry. Its log is then { $log }.
+   *[other] , and appends { $count } entries. Its log is then { $log }.
+}
+terms-copies = It replicates { $copies }.
+terms-copy = { $log } to { $nodes }
+terms-electable = Can win the next election: { $nodes }.
+terms-safe = { $count ->
+    [0] No entry is safe: each may be missing from a future leader’s log.
+    [one] Safe: the entry at index 1, of term { $log }. If the earlier leaders do nothing more, every future leader will have it.
+   *[other] Safe: the entries up to index { $count } of the log { $log }. If the earlier leaders do nothing more, every future leader will have them.
+}
+terms-safe-undecided = The search for the safe entries has reached its limit.
+terms-decreasing = The terms in the log of { $node } fall at index { $index }. A leader has no entry from a later term, so terms never fall along a log.
+terms-two-beginnings = { $a } and { $b } have different entries before their first entry of term { $term }. A term has one leader, and a follower takes that leader’s entries only after the same prefix (Log Matching).
+terms-leader-log = The leader of term { $term } was elected with { $length ->
+    [0] an empty log, because the first entry of that term has index 1.
+   *[other] the log { $log }, because the first entry of that term comes next.
+}
+terms-ahead = With its entries from earlier terms, { $log }, { $node } is more up-to-date and refuses its vote.
+terms-too-hard = No answer: the search exceeds its limit of { $max } intermediate tables. Use fewer servers, or terms that are closer together
+terms-no-election = That leaves fewer than { $need } votes. A server could vote first and get its old entries from a later leader, but a search of all such orders found none that ends with these logs.
+terms-no-order = Each of these leaders needs { $need } votes, so some servers must vote first and get their old entries from a later leader. A search of all such orders found none that ends with these logs.
+terms-bad-log = Invalid log "{ $text }": write the terms of its entries, from 1 up, as 112 or [1, 1, 12], or - for an empty log
+terms-too-large = A table may have at most { $servers } servers, { $length } entries in a log, and terms up to { $term }. Separate the logs with spaces
+problems-raft-title = Raft problem sheet
+problems-terms = Sheet { $seed }. Each table shows the terms of the entries in the logs of a Raft cluster. A leader appends no no-op, and later terms may have passed. Can these logs occur? Give a run, or a reason. If they can, say who can win the next election and which entries are safe.
+lesson-bad-terms = Expected "SERVER: log = TERMS", as in "S1: log = 1 1 2; S2: log = 1", but found "{ $text }"
+lesson-needs-batch = a leader must send only part of its log. Add "batch: 1" to the front matter

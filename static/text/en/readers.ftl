@@ -196,7 +196,7 @@ lesson-foreign-ballot = The ballot "{ $text }" belongs to another proposer than 
 lesson-ambiguous-link = "{ $text }" can mean more than one link. Put spaces around the dash between the two names
 lesson-value-none = a chosen value that is called none. Without quotes, none means that nothing is chosen; write chosen = "none"
 lesson-given-late = "given" lines must stand together, before the lesson's first step
-lesson-given-protocol = "given" and "expect unreachable" need single-decree Paxos with all rules on, Multi-Paxos or PMMC
+lesson-given-protocol = "given" and "expect unreachable" need single-decree Paxos with all rules on, Multi-Paxos, PMMC or Raft
 lesson-bad-given = Invalid state "{ $text }": expected "ACCEPTOR: accepted = (BALLOT, VALUE)" or "ACCEPTOR: promised = BALLOT"
 lesson-given-twice = "{ $text }" states a field for the second time
 lesson-given-pair = The ballot "{ $text }" names no proposer. Write it as (3,P) or 3.1, or set "numbers: plain"

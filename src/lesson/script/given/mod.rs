@@ -1,10 +1,12 @@
 //! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
 
 mod logs;
+#[cfg(feature = "full")]
+mod terms;
 mod votes;
 
 use super::{names, pattern};
-use crate::check::{ReachError, VoteTable};
+use crate::check::VoteTable;
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
 use crate::protocol::{FieldKey, Setup};
@@ -29,7 +31,7 @@ pub(in crate::lesson) fn with_search_budget<T>(act: impl FnOnce() -> T) -> T {
 }
 
 /// Runs a search with what is left of the lesson's budget.
-fn spend<T>(search: impl FnOnce(&mut u32) -> Result<T, ReachError>) -> Result<T, Failure> {
+fn spend<T, E>(search: impl FnOnce(&mut u32) -> Result<T, E>) -> Result<T, Failure> {
     let limit = BUDGET.get().unwrap_or(u32::MAX).min(VoteTable::STATES_MAX);
     let mut left = limit;
     let found = search(&mut left);
@@ -56,6 +58,8 @@ pub struct AcceptorStates(Box<States>);
 enum States {
     Votes(votes::Votes),
     Logs(logs::Logs),
+    #[cfg(feature = "full")]
+    Raft(terms::RaftLogs),
 }
 
 /// Parses lists such as `A1: accepted = (1, x), promised = 2; A2: accepted = none`.
@@ -68,6 +72,8 @@ pub(in crate::lesson) fn parse<'a>(
         Setup::Synod(config) if votes::is_standard(config) => {
             States::Votes(votes::parse(notation, config, lists)?)
         }
+        #[cfg(feature = "full")]
+        Setup::Raft(config) => States::Raft(terms::parse(notation, config, place, lists)?),
         setup => {
             logs::check_support(setup, place)?;
             States::Logs(logs::parse(notation, lists)?)
@@ -106,6 +112,8 @@ impl AcceptorStates {
         match &*self.0 {
             States::Votes(votes) => votes.search(),
             States::Logs(logs) => logs.search(),
+            #[cfg(feature = "full")]
+            States::Raft(logs) => logs.search(),
         }
     }
 

@@ -32,6 +32,7 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
     let acceptors = quorums.voters.iter().map(|node| view.notation().node(node));
     Some(Grid {
         kind: GridKind::Ballots,
+        is_by_term: false,
         columns: [say("grid-ballot", &[])].into_iter().chain(acceptors).collect(),
         rows: shown.map(|(_, record)| table.row(record)).collect(),
         notes: match &table.argument {

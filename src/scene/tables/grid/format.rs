@@ -1,6 +1,6 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
-use super::{CellState, Grid, GridKind, GridWindow, grid};
+use super::{CellState, Grid, GridKind, GridWindow, grid, terms};
 use crate::scene::abbreviation::abbreviated;
 use crate::scene::stage::measure::{count, em_width};
 use crate::scene::{Size, ValuePill, View};
@@ -41,7 +41,8 @@ pub(crate) fn slots_used(world: &World) -> usize {
     let last = nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
     let is_used =
         last > first || nodes().any(|node| world.node(node).log_entry(world.setup(), node, first).is_some());
-    if is_used { ((last.saturating_sub(first) + 1) as usize).min(SLOTS_MAX) } else { 0 }
+    let most = if terms::applies(world.setup()) { terms::INDICES_MAX } else { SLOTS_MAX };
+    if is_used { ((last.saturating_sub(first) + 1) as usize).min(most) } else { 0 }
 }
 
 impl Grid {
@@ -66,8 +67,11 @@ impl GridFormat {
         let table = grid(history, view, window).filter(|it| length > 0 && (may_grow || !it.rows.is_empty()));
         let Some(mut table) = table else { return Vec::new() };
         table.abbreviate();
-        let forms: &[(f32, bool)] =
-            if is_log { &[(1.0, true), (0.8, true), (0.8, false)] } else { &[(1.0, false), (0.8, false)] };
+        let forms: &[(f32, bool)] = if is_log && !table.is_by_term {
+            &[(1.0, true), (0.8, true), (0.8, false)]
+        } else {
+            &[(1.0, false), (0.8, false)]
+        };
         // The format must also hold the leader changes that led to this state.
         let has_takeover = view.setup().has_reporting_servers() && view.world.costs().prepares > 0;
         forms
@@ -82,6 +86,7 @@ impl GridFormat {
         let value =
             |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |it| BOLD * width(&it.text) + PADDING);
         let words: &[CellState] = match (table.kind, has_second_line) {
+            _ if table.is_by_term => &[],
             (GridKind::Ballots, _) => &[CellState::Promised, CellState::Closed],
             (GridKind::Log, true) => &[CellState::Proposed, CellState::Accepted, CellState::Executed],
             (GridKind::Log, false) => &[CellState::Gap],
@@ -95,7 +100,8 @@ impl GridFormat {
             .chain(cells.map(|cell| value(&cell.value)))
             .chain(table.columns.iter().skip(1).map(|header| BOLD * width(header)))
             .fold(0.0, f32::max);
-        let down = if table.kind == GridKind::Log { width(&say("card-down", &[])) + 0.3 } else { 0.0 };
+        let longest = if table.is_by_term { "card-candidate" } else { "card-down" };
+        let down = if table.kind == GridKind::Log { width(&say(longest, &[])) + 0.3 } else { 0.0 };
         let status = |index: usize| if index + 1 < table.rows.len() { down } else { 0.0 };
         let names = table
             .rows

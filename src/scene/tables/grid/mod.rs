@@ -7,6 +7,7 @@ mod records;
 mod sketch;
 mod slots;
 mod takeover;
+mod terms;
 
 use crate::protocol::{Numbering, Setup, Value};
 use crate::scene::{Dots, ValuePill, View, value_slot};
@@ -66,6 +67,8 @@ pub struct Grid {
     pub earlier: Option<usize>,
     /// The start of the next page, if there is one.
     pub later: Option<usize>,
+    /// Whether the entries have the colour of their term, and not of their command.
+    pub(crate) is_by_term: bool,
 }
 
 /// A node's log, the chosen commands, or a ballot.
@@ -156,6 +159,7 @@ pub enum Emphasis {
 /// conclusions.
 pub fn grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
     let mut grid = match GridKind::of(view.setup())? {
+        GridKind::Log if terms::applies(view.setup()) => terms::log_grid(history, view, window)?,
         GridKind::Log => slots::log_grid(history, view, window)?,
         GridKind::Ballots => ballots::ballot_table(history, view, window)?,
     };

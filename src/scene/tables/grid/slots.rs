@@ -46,7 +46,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     rows.extend(plan);
     if setup.quorums().is_some() && !view.is_secret && shows_chosen {
         let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();
-        rows.push(GridRow { name: CellState::Chosen.label(), cells, ..GridRow::default() });
+        rows.push(GridRow { name: setup.say("cell-chosen", &[]), cells, ..GridRow::default() });
     }
     let header = if setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
     let headers = slots.iter().map(|slot| say(header, &[("slot", slot.to_string().into())]));
@@ -61,6 +61,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
         },
         earlier: (first > start).then(|| first.saturating_sub(length)),
         later: (first + length < end).then_some(first + length),
+        is_by_term: false,
     })
 }
 
@@ -198,7 +199,7 @@ impl Cells<'_> {
         let key = if self.has_style(LogStyle::Rounds) { "grid-in-round" } else { "grid-in-ballot" };
         let is_numbered = ballot != Ballot::UNNUMBERED || self.has_style(LogStyle::Ballots);
         is_numbered
-            .then(|| self.view.terms.say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
+            .then(|| self.view.notation().say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
     }
 
     pub fn pill(&self, command: &Value) -> ValuePill {

@@ -122,7 +122,8 @@ fn tuple<const N: usize>(items: [Json; N]) -> Json {
 fn nodes_json(world: &World, role: Role) -> Json {
     let setup = &**world.setup();
     let record = |node: NodeId| {
-        let field = |field: Field| (field.key.key().to_owned(), field_json(setup, &field.value));
+        let field =
+            |field: Field| (setup.identifier("field", field.key.key()), field_json(setup, &field.value));
         // Traces of format version 1 do not say what a server has learned.
         let is_traced = |field: &Field| (role, field.key) != (Role::Server, FieldKey::Learned);
         // A script's fields have no fixed names or types, so they form a map to Rhai source.
@@ -144,7 +145,7 @@ fn field_json(setup: &Setup, value: &FieldValue) -> Json {
         }
         FieldValue::Value(value) => option_json(value.as_ref().map(|value| json!(value.as_str()))),
         FieldValue::Count(count) => count_json(*count),
-        FieldValue::Phase(phase) => json!(phase.key()),
+        FieldValue::Phase(phase) => json!(setup.identifier("phase", phase.key())),
         FieldValue::Tally(tally) => set(tally.iter().map(|(proposal, count)| {
             json!({ "proposal": proposal_json(setup, proposal), "count": count_json(*count) })
         })),

@@ -57,7 +57,7 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     };
     let can_select = window.selected.is_none() && grid.rows.iter().any(|row| row.ballot.is_some());
     html! {
-        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)}
+        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)} data-by-term={grid.is_by_term.then_some("true")}
             data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|it| flag(it.has_second_line))} {style}>
             { table(&grid, window.selected, &select) }
             if grid.earlier.or(grid.later).is_some() {
@@ -78,7 +78,7 @@ pub fn static_grid(mut grid: scene::Grid) -> Html {
         row.cells.iter_mut().for_each(|cell| cell.step = None);
     }
     html! {
-        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log="false"
+        <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.is_by_term)} data-by-term={grid.is_by_term.then_some("true")}
             style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
             { table(&grid, None, &Callback::noop()) }
         </div>
@@ -138,6 +138,8 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
         Some(Emphasis::Evidence) => ("evidence", Html::default()),
         None => ("none", Html::default()),
     };
+    // Without lines, only the check mark would give the state.
+    let is_marked = cell.state == CellState::Executed && cell.lines.is_empty();
     let content = html! {
         <>
             if let Some(value) = &cell.value {
@@ -147,6 +149,7 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
                 <span role="img" aria-label={cell.tally()}>{ dots(votes) }</span>
             }
             for line in &cell.lines { <small>{ " " }{ line }{ " " }</small> }
+            if is_marked { <span class="visually-hidden">{ localized("cell-committed") }</span> }
             { remark }
         </>
     };

@@ -85,10 +85,10 @@ fn node_view(
                     onclick={send(dispatch, ViewChange::ShowKnowledge((!is_inspected).then_some(node)))}>{ localized("know") }</button>
             </p>
             if takes_requests {
-                <Propose {node} label={propose_label(view.setup().role(node))} />
+                <Propose {node} label={view.setup().say(propose_label(view.setup().role(node)), &[])} />
             }
             if view.world.check(&Event::Act(node, Act::Prepare { round: Config::FIRST_MAX })).is_ok() {
-                <PrepareRound {node} label="prepare-round" />
+                <PrepareRound {node} label={localized_attr("prepare-round")} />
             }
         </div>
     }
@@ -110,7 +110,7 @@ fn message_view(panel: &MessagePanel) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct ProposeProps {
     node: NodeId,
-    label: &'static str,
+    label: AttrValue,
 }
 
 /// Returns the catalogue key of the request field's label for a role.
@@ -141,7 +141,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
     };
     html! {
         <form class="propose" {onsubmit}>
-            <label>{ localized(props.label) }
+            <label>{ &props.label }
                 <input ref={field} type="text" maxlength={Value::LENGTH_MAX.to_string()} required={true} autocomplete="off" />
             </label>
             <button type="submit" class="line small" disabled={is_forbidden}>{ localized("propose-button") }</button>
@@ -151,7 +151,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
 
 /// A form that starts phase 1 in a round of the user's choice.
 #[component]
-fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
+fn PrepareRound(&ProposeProps { node, ref label }: &ProposeProps) -> Html {
     use_language();
     let (dispatch, field) = (use_dispatch(), use_node_ref());
     let is_forbidden = use_restrictions().forbid(&Event::Act(node, Act::Prepare { round: 1 }));
@@ -164,7 +164,7 @@ fn PrepareRound(&ProposeProps { node, label }: &ProposeProps) -> Html {
     };
     html! {
         <form class="propose" {onsubmit}>
-            <label>{ localized(label) }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
+            <label>{ label }<input ref={field} type="text" inputmode="numeric" pattern="[0-9]{1,6}" required=true autocomplete="off" /></label>
             <button type="submit" class="line small" disabled={is_forbidden}>{ localized("prepare-round-button") }</button>
         </form>
     }

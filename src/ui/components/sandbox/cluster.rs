@@ -80,7 +80,7 @@ fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
     let resize = change(draft, apart, |apart, value| {
         Draft::Apart(apart.with_proposers(value.parse().unwrap_or(1).clamp(1, Config::PROPOSERS_MAX)))
     });
-    let rule_of = |key| rule(key, apart.get(key), Config::rule_options(key), set(key));
+    let rule_of = |key| rule(|text| say(text, &[]), key, apart.get(key), Config::rule_options(key), set(key));
     let count = apart.proposers.len().to_string();
     html! {
         <>
@@ -171,7 +171,7 @@ fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
     let is_rule = |key: &str| key != "termination" && form.rules().any(|rule| rule == key);
     let one = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
         let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
-        rule(key, value, options, set)
+        rule(|text| form.setup().say(text, &[]), key, value, options, set)
     };
     html! {
         <>
@@ -190,7 +190,13 @@ fn rules(rules: impl Iterator<Item = Html>) -> Html {
 
 /// Renders a rule as a switch that is on for its first option, with a selector if it has several alternatives. A rule
 /// without options gets a text field.
-fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<String>) -> Html {
+fn rule(
+    words: impl Fn(&str) -> String,
+    key: &str,
+    value: &str,
+    options: &'static [&'static str],
+    on: Callback<String>,
+) -> Html {
     let Some((kept, others)) = options.split_first() else {
         return html! { <label class="field">{ say(&format!("cluster-{key}"), &[]) }{ text(value, "", on) }</label> };
     };
@@ -201,7 +207,7 @@ fn rule(key: &str, value: &str, options: &'static [&'static str], on: Callback<S
         <>
             <label class="rule">
                 <input type="checkbox" role="switch" checked={is_kept} {onchange} />
-                <span>{ say(&format!("cluster-switch-{key}"), &[]) }<small>{ say(&format!("cluster-why-{key}"), &[]) }</small></span>
+                <span>{ words(&format!("cluster-switch-{key}")) }<small>{ words(&format!("cluster-why-{key}")) }</small></span>
             </label>
             if !is_kept && others.len() > 1 {
                 { choice(&format!("switch-{key}"), value, others, on) }

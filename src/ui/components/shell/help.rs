@@ -3,18 +3,19 @@
 use super::backup::backup_controls;
 use super::offline::about;
 use crate::app::{PreferenceChange, Progress, Session, ViewChange, commands};
-use crate::protocol::MessageKind;
+use crate::protocol::Setup;
 use crate::share::{Route, write_route};
-use crate::text::{Terms, in_english, say};
+use crate::text::{Notation, Terms, in_english, say};
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{button, leaf, localized, swatch};
 use crate::ui::store::{send, use_dispatch, use_language};
+use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct HelpProps {
-    /// The kinds of message in the open run.
-    kinds: Vec<MessageKind>,
+    /// The cluster of the open run.
+    setup: Option<Rc<Setup>>,
     terms: Terms,
     has_single_keys: bool,
 }
@@ -22,9 +23,7 @@ pub struct HelpProps {
 impl HelpProps {
     pub fn of(session: Option<&Session>, progress: &Progress) -> Self {
         HelpProps {
-            kinds: session
-                .map(|session| session.history.world().setup().cluster().kinds())
-                .unwrap_or_default(),
+            setup: session.map(|session| Rc::clone(session.history.world().setup())),
             terms: session.map_or(Terms::Standard, |session| session.terms),
             has_single_keys: !progress.lacks_letters,
         }
@@ -33,7 +32,7 @@ impl HelpProps {
 
 /// The help dialog.
 #[component]
-pub fn HelpDialog(HelpProps { kinds, terms, has_single_keys }: &HelpProps) -> Html {
+pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let dialog = use_modal();
@@ -53,17 +52,11 @@ pub fn HelpDialog(HelpProps { kinds, terms, has_single_keys }: &HelpProps) -> Ht
                     </dl>
                 </section>
                 <section>
-                    if !kinds.is_empty() {
+                    if setup.is_some() {
                         { leaf("h3", "", localized("help-messages")) }
                     }
                     <ul class="legend">
-                        for kind in kinds {
-                            <li>
-                                { swatch(*kind, None) }
-                                { leaf("b", "", terms.kind(*kind)) }
-                                { " " }{ say(&format!("help-kind-{}", kind.key()), &[]) }
-                            </li>
-                        }
+                        { for setup.iter().map(|setup| legend(&Notation { setup, terms: *terms })) }
                     </ul>
                     { leaf("h3", "", localized("help-hands")) }
                     { leaf("p", "", localized("help-hands-text")) }
@@ -89,4 +82,16 @@ fn key_names(shown: &str) -> String {
         pairs.find(|(name, _)| *name == key).map_or(key, |(_, local)| local).to_owned()
     };
     shown.split(' ').map(name).collect::<Vec<_>>().join(" ")
+}
+
+fn legend(notation: &Notation<'_>) -> Html {
+    html! {
+        for kind in notation.setup.cluster().kinds() {
+            <li>
+                { swatch(kind, None) }
+                { leaf("b", "", notation.kind(kind)) }
+                { " " }{ notation.say(&format!("help-kind-{}", kind.key()), &[]) }
+            </li>
+        }
+    }
 }

@@ -1,27 +1,29 @@
-//! The card with the complete rules of Paxos, in the course's terms.
+//! The card with the complete rules of Paxos, or of the open run's protocol if it has its own, in the course's terms.
 
+use crate::protocol::Setup;
+use crate::scene::protocols::{PAXOS_RULES, depiction};
 use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{leaf, localized};
 use crate::ui::store::{use_dispatch, use_language};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// The catalogue key of each section, with the attributes that hold its rules.
-const SECTIONS: [(&str, &[&str]); 5] = [
-    ("rulecard-proposer", &["prepare", "propose"]),
-    ("rulecard-acceptor", &["promise", "accept", "refuse"]),
-    ("rulecard-learner", &["chosen"]),
-    ("rulecard-storage", &["acceptor", "proposer"]),
-    ("rulecard-log", &["prepare", "repair", "execute", "commit"]),
-];
+#[derive(PartialEq, Properties)]
+pub struct RulesProps {
+    /// The cluster of the open run.
+    pub setup: Option<Rc<Setup>>,
+}
 
 #[component]
-pub fn RulesCard() -> Html {
+pub fn RulesCard(RulesProps { setup }: &RulesProps) -> Html {
     use_language();
     let (dispatch, dialog) = (use_dispatch(), use_modal());
+    let sections = setup.as_ref().map_or(PAXOS_RULES, |setup| depiction(setup).rule_card());
+    let title = setup.as_ref().map_or_else(|| say("command-rules", &[]), |it| it.say("command-rules", &[]));
     let body = html! {
         <div tabindex="0"><div class="rule-card">
-            for (section, rules) in SECTIONS {
+            for &(section, rules) in sections {
                 <section>
                     { leaf("h3", "", localized(section)) }
                     <ul>for rule in rules { { leaf("li", "", localized(&format!("{section}.{rule}"))) } }</ul>
@@ -29,5 +31,5 @@ pub fn RulesCard() -> Html {
             }
         </div></div>
     };
-    modal_dialog(&dispatch, &dialog, "rule-sheet", &say("command-rules", &[]), body)
+    modal_dialog(&dispatch, &dialog, "rule-sheet", &title, body)
 }

@@ -74,6 +74,9 @@ pub fn NodeCard(props: &CardProps) -> Html {
                     }
                 </span>
                 { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
+                if let Some(left) = placed.countdown.filter(|_| is_observable) {
+                    <span class="countdown" aria-hidden="true" style={format!("--now:{}%;--next:{}%", left.now, left.next)}></span>
+                }
             </button>
             if props.is_own {
                 <span class="own-tag" style={format!("left:{x}px;top:{y}px")}>{ localized("practice-you") }</span>

@@ -9,6 +9,7 @@ use crate::app::{AppState, Page, Simulation, ViewChange};
 use crate::picture::decimal;
 use crate::protocol::saturating_u32;
 use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
+use crate::sim::Schedule;
 use crate::text::say;
 use crate::ui::components::common::offers::menu;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
@@ -51,7 +52,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let has_actions = has_actions(&actual);
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
-            style={phase_style(actual.at_speed(1000))}>
+            data-clock={clock(&actual)} style={phase_style(actual.at_speed(1000))}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
             <Canvas state={state.clone()} {travel} has_actions={has_actions && !is_waypoint} />
@@ -63,6 +64,13 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
             }
         </section>
     }
+}
+
+/// Timers count down only while a scheduler follows them. A lesson's script and the random scheduler do not.
+fn clock(state: &AppState) -> Option<&'static str> {
+    let is_scripted = matches!(&state.page, Page::Lesson(page) if page.is_on_path());
+    let session = state.session().filter(|it| !is_scripted && !matches!(it.player, Schedule::Random(_)))?;
+    Some(if session.is_playing { "running" } else { "paused" })
 }
 
 /// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.

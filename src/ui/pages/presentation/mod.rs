@@ -80,10 +80,11 @@ fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, backdrop: Back
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
     let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
+    let is_alone = grid.is_some_and(|(place, _)| place == crate::app::GridPlace::Alone);
     let format = grid.map(|(_, format)| if backdrop == Backdrop::Grid { format.enlarged() } else { format });
     html! {
         <div class="middle" data-time={flag(presentation.has_diagram())} data-grid={place}>
-            if backdrop == Backdrop::Picture && presentation.has_stage() {
+            if backdrop == Backdrop::Picture && presentation.has_stage() && !is_alone {
                 { figure.unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
             }
             if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {

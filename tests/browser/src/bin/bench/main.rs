@@ -107,7 +107,7 @@ const ROWS: &[Row] = &[
     Row {
         title: "standard check",
         start: HOME,
-        kind: Kind::Presets(&["paxos", "multi-paxos", "pmmc", "all-to-all-learn", "round-numbers"]),
+        kind: Kind::Presets(&["paxos", "multi-paxos", "pmmc", "raft", "all-to-all-learn", "round-numbers"]),
     },
     Row { title: "lab check", start: HOME, kind: Kind::Lab },
     Row { title: "opening a run of 100,000 steps", start: HOME, kind: Kind::Import(100_000) },

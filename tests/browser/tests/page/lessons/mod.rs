@@ -8,5 +8,6 @@ pub mod glossary;
 mod hand_in;
 pub mod lesson;
 pub mod questions;
+mod raft;
 pub mod starts;
 pub mod tour;

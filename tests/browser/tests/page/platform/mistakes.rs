@@ -18,8 +18,8 @@ const INVALID_ROUTES: [(&str, &str); 16] = [
     ("#/lesson/two-proposers/99999999999999999999999", "is not a step"),
     ("#/explore/two-proposers/999", "The lesson has no step 999"),
     (
-        "#/sandbox?protocol=raft",
-        "There is no protocol “raft”. The sandbox lists the available ones under “Protocol”.",
+        "#/sandbox?protocol=zab",
+        "There is no protocol “zab”. The sandbox lists the available ones under “Protocol”.",
     ),
     ("#/sandbox?acceptors=0", "A cluster must have 1 to 9 acceptors, not 0."),
     ("#/sandbox?acceptors=-1", "“-1” is not a valid value for the setting “acceptors”."),

@@ -1,0 +1,33 @@
+//! The work that Raft owes.
+
+use super::servers;
+use crate::check::lack;
+use crate::check::protocols::{Backlog, running};
+use crate::protocol::raft::{Config, Server};
+use crate::protocol::{Link, Node, NodeId, saturating_u32};
+use crate::sim::World;
+
+impl Backlog for Config {
+    /// A client is owed an answer. A command without a client is owed only while its leader is current, because a new
+    /// leader may drop it, or keep it uncommitted until the next command.
+    fn is_outstanding(&self, world: &World) -> bool {
+        let up = || servers(world).filter(|(id, _)| !world.is_down(*id));
+        let has_work = |(id, leader): (NodeId, &Server)| {
+            let reached = up().filter(|(other, _)| !world.cuts().contains(&Link::new(id, *other)));
+            leader.is_leader()
+                && leader.log.last().term == leader.current_term
+                && leader.commit_index < leader.log.last().index
+                && up().all(|(_, other)| other.current_term <= leader.current_term)
+                && (saturating_u32(reached.count()) >= self.majority() || lack(world).is_some())
+        };
+        running(world).any(|node| matches!(node, Node::Raft(it) if it.awaited().is_some()))
+            || up().any(has_work)
+    }
+
+    fn completed(&self, node: &Node) -> u32 {
+        match node {
+            Node::Raft(client) if client.server().is_none() => client.awaited().is_none().into(),
+            _ => node.last_executed_slot(),
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! The reasons for a verdict, as keys and arguments for the text catalogue.
+
+use super::{Obstacle, TableError, TermTable};
+use crate::protocol::raft::Term;
+use crate::protocol::{Fact, Value, saturating_u32};
+
+type Sentence = (&'static str, Vec<(&'static str, Fact)>);
+
+fn count(count: usize) -> Fact {
+    Fact::Count(saturating_u32(count))
+}
+
+fn log(terms: &[Term]) -> Fact {
+    Fact::Value(Value::new(&TermTable::write_log(terms)))
+}
+
+impl TableError {
+    pub fn reason(&self) -> Sentence {
+        match self {
+            TableError::Log(text) => ("terms-bad-log", vec![("text", Fact::Value(Value::new(text)))]),
+            TableError::TooLarge => {
+                let (servers, length) = (count(TermTable::SERVERS_MAX), count(TermTable::LENGTH_MAX));
+                (
+                    "terms-too-large",
+                    vec![
+                        ("servers", servers),
+                        ("length", length),
+                        ("term", Fact::Count(TermTable::TERM_MAX)),
+                    ],
+                )
+            }
+        }
+    }
+}
+
+impl Obstacle {
+    pub fn reasons(&self, table: &TermTable) -> Vec<Sentence> {
+        match *self {
+            Obstacle::Decreasing(server, index) => {
+                vec![("terms-decreasing", vec![("node", Fact::Node(server)), ("index", Fact::Count(index))])]
+            }
+            Obstacle::TwoBeginnings(a, b, term) => {
+                vec![(
+                    "terms-two-beginnings",
+                    vec![("a", Fact::Node(a)), ("b", Fact::Node(b)), ("term", Fact::Count(term))],
+                )]
+            }
+            Obstacle::Election(last) => {
+                let need = vec![("need", count(table.majority()))];
+                if !table.has_majority_without(table.objectors(last)) {
+                    return objections(table, last).chain([("terms-no-election", need)]).collect();
+                }
+                let contested = table
+                    .terms()
+                    .into_iter()
+                    .filter(|&it| it == last || it < last && !table.objectors(it).is_empty());
+                contested.flat_map(|term| objections(table, term)).chain([("terms-no-order", need)]).collect()
+            }
+        }
+    }
+}
+
+/// Describes the log of a term's leader, and the servers that would refuse it.
+fn objections(table: &TermTable, term: Term) -> impl Iterator<Item = Sentence> + use<> {
+    let (own, earlier) = (table.leader_log(term), table.up_to(term - 1));
+    let leader = vec![("term", Fact::Count(term)), ("length", count(own.len())), ("log", log(&own))];
+    let refusals = table.objectors(term).iter().map(move |server| {
+        ("terms-ahead", vec![("node", Fact::Node(server)), ("log", log(&earlier.logs[server.index()]))])
+    });
+    [("terms-leader-log", leader)].into_iter().chain(refusals)
+}

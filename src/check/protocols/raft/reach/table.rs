@@ -1,0 +1,149 @@
+//! A log of terms for each server, and its notation.
+
+use crate::protocol::raft::{Config, Term};
+use crate::protocol::{NodeId, NodeSet, Set};
+use std::fmt;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TermTable {
+    pub logs: Vec<Vec<Term>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TableError {
+    /// This text is not a log.
+    Log(String),
+    TooLarge,
+}
+
+impl TermTable {
+    pub const SERVERS_MAX: usize = Config::SERVERS_MAX;
+    /// All entries together must fit the search's bit sets.
+    pub const LENGTH_MAX: usize = 18;
+    pub const TERM_MAX: Term = 30;
+
+    /// Parses `111 1222 -`. If `/`, `;`, `|` or line breaks separate the logs, spaces may separate their terms.
+    pub fn parse(text: &str) -> Result<Self, TableError> {
+        let (text, separators) = (text.trim(), ['/', ';', '|', '\n']);
+        let rows: Vec<&str> = if text.contains(separators) {
+            text.trim_end_matches(';').split(separators).collect()
+        } else {
+            words(text)
+        };
+        if rows.is_empty() {
+            return Err(TableError::Log(String::new()));
+        }
+        Self::new(rows.into_iter().map(Self::parse_log).collect::<Result<_, _>>()?)
+    }
+
+    /// Parses `112`, `1 1 2`, `[1, 1, 12]`, or `-` for an empty log.
+    pub fn parse_log(text: &str) -> Result<Vec<Term>, TableError> {
+        let inner = without_brackets(text).unwrap_or(text).trim();
+        if ["", "-", "–", "—", "none", "∅"].contains(&inner) {
+            return Ok(Vec::new());
+        }
+        let is_separator = |it: char| it == ',' || it.is_whitespace();
+        let terms: Option<Vec<Term>> = if inner.contains(is_separator) || text.contains('[') {
+            inner.split(is_separator).filter(|it| !it.is_empty()).map(|it| it.parse().ok()).collect()
+        } else {
+            inner.chars().map(|digit| digit.to_digit(10)).collect()
+        };
+        terms.filter(|terms| !terms.contains(&0)).ok_or_else(|| TableError::Log(text.trim().to_owned()))
+    }
+
+    pub fn new(logs: Vec<Vec<Term>>) -> Result<Self, TableError> {
+        let fits =
+            |log: &Vec<Term>| log.len() <= Self::LENGTH_MAX && log.iter().all(|&it| it <= Self::TERM_MAX);
+        let is_small = logs.len() <= Self::SERVERS_MAX && logs.iter().all(fits);
+        is_small.then_some(TermTable { logs }).ok_or(TableError::TooLarge)
+    }
+
+    /// Formats a log for [`Self::parse_log`], without spaces.
+    pub fn write_log(log: &[Term]) -> String {
+        let terms: Vec<String> = log.iter().map(Term::to_string).collect();
+        match log {
+            [] => "-".to_owned(),
+            _ if log.iter().all(|&term| term < 10) => terms.concat(),
+            _ => format!("[{}]", terms.join(",")),
+        }
+    }
+
+    pub fn servers(&self) -> impl Iterator<Item = (NodeId, &Vec<Term>)> + Clone {
+        (0..=u8::MAX).map(NodeId).zip(&self.logs)
+    }
+
+    pub fn majority(&self) -> usize {
+        self.logs.len() / 2 + 1
+    }
+
+    /// The terms that occur, in ascending order.
+    pub(super) fn terms(&self) -> Vec<Term> {
+        self.logs.iter().flatten().copied().collect::<Set<_>>().iter().copied().collect()
+    }
+
+    /// Returns the table without the entries of later terms.
+    pub(super) fn up_to(&self, last: Term) -> Self {
+        let earlier = |log: &Vec<Term>| log.iter().copied().filter(|&term| term <= last).collect();
+        TermTable { logs: self.logs.iter().map(earlier).collect() }
+    }
+
+    /// Returns the servers whose logs are more up-to-date than this one.
+    fn ahead_of(&self, log: &[Term]) -> NodeSet {
+        self.servers()
+            .filter(|(_, other)| (other.last(), other.len()) > (log.last(), log.len()))
+            .map(|it| it.0)
+            .collect()
+    }
+
+    /// Returns the log with which a term's leader was elected.
+    pub fn leader_log(&self, term: Term) -> Vec<Term> {
+        let holder = self.logs.iter().find(|log| log.contains(&term));
+        holder.into_iter().flatten().copied().take_while(|&it| it < term).collect()
+    }
+
+    /// Returns the servers whose entries from earlier terms make them refuse a term's leader.
+    pub fn objectors(&self, term: Term) -> NodeSet {
+        self.up_to(term - 1).ahead_of(&self.leader_log(term))
+    }
+
+    /// Whether a majority remains without these servers.
+    pub fn has_majority_without(&self, servers: NodeSet) -> bool {
+        self.logs.len() - servers.len() as usize >= self.majority()
+    }
+
+    /// Returns the servers that can win the next election.
+    pub fn electable(&self) -> NodeSet {
+        self.servers()
+            .filter(|(_, log)| self.has_majority_without(self.ahead_of(log)))
+            .map(|it| it.0)
+            .collect()
+    }
+}
+
+fn without_brackets(text: &str) -> Option<&str> {
+    text.trim().strip_prefix('[')?.strip_suffix(']')
+}
+
+/// Splits a table at the spaces outside brackets, and after each closing bracket. It may have outer brackets, as in JSON.
+fn words(text: &str) -> Vec<&str> {
+    let mut rest = without_brackets(text).filter(|it| it.trim_start().starts_with('[')).unwrap_or(text);
+    std::iter::from_fn(|| {
+        rest = rest.trim_start_matches(|it: char| it == ',' || it.is_whitespace());
+        let end = if rest.starts_with('[') {
+            rest.find(']').map(|at| at + 1)
+        } else {
+            rest.find(|it: char| it == '[' || it.is_whitespace())
+        };
+        let word;
+        (word, rest) = rest.split_at(end.unwrap_or(rest.len()));
+        (!word.is_empty()).then_some(word.trim_end_matches(','))
+    })
+    .collect()
+}
+
+impl fmt::Display for TermTable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let logs: Vec<String> = self.logs.iter().map(|log| Self::write_log(log)).collect();
+        f.write_str(&logs.join(if logs.iter().any(|log| log.contains('[')) { " / " } else { " " }))
+    }
+}

@@ -1,0 +1,150 @@
+//! Compares the search with an enumeration of all runs, term by term.
+
+use super::{TermTable, raft_problems, witness};
+use crate::protocol::raft::{Config, Term};
+use std::collections::BTreeSet;
+
+/// The servers' logs, sorted.
+type Logs = Vec<Vec<Term>>;
+
+/// Returns each leader's log at its election, with the states in which its term can end. It may append any entries.
+fn reigns(logs: &Logs, term: Term, length_max: usize) -> Vec<(Vec<Term>, BTreeSet<Logs>)> {
+    let reign = |leader: usize| {
+        let mut ends = BTreeSet::new();
+        for length in logs[leader].len()..=length_max {
+            let mut own = logs[leader].clone();
+            own.resize(length, term);
+            let mut states = BTreeSet::from([vec![own.clone()]]);
+            for (_, log) in logs.iter().enumerate().filter(|(id, _)| *id != leader) {
+                let received =
+                    (1..=length).map(|count| &own[..count]).filter(|prefix| !log.starts_with(prefix));
+                let results: Vec<&[Term]> = received.chain([&log[..]]).collect();
+                let with = |state: &Logs, result: &[Term]| {
+                    let mut state = [&state[..], &[result.to_vec()]].concat();
+                    state.sort();
+                    state
+                };
+                states = states.iter().flat_map(|state| results.iter().map(|it| with(state, it))).collect();
+            }
+            ends.extend(states);
+        }
+        (logs[leader].clone(), ends)
+    };
+    let votes =
+        |own: &Vec<Term>| logs.iter().filter(|it| (it.last(), it.len()) <= (own.last(), own.len())).count();
+    let is_first = |&id: &usize| id == 0 || logs[id - 1] != logs[id];
+    (0..logs.len()).filter(is_first).filter(|&id| 2 * votes(&logs[id]) > logs.len()).map(reign).collect()
+}
+
+fn after_terms(start: Logs, terms: std::ops::RangeInclusive<Term>, length_max: usize) -> BTreeSet<Logs> {
+    let mut states = BTreeSet::from([start]);
+    for term in terms {
+        let next: BTreeSet<Logs> =
+            states.iter().flat_map(|logs| reigns(logs, term, length_max)).flat_map(|it| it.1).collect();
+        states.extend(next);
+    }
+    states
+}
+
+/// Returns every sorted table of logs whose terms do not decrease.
+fn all_tables(servers: usize, last_term: Term, length_max: usize) -> Vec<Logs> {
+    fn sorted_lists<T: Clone + Ord>(items: &[T], length: usize) -> Vec<Vec<T>> {
+        let extend = |list: Vec<T>| {
+            let later = items.iter().filter(|it| list.last().is_none_or(|last| last <= it));
+            later.map(|it| [&list[..], std::slice::from_ref(it)].concat()).collect::<Vec<_>>()
+        };
+        (0..length).fold(vec![Vec::new()], |lists, _| lists.into_iter().flat_map(extend).collect())
+    }
+    let terms: Vec<Term> = (1..=last_term).collect();
+    sorted_lists(
+        &(0..=length_max).flat_map(|length| sorted_lists(&terms, length)).collect::<Vec<_>>(),
+        servers,
+    )
+}
+
+/// The enumeration has three more terms than the tables.
+fn assert_same_verdicts(servers: u8, last_term: Term, length: usize) {
+    let reachable = after_terms(vec![Vec::new(); servers.into()], 1..=last_term + 3, length);
+    let mut config = Config::default();
+    (config.servers, config.clients, config.batch) = (servers, 0, 1);
+    let mut counts = [0; 2];
+    for logs in all_tables(servers.into(), last_term, length) {
+        let (expected, table) = (reachable.contains(&logs), TermTable { logs });
+        let plan = table.plan(&mut { u32::MAX }).expect("no limit").ok();
+        assert_eq!(plan.is_some(), expected, "{table}");
+        assert!(plan.is_none_or(|plan| witness(&config, &plan).is_some()), "{table}");
+        counts[usize::from(expected)] += 1;
+    }
+    assert!(counts.iter().all(|&count| count > 0));
+}
+
+#[test]
+fn verdicts_match_the_enumeration() {
+    for (servers, last_term, length) in [(2, 3, 3), (3, 3, 3), (4, 3, 2), (5, 3, 2)] {
+        assert_same_verdicts(servers, last_term, length);
+    }
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn verdicts_match_the_enumeration_of_larger_tables() {
+    for (servers, last_term, length) in [(3, 4, 4), (5, 5, 2), (5, 3, 3), (7, 3, 2), (5, 4, 3)] {
+        assert_same_verdicts(servers, last_term, length);
+    }
+}
+
+#[test]
+fn safe_entries_are_those_of_all_later_leaders() {
+    for (servers, length) in [(3, 3), (5, 2)] {
+        for logs in after_terms(vec![Vec::new(); servers], 1..=4, length) {
+            let future = after_terms(logs.clone(), 5..=6, length);
+            let table = TermTable { logs };
+            let leaders = future.into_iter().flat_map(|logs| {
+                let table = TermTable { logs };
+                table.electable().iter().map(move |id| table.logs[id.index()].clone())
+            });
+            let shared = |a: Vec<Term>, b: Vec<Term>| {
+                a.into_iter().zip(b).take_while(|(a, b)| a == b).map(|it| it.0).collect()
+            };
+            assert_eq!(table.safe_entries(&mut { u32::MAX }).ok(), leaders.reduce(shared), "{table}");
+        }
+    }
+}
+
+#[test]
+fn sheet_has_two_reachable_tables_of_four() {
+    for seed in 0..20 {
+        let is_reachable = |table: &TermTable| table.plan(&mut { u32::MAX }).expect("no limit").is_ok();
+        let mut verdicts: Vec<bool> = raft_problems(seed).iter().map(is_reachable).collect();
+        verdicts.sort_unstable();
+        assert_eq!(verdicts, [false, false, true, true], "seed {seed}");
+    }
+}
+
+#[test]
+fn spellings_of_a_table_give_the_same_logs() {
+    for text in [
+        "[1,1,12] 11 -",
+        "[1, 1, 12], [1, 1], []",
+        "[1,1,12][1,1][]",
+        "[[1,1,12],[1,1],[]]",
+        "1,1,12 1,1 -",
+        "1 1 12 / 11 / -",
+        "1 1 12\r\n1 1\r\n-\r\n",
+    ] {
+        assert_eq!(
+            TermTable::parse(text).map(|it| it.logs),
+            Ok(vec![vec![1, 1, 12], vec![1, 1], vec![]]),
+            "{text}"
+        );
+    }
+    for text in ["[1,1 1", "1,1] 1", "[[1],[1]", "[1,[1]]"] {
+        assert!(TermTable::parse(text).is_err(), "{text}");
+    }
+}
+
+#[test]
+fn unused_terms_pass_without_a_leader() {
+    let plan = TermTable::parse("[1,1,12] 11 -").expect("a table").plan(&mut { u32::MAX });
+    assert_eq!(plan.ok().and_then(Result::ok).map(|reigns| reigns.len()), Some(2));
+}

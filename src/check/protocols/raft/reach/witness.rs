@@ -1,0 +1,78 @@
+//! Plays a plan on the simulator. Partitions keep each leader from the servers that it must not reach.
+
+use super::Reign;
+use crate::check::logs::player::Player;
+use crate::check::protocols::raft::server;
+use crate::protocol::raft::{Config, Term};
+use crate::protocol::store::command_name;
+use crate::protocol::{MessageKind, NodeId, NodeSet, Setup, Timer, Value};
+use crate::sim::{Event, History, World};
+
+/// Returns the run, or `None` if a repair must stop within one of the cluster's batches.
+pub(crate) fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
+    let mut player = Player::new(Setup::Raft(config.clone()))?;
+    let mut commands = (0..).map(|number| Value::new(&command_name(number).as_str().to_lowercase()));
+    for reign in plan {
+        elect(&mut player, config, reign)?;
+        while terms(player.world(), reign.leader).len() < reign.logs[reign.leader.index()].len() {
+            isolate(&mut player, config, reign, NodeSet::default())?;
+            player.act(&Event::Request(reign.leader, commands.next()?))?;
+            settle(&mut player, reign)?;
+        }
+        config.server_ids().all(|id| terms(player.world(), id) == reign.logs[id.index()]).then_some(())?;
+    }
+    if !player.world().cuts().is_empty() {
+        player.act(&Event::Heal)?;
+    }
+    Some(player.history)
+}
+
+fn terms(world: &World, id: NodeId) -> Vec<Term> {
+    server(world.node(id)).into_iter().flat_map(|it| it.log.entries_from(1)).map(|entry| entry.term).collect()
+}
+
+fn elect(player: &mut Player, config: &Config, reign: &Reign) -> Option<()> {
+    let leader = reign.leader;
+    isolate(player, config, reign, reign.voters)?;
+    while server(player.world().node(leader))?.current_term < reign.term {
+        player.drop_all()?;
+        // A leader has no election timer.
+        if player.world().node(leader).leads() {
+            player.act(&Event::Crash(leader))?;
+            player.act(&Event::Restart(leader))?;
+        }
+        player.act(&Event::Fire(leader, Timer::Detector))?;
+    }
+    settle(player, reign)
+}
+
+/// Cuts the leader off from all but these servers and the followers that still need entries.
+fn isolate(player: &mut Player, config: &Config, reign: &Reign, others: NodeSet) -> Option<()> {
+    let world = player.world();
+    let is_needed = |&id: &NodeId| {
+        id == reign.leader || others.contains(id) || terms(world, id) != reign.logs[id.index()]
+    };
+    let (near, far): (Vec<_>, Vec<_>) = config.server_ids().partition(is_needed);
+    let groups = [near, far].map(NodeSet::from_iter);
+    let event = if groups[1].is_empty() { Event::Heal } else { Event::Partition(groups.into()) };
+    let is_change = world.step(&event).is_ok_and(|(after, _)| after.cuts() != world.cuts());
+    if is_change { player.act(&event) } else { Some(()) }
+}
+
+/// Delivers the messages that the plan needs, and drops the others.
+fn settle(player: &mut Player, reign: &Reign) -> Option<()> {
+    while let Some(packet) = player.world().in_flight().first().cloned() {
+        let (world, goal) = (player.world(), &reign.logs[packet.to.index()]);
+        let arrives = match packet.message.kind() {
+            MessageKind::Prepare => reign.voters.contains(packet.to),
+            MessageKind::Accept => {
+                let [before, after] =
+                    [world, &world.step(&Event::Deliver(packet.id)).ok()?.0].map(|it| terms(it, packet.to));
+                before != *goal && (after == before || goal.starts_with(&after))
+            }
+            _ => true,
+        };
+        player.act(&if arrives { Event::Deliver(packet.id) } else { Event::Drop(packet.id) })?;
+    }
+    Some(())
+}

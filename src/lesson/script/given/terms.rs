@@ -1,0 +1,56 @@
+//! Given Raft logs: their notation, and the run that leads to them.
+
+use super::{Failure, assignments, spend};
+use crate::check::raft_reach::{TermTable, witness};
+use crate::lesson::LessonError;
+use crate::lesson::source::{Place, Span};
+use crate::protocol::raft::Config;
+use crate::protocol::{Cluster, FieldKey, Setup};
+use crate::sim::History;
+use crate::text::{Notation, Terms, say};
+
+/// The terms in every server's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct RaftLogs {
+    config: Config,
+    table: TermTable,
+}
+
+/// Parses lists such as `S1: log = 1 1 2; S2: log = none`.
+pub(super) fn parse<'a>(
+    notation: &Notation<'_>,
+    config: &Config,
+    place: Place,
+    lists: impl IntoIterator<Item = Span<'a>>,
+) -> Result<RaftLogs, LessonError> {
+    // The commit rule does not affect the logs.
+    let changed =
+        config.rules().into_iter().find(|(key, value)| *key != "commit" && value != config.options(key)[0]);
+    if let Some(key) = changed.map(|(key, _)| key).or(config.begins_led.then_some("begins")) {
+        return Err(place.error("lesson-given-setting", &[("key", key.into())]));
+    }
+    let mut logs = vec![Vec::new(); config.servers.into()];
+    for (index, key, value) in assignments(notation, lists, "lesson-bad-terms")? {
+        let terms = TermTable::parse_log(value.text).ok().filter(|_| key == FieldKey::Log);
+        logs[index] = terms.ok_or_else(|| value.quoting_error("lesson-bad-terms"))?;
+    }
+    let table = TermTable::new(logs).map_err(|error| {
+        let (key, facts) = error.reason();
+        place.error("lesson-given-undecided", &[("why", notation.with_facts(key, &facts).into())])
+    })?;
+    Ok(RaftLogs { config: config.clone(), table })
+}
+
+impl RaftLogs {
+    pub(super) fn search(&self) -> Result<History, Failure> {
+        let plan = spend(|budget| self.table.plan(budget))?.map_err(|obstacle| {
+            let notation = Notation { setup: &Setup::Raft(self.config.clone()), terms: Terms::Standard };
+            let reasons = obstacle
+                .reasons(&self.table)
+                .into_iter()
+                .map(|(key, facts)| notation.with_facts(key, &facts));
+            Failure::Unreachable(reasons.collect::<Vec<_>>().join(" "))
+        })?;
+        witness(&self.config, &plan).ok_or_else(|| Failure::Undecided(say("lesson-needs-batch", &[])))
+    }
+}

@@ -1,0 +1,177 @@
+//! Log replication and repair (§5.3), and commitment (§5.4.2).
+
+use super::server::Progress;
+use super::{Body, Bug, Context, Entry, EntryId, Index, Out, Rule, Server, State};
+use crate::protocol::{NodeId, Observation, Proposal, Timer, saturating_u32};
+
+/// The leader's side.
+impl Server {
+    pub(super) fn append_command(&mut self, ctx: Context<'_>, entry: Entry, out: &mut Out) {
+        let index = self.log.last().index + 1;
+        out.rule(Rule::AppendCommand { value: entry.command.clone(), index, term: entry.term });
+        self.log.append(entry);
+        out.write();
+        self.report_replicated(ctx.me, index, out);
+        self.send_heartbeats(ctx, out);
+        self.advance_commit_index(ctx, out);
+    }
+
+    /// Sends every follower the entries that it lacks, or none.
+    pub(super) fn send_heartbeats(&mut self, ctx: Context<'_>, out: &mut Out) {
+        for follower in ctx.config.others(ctx.me) {
+            self.send_entries(ctx, follower, out);
+        }
+        out.set_timer(Timer::Heartbeat);
+    }
+
+    fn send_entries(&mut self, ctx: Context<'_>, follower: NodeId, out: &mut Out) {
+        let Some(&mut Progress { next_index, .. }) = self.progress(follower) else { return };
+        let entries = self.log.entries_from(next_index).take(ctx.config.batch.into()).cloned().collect();
+        let (prev_log, leader_commit) = (self.log.id(next_index - 1), self.commit_index);
+        self.call(ctx, follower, Body::AppendEntries { prev_log, entries, leader_commit }, out);
+    }
+
+    fn progress(&mut self, follower: NodeId) -> Option<&mut Progress> {
+        if let State::Leader { followers } = &mut self.state { followers.get_mut(&follower) } else { None }
+    }
+
+    pub(super) fn on_append_success(
+        &mut self,
+        ctx: Context<'_>,
+        from: NodeId,
+        prev_log_index: Index,
+        entries: u32,
+        out: &mut Out,
+    ) {
+        let (index, last) = (prev_log_index + entries, self.log.last().index);
+        let Some(progress) = self.progress(from) else { return out.rule(Rule::IgnoreLateReply { from }) };
+        let before = *progress;
+        progress.next_index = before.next_index.max(index.min(last) + 1);
+        progress.match_index = before.match_index.max(index.min(last));
+        if *progress == before {
+            return out.rule(Rule::NoteNoProgress { from });
+        }
+        out.rule(Rule::NoteMatch { from, index });
+        self.advance_commit_index(ctx, out);
+        if entries == u32::from(ctx.config.batch) && index < last {
+            self.send_entries(ctx, from, out);
+        }
+    }
+
+    pub(super) fn on_append_failure(
+        &mut self,
+        ctx: Context<'_>,
+        from: NodeId,
+        prev_log_index: Index,
+        out: &mut Out,
+    ) {
+        match self.progress(from) {
+            // A reply to any other call is outdated.
+            Some(progress) if prev_log_index > 0 && prev_log_index == progress.next_index - 1 => {
+                progress.next_index -= 1;
+                out.rule(Rule::BackUp { from, index: progress.next_index });
+                self.send_entries(ctx, from, out);
+            }
+            _ => out.rule(Rule::IgnoreLateReply { from }),
+        }
+    }
+
+    /// Commits the highest entry that a majority has, if it is from the current term.
+    fn advance_commit_index(&mut self, ctx: Context<'_>, out: &mut Out) {
+        let State::Leader { followers } = &self.state else { return };
+        let mut matched: Vec<Index> = followers.values().map(|it| it.match_index).collect();
+        matched.push(self.log.last().index);
+        matched.sort_unstable();
+        let EntryId { index, term } = self.log.id(matched[matched.len() - ctx.config.majority() as usize]);
+        if index <= self.commit_index {
+            return;
+        }
+        if term == self.current_term {
+            out.rule(Rule::Commit { index });
+        } else if ctx.config.has(Bug::CommitsOldTerms) {
+            out.rule(Rule::CommitOldTerm { index, term });
+        } else {
+            return out.rule(Rule::WaitForOwnTerm { index, term, current: self.current_term });
+        }
+        self.commit_index = index;
+    }
+}
+
+/// The follower's side.
+impl Server {
+    pub(super) fn on_append_entries(
+        &mut self,
+        ctx: Context<'_>,
+        leader: NodeId,
+        prev_log: EntryId,
+        entries: &[Entry],
+        leader_commit: Index,
+        out: &mut Out,
+    ) {
+        let (success, count) = (self.log.contains(prev_log), saturating_u32(entries.len()));
+        let last_new = prev_log.index + count;
+        if success {
+            self.store(ctx, leader, prev_log.index, entries, out);
+            self.report_replicated(leader, last_new, out);
+            if leader_commit.min(last_new) > self.commit_index {
+                self.commit_index = leader_commit.min(last_new);
+                out.rule(Rule::FollowCommit { index: self.commit_index });
+            }
+        } else {
+            let EntryId { index, term } = prev_log;
+            out.rule(match self.log.get(index) {
+                Some(own) => Rule::OtherEntry { index, term, own: own.term },
+                None => Rule::MissingEntry { index },
+            });
+        }
+        self.reply(
+            leader,
+            Body::AppendReply { success, prev_log_index: prev_log.index, entries: count },
+            out,
+        );
+    }
+
+    /// Stores entries after an index. Only a conflict deletes entries: the call may be older than the log.
+    fn store(&mut self, ctx: Context<'_>, leader: NodeId, after: Index, entries: &[Entry], out: &mut Out) {
+        let is_held =
+            |&(index, entry): &(Index, &Entry)| self.log.contains(EntryId { term: entry.term, index });
+        let held = (after + 1..).zip(entries).take_while(is_held).count();
+        let (index, new) = (after + 1 + saturating_u32(held), &entries[held..]);
+        let deletes =
+            index <= self.log.last().index && (!new.is_empty() || ctx.config.has(Bug::AlwaysTruncates));
+        if deletes {
+            out.rule(if new.is_empty() {
+                Rule::DeleteBlindly { index }
+            } else {
+                Rule::DeleteConflict { index }
+            });
+            self.log.delete_from(index);
+        }
+        for entry in new {
+            self.log.append(entry.clone());
+        }
+        if deletes || !new.is_empty() {
+            out.write();
+        }
+        out.rule(match new.last() {
+            Some(entry) => {
+                let (count, last) = (saturating_u32(new.len()), self.log.last().index);
+                Rule::StoreEntries { value: entry.command.clone(), count, index, last }
+            }
+            None => Rule::FollowLeader { leader },
+        });
+    }
+
+    /// Tells the checker that this log matches the leader's up to an index. As in §5.4.2, that counts towards commitment
+    /// only if the entry there is from the leader's term, and then for all earlier entries too.
+    fn report_replicated(&self, leader: NodeId, index: Index, out: &mut Out) {
+        if self.log.id(index).term == self.current_term {
+            for (index, entry) in
+                (self.commit_index + 1..=index).zip(self.log.entries_from(self.commit_index + 1))
+            {
+                let proposal = Proposal { ballot: self.ballot(leader), value: entry.command.clone() };
+                out.observe(Observation::AcceptedIn(index, proposal));
+            }
+        }
+    }
+}

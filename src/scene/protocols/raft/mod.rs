@@ -1,0 +1,87 @@
+//! The display of Raft. A server's log is in the log grid.
+
+#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
+pub(crate) mod comparison;
+#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
+mod differences;
+pub(crate) mod reach;
+
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use crate::protocol::raft::{Config, KEY, Rule};
+use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
+use crate::scene::stage::card::{CardBuilder, Line};
+
+impl Depiction for Config {
+    fn style(&self) -> Style {
+        Style {
+            summary: Summary::Value,
+            entries: Some(LogStyle::Terms),
+            has_self_messages: false,
+            has_acceptor_legend: false,
+            adopts_reports: false,
+            has_routine_steps: false,
+            served_key: Some("costs-served"),
+            learner_message: None,
+            breaks_agreement: None,
+        }
+    }
+
+    fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
+        let if_set = |key, label| match builder.field(key)? {
+            FieldValue::Value(None) | FieldValue::Nodes(None) => None,
+            _ => builder.labelled(key, label),
+        };
+        if role == Role::Client {
+            let lines =
+                [if_set(FieldKey::WaitsFor, "card-waits-for"), if_set(FieldKey::Results, "card-answered")];
+            return (String::new(), lines.into_iter().flatten().collect());
+        }
+        let phase = builder.view.world.node(builder.node).phase();
+        let election = match phase {
+            Phase::Idle => if_set(FieldKey::Vote, "card-voted-for"),
+            Phase::Preparing => if_set(FieldKey::Promises, "card-promises"),
+            Phase::Accepting | Phase::Chosen => None,
+        };
+        let commit = if_set(FieldKey::Commits, "card-commit").filter(|_| !builder.view.is_secret);
+        let headline =
+            if phase == Phase::Idle { String::new() } else { builder.view.notation().phase(phase) };
+        (headline, [if_set(FieldKey::Round, "card-round"), commit, election].into_iter().flatten().collect())
+    }
+
+    fn text_size(&self, role: Role, _: f32) -> TextSize {
+        match role {
+            Role::Client => TextSize { wide: 94.0, narrow: 70.0, lines: 2 },
+            _ => TextSize { wide: 108.0, narrow: 86.0, lines: 3 },
+        }
+    }
+
+    fn pseudocode(&self) -> Pseudocode {
+        Pseudocode::of(KEY)
+    }
+
+    #[cfg(feature = "ui")]
+    fn rule_card(&self) -> super::RuleCard {
+        &[
+            ("rulecard-raft-election", &["start", "vote", "win"]),
+            ("rulecard-raft-leader", &["append", "repair", "commit"]),
+            ("rulecard-raft-follower", &["check", "store"]),
+            ("rulecard-raft-all", &["term", "apply", "storage"]),
+        ]
+    }
+
+    fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
+        match <&Rule>::try_from(rule).ok()? {
+            Rule::RejectOldTerm { .. }
+            | Rule::AlreadyVoted { .. }
+            | Rule::OlderLog { .. }
+            | Rule::ShorterLog { .. }
+            | Rule::MissingEntry { .. }
+            | Rule::OtherEntry { .. }
+            | Rule::KnowNoLeader { .. } => Some(Refusal::Explained),
+            Rule::IgnoreOldReply { .. } => Some(Refusal::Stale),
+            Rule::IgnoreLateReply { .. } => Some(Refusal::Late),
+            Rule::KnowCommand { .. } => Some(Refusal::Duplicate),
+            _ => None,
+        }
+    }
+}
