@@ -31,6 +31,7 @@ const FIREFOX_SMOKE: &[&str] = &[
 const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=presentation::speaker",
     "--skip=presentation::both_windows",
+    "--skip=presentation::presentation_survives_a_reload",
     "--skip=single::single_file_has_a_speakers_window",
     "--skip=single::single_file_supports_import",
     "--skip=glossary::first_tap",
