@@ -39,9 +39,10 @@ fn reigns(logs: &Logs, term: Term, length_max: usize) -> Vec<(Vec<Term>, BTreeSe
 fn after_terms(start: Logs, terms: std::ops::RangeInclusive<Term>, length_max: usize) -> BTreeSet<Logs> {
     let mut states = BTreeSet::from([start]);
     for term in terms {
-        let next: BTreeSet<Logs> =
-            states.iter().flat_map(|logs| reigns(logs, term, length_max)).flat_map(|it| it.1).collect();
-        states.extend(next);
+        // Most successors are duplicates, and `collect` would hold them all in memory.
+        for logs in states.clone() {
+            states.extend(reigns(&logs, term, length_max).into_iter().flat_map(|it| it.1));
+        }
     }
     states
 }
