@@ -28,7 +28,8 @@ fn table(out: &Path) -> Result<String> {
 
     let site = if let Ok(folder) = env::var("PAXOSCOPE_PAGE") {
         println!("cargo::rerun-if-changed={folder}");
-        Site::read(Path::new(&folder))?
+        // The command writes the articles itself.
+        Site::read(Path::new(&folder))?.without_articles()?
     } else if env::var("PROFILE")? == "release" {
         for source in SOURCES {
             println!("cargo::rerun-if-changed=../{source}");

@@ -81,6 +81,8 @@ pub mod tools;
 #[cfg(feature = "worker")]
 pub mod worker;
 pub mod app;
+#[doc(hidden)]
+pub mod article;
 #[cfg(feature = "ui")]
 pub mod ui;
 

@@ -12,6 +12,7 @@ mod scene;
 mod picture;
 mod tools;
 mod app;
+mod article;
 mod project;
 mod compat;
 mod external;

@@ -118,6 +118,9 @@ pub struct Dist {
     /// Also write paxoscope.html, which opens without a server
     #[arg(long)]
     pub single_file: bool,
+    /// Use the page in this folder instead of the embedded one
+    #[arg(long, hide = true)]
+    pub page: Option<PathBuf>,
 }
 
 #[derive(Args)]
@@ -290,7 +293,7 @@ pub struct ExploreSpec {
 
 fn setting(text: &str) -> Result<(String, String), &'static str> {
     let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
-    Ok((key.trim().to_owned(), value.trim().to_owned()))
+    Ok((key.trim().to_lowercase().replace('_', "-"), value.trim().to_owned()))
 }
 
 fn stage() -> impl TypedValueParser<Value = Stage> {

@@ -1,6 +1,7 @@
 //! The `paxoscope` command.
 
 mod arguments;
+mod articles;
 mod check;
 mod course;
 mod explore;

@@ -1,9 +1,11 @@
 //! `serve` and `dist`: the page that the build script embedded.
 
 use crate::arguments::{Dist, Serve};
+use crate::articles::with_articles;
 use crate::course::{self, CourseFolder};
 use anstream::{eprintln, println};
 use anyhow::{Result, ensure};
+use paxoscope::article::Edition;
 use paxoscope_site::Site;
 use paxoscope_site::serve::Server;
 use std::path::Path;
@@ -15,13 +17,17 @@ pub fn serve(options: &Serve) -> Result<()> {
     if let Some(folder) = &options.course {
         return course::preview(folder, &site()?, &server);
     }
-    server.show(site()?)?;
+    server.show(with_articles(site()?, &Edition::new(None))?)?;
     server.run()
 }
 
-pub fn dist(Dist { folder, course, single_file }: &Dist) -> Result<()> {
+pub fn dist(Dist { folder, course, single_file, page }: &Dist) -> Result<()> {
     let course = course.as_deref().map(|course| checked(course, folder)).transpose()?;
-    let site = course.as_ref().map_or_else(site, |course| course.add_to(site()?))?;
+    let mut site = page.as_deref().map_or_else(site, Site::read)?;
+    if let Some(course) = &course {
+        site = course.add_to(site)?;
+    }
+    let site = with_articles(site, &Edition::new(course.as_ref().map(CourseFolder::syllabus)))?;
     site.write(folder)?;
     // A single file from an earlier build would otherwise go on showing the old lessons.
     if *single_file || paxoscope_site::has_single_file(folder) {

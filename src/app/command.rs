@@ -105,8 +105,8 @@ static COMMANDS: &[Command] = &[
     command("check", &["k"], "K", always, |_, _| Request::Check(CheckAction::Open)),
     command("share", &["l"], "L", has_run, |_, _| ViewChange::ToggleDialog(DialogKind::Share).into()),
     command("guess", &["q"], "Q", has_run, |_, _| Quiz::TogglePrediction.into()),
-    command("present", &["f"], "F", has_run, |_, _| Request::Presentation(PresentationAction::Present)),
-    command("speaker", &["s"], "S", has_run, |_, _| Request::Presentation(PresentationAction::Speaker)),
+    command("present", &["f"], "F", has_slides, |_, _| Request::Presentation(PresentationAction::Present)),
+    command("speaker", &["s"], "S", has_slides, |_, _| Request::Presentation(PresentationAction::Speaker)),
     command("view", &["v"], "V", shows_presentation, |_, _| {
         Request::Presentation(PresentationAction::NextView)
     }),
@@ -133,6 +133,11 @@ fn always(_: &AppState) -> bool {
 }
 
 fn has_run(state: &AppState) -> bool {
+    // In an article, the keys for stepping scroll.
+    has_slides(state) && !state.shows_article()
+}
+
+fn has_slides(state: &AppState) -> bool {
     state.session().is_some()
 }
 
@@ -153,7 +158,7 @@ fn is_home(state: &AppState) -> bool {
 }
 
 fn is_lesson(state: &AppState) -> bool {
-    matches!(state.page, Page::Lesson(_))
+    matches!(state.page, Page::Lesson(_)) && !state.shows_article()
 }
 
 fn can_undo(state: &AppState) -> bool {

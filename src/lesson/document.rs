@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub struct Lesson {
     /// The lesson's name in URLs.
     pub slug: String,
-    /// The title from the front matter.
+    /// The title from the front matter, the first heading or the name of the file.
     pub title: String,
     /// The slide deck that the lesson follows, if any.
     pub deck: Option<&'static Deck>,
@@ -44,6 +44,14 @@ pub(crate) enum Beside {
 }
 
 impl Lesson {
+    /// Whether the lesson is only text to read: it has no script and no question.
+    pub(crate) fn is_note(&self) -> bool {
+        self.parts
+            .iter()
+            .flat_map(|part| &part.items)
+            .all(|item| matches!(item, Item::Prose(_) | Item::Figure(_)))
+    }
+
     /// The view that the field `beside` names. `None` leaves the choice to the page.
     pub(crate) fn beside(&self) -> Option<Beside> {
         self.beside.as_ref()?.parse().ok()
@@ -190,13 +198,13 @@ pub enum Inline {
 }
 
 impl Block {
-    /// Returns the block's text without formatting.
+    /// Returns the block's text without formatting. A fold gives only its summary.
     pub fn plain(&self) -> String {
         let joined = |blocks: &[Block]| blocks.iter().map(Block::plain).collect::<Vec<_>>().join(" ");
         match self {
             Block::Paragraph(content) => Inline::plain(content),
             Block::List(_, items) => items.iter().map(|item| joined(item)).collect::<Vec<_>>().join(" · "),
-            Block::Quote(content) => joined(content),
+            Block::Quote(content) => self.summary().map_or_else(|| joined(content), Inline::plain),
             Block::Code(text) => text.clone(),
         }
     }
@@ -209,7 +217,8 @@ impl Inline {
             Inline::Text(text) | Inline::Code(text) => text.clone(),
             Inline::Link { text, .. }
                 if inline.markup().is_some_and(|(markup, _)| {
-                    ![super::Markup::Math, super::Markup::Picture].contains(&markup)
+                    use super::Markup::{Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript};
+                    ![Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript].contains(&markup)
                 }) =>
             {
                 Inline::plain(text) + " "

@@ -1,7 +1,7 @@
 //! Relates the lines of a lesson's source to its stops, and inserts blocks into the source.
 
-use super::parsing::markdown::{BlockKind, Extent, Fence, outline};
-use super::parsing::{front, yaml};
+use super::parsing::structure::{BlockKind, Extent, Fence, outline};
+use super::parsing::{comments, front, yaml};
 use super::source::Span;
 use super::{Item, Lesson, Order};
 
@@ -9,7 +9,8 @@ use super::{Item, Lesson, Order};
 fn blocks(source: &str) -> (usize, Vec<Extent>) {
     let start = yaml::read(source).map_or(0, |(_, end)| end);
     let head_lines = source[..start].lines().count();
-    (head_lines, outline(&source[start..], head_lines + 1))
+    let body = comments::remove(Span::within(source, start..source.len()), &mut Vec::new());
+    (head_lines, outline(&body, head_lines + 1))
 }
 
 /// Returns the line of each stop: that of its part's heading, or of its command.

@@ -53,7 +53,7 @@ pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
         let fits = |number: &u32| (3..=NODES_MAX).contains(number) && number % 2 == 1;
         number.filter(fits).ok_or_else(|| rest.error("lesson-figure-nodes", &[("max", NODES_MAX.into())]))
     };
-    match (name.text, rest.text) {
+    match (&*name.text.to_lowercase(), rest.text) {
         ("majorities", _) => nodes().map(Figure::Majorities),
         ("failures", _) => nodes().map(Figure::Failures),
         ("roles", "") => Ok(Figure::Roles),

@@ -3,7 +3,7 @@
 //! Those enums are closed, so an element without a variant is lowered to a link with a reserved scheme. Lessons cannot
 //! write these links, and a program that does not know them still gets the text.
 
-use super::prose::{self, Alignment, Cell, MathStyle};
+use super::prose::{self, Alignment, Cell, MathStyle, Rank, TextStyle};
 use super::{Block, Inline};
 
 const SCHEME: &str = "markup:";
@@ -40,6 +40,20 @@ pub enum Markup {
     RightCell,
     /// A picture from the course folder; the content is a link to it.
     Picture,
+    /// The summary of a fold. It opens a quotation, whose other blocks are hidden until the reader asks for them.
+    Summary,
+    /// The content of a [`Markup::Heading`] of the first level.
+    Major,
+    /// The content of a [`Markup::Heading`] of the fourth level or deeper.
+    Minor,
+    /// The text of a link that leads nowhere.
+    Plain,
+    /// Text that is struck through.
+    Struck,
+    /// A subscript.
+    Subscript,
+    /// A superscript.
+    Superscript,
 }
 
 impl Markup {
@@ -53,6 +67,15 @@ impl Inline {
     pub fn markup(&self) -> Option<(Markup, &[Inline])> {
         let Inline::Link { to, text } = self else { return None };
         Some((to.strip_prefix(SCHEME)?.parse().ok()?, text))
+    }
+}
+
+impl Block {
+    /// The summary, if this block is a fold.
+    pub(super) fn summary(&self) -> Option<&[Inline]> {
+        let Block::Quote(blocks) = self else { return None };
+        let Block::Paragraph(first) = blocks.first()? else { return None };
+        first.first()?.markup().filter(|(kind, _)| *kind == Markup::Summary).map(|(_, content)| content)
     }
 }
 
@@ -80,7 +103,14 @@ impl From<&prose::Block> for Block {
             }
             prose::Block::Quote(blocks) => Block::Quote(convert(blocks)),
             prose::Block::Code(text) => Block::Code(text.clone()),
-            prose::Block::Heading(content) => alone(Markup::Heading, convert(content)),
+            prose::Block::Fold(summary, blocks) => {
+                Block::Quote([vec![alone(Markup::Summary, convert(summary))], convert(blocks)].concat())
+            }
+            prose::Block::Heading(Rank::Normal, content) => alone(Markup::Heading, convert(content)),
+            prose::Block::Heading(rank, content) => {
+                let rank = if *rank == Rank::Major { Markup::Major } else { Markup::Minor };
+                alone(Markup::Heading, vec![rank.around(convert(content))])
+            }
             prose::Block::Rule => alone(Markup::Rule, Vec::new()),
             prose::Block::Footnote(content) => alone(Markup::Footnote, convert(content)),
             prose::Block::Table(rows) => {
@@ -95,10 +125,17 @@ impl From<&Block> for prose::Block {
     fn from(block: &Block) -> Self {
         match block {
             Block::List(first, items) => Self::List(*first, items.iter().map(|it| convert(it)).collect()),
-            Block::Quote(blocks) => Self::Quote(convert(blocks)),
+            Block::Quote(blocks) => match block.summary() {
+                Some(summary) => Self::Fold(convert(summary), convert(&blocks[1..])),
+                None => Self::Quote(convert(blocks)),
+            },
             Block::Code(text) => Self::Code(text.clone()),
             Block::Paragraph(content) => match content.first().and_then(Inline::markup) {
-                Some((Markup::Heading, content)) => Self::Heading(convert(content)),
+                Some((Markup::Heading, content)) => match content.first().and_then(Inline::markup) {
+                    Some((Markup::Major, content)) => Self::Heading(Rank::Major, convert(content)),
+                    Some((Markup::Minor, content)) => Self::Heading(Rank::Minor, convert(content)),
+                    _ => Self::Heading(Rank::Normal, convert(content)),
+                },
                 Some((Markup::Rule, _)) => Self::Rule,
                 Some((Markup::Footnote, content)) => Self::Footnote(convert(content)),
                 Some((Markup::Table, rows)) => Self::Table(
@@ -140,6 +177,13 @@ impl From<&prose::Inline> for Inline {
             prose::Inline::Text(text) => Inline::Text(text.clone()),
             prose::Inline::Emphasis(content) => Inline::Emphasis(convert(content)),
             prose::Inline::Strong(content) => Inline::Strong(convert(content)),
+            prose::Inline::Styled(style, content) => match style {
+                TextStyle::Plain => Markup::Plain,
+                TextStyle::Struck => Markup::Struck,
+                TextStyle::Subscript => Markup::Subscript,
+                TextStyle::Superscript => Markup::Superscript,
+            }
+            .around(convert(content)),
             prose::Inline::Code(text) => Inline::Code(text.clone()),
             prose::Inline::Link { to, text } => Inline::Link { to: to.clone(), text: convert(text) },
             prose::Inline::Picture { to, text } => {
@@ -164,6 +208,10 @@ impl From<&Inline> for prose::Inline {
                 Markup::Math => Self::Math(text, MathStyle::Inline),
                 Markup::DisplayMath => Self::Math(text, MathStyle::Display),
                 Markup::Break => Self::Break,
+                Markup::Plain => Self::Styled(TextStyle::Plain, convert(content)),
+                Markup::Struck => Self::Styled(TextStyle::Struck, convert(content)),
+                Markup::Subscript => Self::Styled(TextStyle::Subscript, convert(content)),
+                Markup::Superscript => Self::Styled(TextStyle::Superscript, convert(content)),
                 Markup::FootnoteMark => text.parse().map_or(Self::Text(text), Self::FootnoteMark),
                 _ => Self::Text(text),
             };
@@ -181,18 +229,19 @@ impl From<&Inline> for prose::Inline {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::parsing::markdown::{Piece, parse};
+    use crate::lesson::parsing::markdown::{Findings, Piece, parse};
     use crate::lesson::source::Span;
     use crate::lesson::{Catalogue, Syllabus};
 
     #[test]
     fn lowering_loses_nothing() {
-        let source = "### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
+        let source = "# ~~a~~\n#### b<sub>1</sub>\n\n<details>c</details>\n\n### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
                       2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
         let addresses = [("y.png".to_owned(), String::new())].into();
         let catalogue = Catalogue::new(Syllabus { addresses, ..Default::default() });
-        let pieces = parse(Span::within(source, 0..source.len()), catalogue, &mut Vec::new()).expect("prose");
-        assert_eq!(pieces.len(), 7);
+        let pieces =
+            parse(Span::within(source, 0..source.len()), catalogue, &mut Findings::default()).expect("prose");
+        assert_eq!(pieces.len(), 10);
         for piece in pieces {
             let Piece::Prose(block) = piece else { panic!("expected prose") };
             assert_eq!(prose::Block::from(&Block::from(&block)), block);

@@ -12,6 +12,8 @@ mod catalogue;
 mod document;
 pub(crate) mod editing;
 mod figure;
+mod headings;
+mod manuscript;
 pub(crate) mod markup;
 mod math;
 mod parsing;
@@ -29,19 +31,23 @@ pub use catalogue::index::Entry;
 pub use catalogue::installed::{index, parse, starts};
 pub use catalogue::library::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS, library, start_library};
 pub(crate) use catalogue::site::Catalogue;
-pub use catalogue::syllabus::Syllabus;
+pub use catalogue::syllabus::{CourseFile, Destination, Syllabus};
 pub(crate) use document::Beside;
 pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Question};
 pub use figure::Figure;
+pub(crate) use headings::Anchors;
+pub use headings::headings;
+pub use manuscript::Manuscript;
 pub use markup::{Markup, mathml};
 pub(crate) use parsing::file::{could_be_repaired, parse_current};
 pub use parsing::file::{is_lesson, warnings};
+pub use parsing::structure::code_ranges;
 pub(crate) use playing::run::run_stored;
 pub use playing::run::{Run, Stop, examine, run};
 pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
-pub use references::{Reference, references};
+pub use references::{Reference, ReferenceSyntax, references};
 pub use script::command::{Command, Verb};
 #[cfg(feature = "full")]
 pub use script::expect::Claim;
@@ -53,7 +59,6 @@ pub use script::predicate::{Comparison, Predicate};
 pub use script::record::record;
 pub use source::{LessonError, Place};
 pub use task::{DeadEnd, Task};
-#[cfg(feature = "ui")]
 pub(crate) use {math::typeset, parsing::markdown::title_content};
 
 #[expect(deprecated, reason = "released names")]

@@ -7,10 +7,12 @@
 pub(crate) enum Block {
     Paragraph(Vec<Inline>),
     /// A heading that does not start a section.
-    Heading(Vec<Inline>),
+    Heading(Rank, Vec<Inline>),
     /// A list, with its first number if it is ordered.
     List(Option<u64>, Vec<Vec<Block>>),
     Quote(Vec<Block>),
+    /// A summary, and the content that the reader can unfold.
+    Fold(Vec<Inline>, Vec<Block>),
     Code(String),
     /// A thematic break.
     Rule,
@@ -21,6 +23,11 @@ pub(crate) enum Block {
 }
 
 impl Block {
+    /// Whether the block is a top-level heading that only repeats a title.
+    pub fn is_title(&self, title: &str) -> bool {
+        matches!(self, Block::Heading(Rank::Major, _)) && super::Block::from(self).plain().trim() == title
+    }
+
     /// Whether the block holds nothing but a picture from the course folder.
     pub fn is_picture(&self) -> bool {
         matches!(self, Block::Paragraph(content) if matches!(content[..], [Inline::Picture { .. }]))
@@ -46,6 +53,7 @@ pub(crate) enum Inline {
     Text(String),
     Emphasis(Vec<Inline>),
     Strong(Vec<Inline>),
+    Styled(TextStyle, Vec<Inline>),
     Code(String),
     Link {
         to: String,
@@ -69,4 +77,24 @@ pub(crate) enum MathStyle {
     Inline,
     /// On a line of its own.
     Display,
+}
+
+/// The level of a heading that does not start a section.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rank {
+    /// `#`
+    Major,
+    /// `###`
+    Normal,
+    /// `####` and deeper
+    Minor,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TextStyle {
+    /// The text of a link that leads nowhere.
+    Plain,
+    Struck,
+    Subscript,
+    Superscript,
 }

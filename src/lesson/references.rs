@@ -1,11 +1,10 @@
 //! The links and pictures in a lesson, which a course folder must supply.
 
-use super::Place;
-use super::parsing::dollars::{mask, unmask};
-use super::parsing::markdown::{Fence, OPTIONS, is_safe, language};
-use super::parsing::{front, yaml};
+use super::parsing::markdown::{self, Findings, Piece, is_safe};
+use super::parsing::structure::Fence;
+use super::parsing::{comments, front, yaml};
 use super::source::Span;
-use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
+use super::{Catalogue, Place};
 
 /// A link or a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,35 +16,41 @@ pub struct Reference {
     pub is_picture: bool,
     /// The position in the source.
     pub place: Place,
+    #[doc(hidden)]
+    pub syntax: ReferenceSyntax,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum ReferenceSyntax {
+    Markdown,
+    /// `[[note]]` or `![[picture.png]]`
+    Wiki,
+    /// `<img src="picture.png">`
+    Html,
 }
 
 /// Returns the links and pictures in a lesson's prose, questions and tasks, in order.
 pub fn references(source: &str) -> Vec<Reference> {
-    let source = front::normalize(source);
-    let start = yaml::read(&source).map_or(0, |(_, end)| end);
-    find(Span::within(&source, start..source.len()))
+    let mut references = survey(source).references;
+    references.retain(|it| is_safe(&it.to));
+    references
 }
 
-fn find(text: Span<'_>) -> Vec<Reference> {
-    let (mut found, mut is_in_question) = (Vec::new(), false);
-    for (event, range) in Parser::new_ext(&mask(text.text, OPTIONS), OPTIONS).into_offset_iter() {
-        let span = || text.part(&text.text[range.clone()]);
-        let is_picture = matches!(event, Event::Start(Tag::Image { .. }));
-        match event {
-            Event::Start(Tag::Link { dest_url, link_type, .. } | Tag::Image { dest_url, link_type, .. })
-                if link_type != LinkType::Email && is_safe(&dest_url) =>
-            {
-                found.push(Reference { to: unmask(&dest_url), is_picture, place: span().place });
+/// Reads a lesson's prose, including that of its questions and tasks.
+pub(super) fn survey(source: &str) -> Findings {
+    let source = front::normalize(source);
+    let body = Span::within(&source, yaml::read(&source).map_or(0, |(_, end)| end)..source.len());
+    let (text, mut found) = (comments::remove(body, &mut Vec::new()), Findings::default());
+    for piece in
+        markdown::parse(Span { text: &text, ..body }, Catalogue::default(), &mut found).unwrap_or_default()
+    {
+        if let Piece::Fence(content, Fence::Ask | Fence::Task) = piece {
+            for line in content.lines() {
+                markdown::parse(line.trim(), Catalogue::default(), &mut found).ok();
             }
-            Event::Start(Tag::CodeBlock(kind)) => {
-                is_in_question = matches!(language(&kind).parse(), Ok(Fence::Ask | Fence::Task));
-            }
-            Event::End(TagEnd::CodeBlock) => is_in_question = false,
-            Event::Text(_) if is_in_question => {
-                found.extend(span().lines().flat_map(|line| find(line.trim())));
-            }
-            _ => {}
         }
     }
+    found.references.sort_by_key(|it| it.place.line);
     found
 }

@@ -7,6 +7,7 @@
 //! only on the run and the options. Its coordinates use only arithmetic and square roots, which give the same result on
 //! every platform.
 
+pub(crate) mod inline;
 mod latex;
 mod mermaid;
 mod number;
@@ -23,7 +24,7 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Drawing, ExportInk, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size,
+    Anchor, Diagram, Drawing, ExportInk, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size,
     StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
@@ -85,35 +86,24 @@ const SUMMARY_HEIGHT: f32 = 36.0;
 
 /// Renders a picture in the requested format.
 pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
-    let Subject { terms, lanes, .. } = subject;
-    let mut history = subject.history.clone();
-    let end = history.line().len() - 1;
-    let whole = |stretch: Stretch| {
-        // Seek to the end, so that every message is drawn with its final outcome.
-        let mut history = subject.history.clone();
-        history.seek(end);
-        diagram(&history, terms, lanes, stretch)
-    };
+    let terms = subject.terms;
     let as_mermaid = |stretch: Stretch| {
         let notation = Notation { setup: subject.history.world().setup(), terms };
         let title = title(subject, wanted.motif);
-        mermaid::sequence_diagram(&whole(stretch), &|field| notation.field_name(field), wanted.theme, &title)
+        mermaid::sequence_diagram(
+            &whole_diagram(subject, stretch),
+            &|field| notation.field_name(field),
+            wanted.theme,
+            &title,
+        )
     };
     let mut owners = Owners::default();
     let drawing = match (wanted.motif, wanted.form) {
         (Motif::Stage(at), Form::Mermaid) => return as_mermaid(Stretch { from: 0, to: at }),
         (Motif::Diagram(stretch), Form::Mermaid) => return as_mermaid(stretch),
-        (Motif::Stage(at), _) => {
-            history.seek(at);
-            let view = View { hidden: lanes.hidden(), ..View::of(&history, terms) };
-            let size = Size { height: STAGE_SIZE.height - SUMMARY_HEIGHT, ..STAGE_SIZE };
-            with_summary(
-                StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).drawing(),
-                &view,
-            )
-        }
+        (Motif::Stage(at), _) => stage(subject, at, STAGE_SIZE),
         (Motif::Diagram(stretch), _) => {
-            let diagram = whole(stretch);
+            let diagram = whole_diagram(subject, stretch);
             owners = Owners::new(subject.history, &diagram);
             figure(&diagram).convert()
         }
@@ -124,15 +114,35 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
 /// Renders the log grid or ballot table after `at` steps, with up to 12 slots or ballots. Returns `None` if the
 /// protocol has neither, or if the format is Mermaid.
 pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) -> Option<String> {
+    let (drawing, title) = table(subject, at).filter(|_| form != Form::Mermaid)?;
+    Some(render(&drawing, &Owners::default(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
+}
+
+fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing<ExportInk> {
+    let mut history = subject.history.clone();
+    history.seek(at);
+    let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
+    let size = Size { height: size.height - SUMMARY_HEIGHT, ..size };
+    with_summary(StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).drawing(), &view)
+}
+
+/// Returns the diagram of some steps, in which every message has its final outcome.
+fn whole_diagram(subject: Subject<'_>, stretch: Stretch) -> Diagram {
+    let mut history = subject.history.clone();
+    history.seek(history.line().len() - 1);
+    diagram(&history, subject.terms, subject.lanes, stretch)
+}
+
+/// Draws the log grid or ballot table, and returns it with its title.
+fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing<ExportInk>, String)> {
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
     let of_length =
         |length| grid(&history, &view, GridWindow { length: Some(length), ..GridWindow::default() });
     let whole = (4..12).filter_map(of_length).find(|grid| grid.earlier.or(grid.later).is_none());
-    let grid = whole.or_else(|| of_length(12)).filter(|_| form != Form::Mermaid)?;
-    let title = format!("{}: {}", grid.kind.title(), subject.title);
-    Some(render(&grid.sketch(), &Owners::default(), Wanted { motif: Motif::Stage(at), form, theme }, &title))
+    let grid = whole.or_else(|| of_length(12))?;
+    Some((grid.sketch(), format!("{}: {}", grid.kind.title(), subject.title)))
 }
 
 fn render(drawing: &Drawing<ExportInk>, owners: &Owners, wanted: Wanted, title: &str) -> String {

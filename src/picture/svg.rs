@@ -1,8 +1,8 @@
 //! Writes a drawing as a self-contained SVG file that embeds the fonts in `static/fonts/`.
 
-use super::Palette;
 use super::number::number;
 use super::paint::{Face, Paint, paint};
+use super::{Palette, Theme};
 use crate::protocol::MessageKind;
 use crate::scene::{Anchor, Drawing, ExportInk, Ink, Owners, Part, Point, Rect, Shape};
 
@@ -22,7 +22,7 @@ pub(super) fn svg_with_owners(
 ) -> String {
     let (width, height) = (number(drawing.size.width), number(drawing.size.height));
     let (prose, code) = palette.fonts();
-    let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new() };
+    let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new(), is_inline: false };
     pen.line(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\">"
@@ -42,13 +42,24 @@ pub(super) fn svg_with_owners(
         pen.line(&format!("<clipPath id=\"w\"><rect {clip}/></clipPath>"));
         pen.line("<g clip-path=\"url(#w)\">");
     }
-    drawing.parts.iter().filter(|part| !is_outside(part)).for_each(|part| pen.part(part));
-    if drawing.window.is_some() {
-        pen.line("</g>");
+    pen.parts(drawing, "</g>")
+}
+
+/// Writes a drawing for an HTML page, whose style sheet supplies the colours and fonts.
+pub(super) fn inline(drawing: &Drawing<ExportInk>, owners: &Owners, label: &str) -> String {
+    let (width, height) = (number(drawing.size.width), number(drawing.size.height));
+    let palette = Palette::new(Theme::Light);
+    let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new(), is_inline: true };
+    pen.line(&format!(
+        "<svg class=\"inline-picture\" style=\"--width:{width}px\" viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">",
+        escaped(label)
+    ));
+    // A nested `svg` clips its content, and needs no id.
+    if let Some(window) = drawing.window {
+        let view = [window.x, window.y, window.width, window.height].map(number).join(" ");
+        pen.line(&format!("<svg {} viewBox=\"{view}\">", rect(window)));
     }
-    drawing.parts.iter().filter(|part| is_outside(part)).for_each(|part| pen.part(part));
-    pen.line("</svg>");
-    pen.text
+    pen.parts(drawing, "</svg>")
 }
 
 /// Whether a part is drawn outside the clipping window.
@@ -94,12 +105,28 @@ struct Pen<'a> {
     palette: Palette,
     unit: f32,
     text: String,
+    is_inline: bool,
 }
 
 impl Pen<'_> {
     fn line(&mut self, line: &str) {
         self.text.push_str(line);
         self.text.push('\n');
+    }
+
+    /// Writes the parts and ends the picture. `window_end` closes the element that clips them, if there is one.
+    fn parts(mut self, drawing: &Drawing<ExportInk>, window_end: &str) -> String {
+        drawing.parts.iter().filter(|part| !is_outside(part)).for_each(|part| self.part(part));
+        if drawing.window.is_some() {
+            self.line(window_end);
+        }
+        drawing.parts.iter().filter(|part| is_outside(part)).for_each(|part| self.part(part));
+        self.line("</svg>");
+        self.text
+    }
+
+    fn colour(&self, token: &str) -> String {
+        if self.is_inline { ["var(--", token, ")"].concat() } else { self.palette.colour(token).to_owned() }
     }
 
     fn part(&mut self, part: &Part<ExportInk>) {
@@ -202,12 +229,12 @@ impl Pen<'_> {
         let mut style = Vec::new();
         let is_line = matches!(part.shape, Shape::Line(..));
         match paint.fill {
-            Some(fill) => style.push(attribute("fill", self.palette.colour(fill))),
+            Some(fill) => style.push(attribute("fill", &self.colour(fill))),
             None if is_line => (),
             None => style.push(attribute("fill", "none")),
         }
         if let Some(stroke) = paint.stroke {
-            style.push(attribute("stroke", self.palette.colour(stroke)));
+            style.push(attribute("stroke", &self.colour(stroke)));
             style.push(attribute("stroke-width", &number(paint.width * self.unit)));
             if !paint.dash.is_empty() {
                 let dash: Vec<String> = paint.dash.iter().map(|&length| number(length * self.unit)).collect();

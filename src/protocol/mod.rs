@@ -31,6 +31,7 @@ mod node;
 pub mod pmmc;
 #[cfg(feature = "full")]
 pub mod raft;
+mod repertoire;
 pub mod script;
 mod saturating;
 mod sequence;

@@ -41,8 +41,9 @@ impl Member {
     }
 
     fn parse(entry: &str) -> Result<Member, SettingError> {
-        let (name, value) =
-            entry.split_once(" wants ").map_or((entry, None), |(name, value)| (name, Some(value)));
+        const WANTS: &str = " wants ";
+        let (name, value) = (entry.to_ascii_lowercase().find(WANTS))
+            .map_or((entry, None), |at| (&entry[..at], Some(&entry[at + WANTS.len()..])));
         let name = name.trim();
         let wants = value.map(|value| Value::new(value.trim()));
         if super::is_name(name) {
@@ -79,7 +80,18 @@ impl Member {
     }
 }
 
-/// Returns the index of a value among a setting's options.
+/// Returns the index of a value among a setting's options. Letter case is ignored, and YAML's booleans mean `yes` and `no`.
 pub(super) fn option(options: &[&str], value: &str) -> Result<usize, SettingError> {
-    options.iter().position(|option| *option == value).ok_or(SettingError::Bad)
+    let value = value.to_ascii_lowercase();
+    let boolean = match &*value {
+        "true" | "on" => "yes",
+        "false" | "off" => "no",
+        other => other,
+    };
+    options.iter().position(|option| [&*value, boolean].contains(option)).ok_or(SettingError::Bad)
+}
+
+/// Whether a quorum's size is given as the keyword for its default.
+pub(super) fn is_majority(value: &str) -> bool {
+    value.eq_ignore_ascii_case("majority")
 }

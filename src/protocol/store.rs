@@ -50,11 +50,13 @@ impl Operation {
     pub fn parse(text: &str) -> Operation {
         let own = str::to_owned;
         let words: Vec<&str> = text.split_whitespace().collect();
+        let is = |verb: &str| words[0].eq_ignore_ascii_case(verb);
         match words[..] {
-            ["Put", key, value] => Operation::Put(own(key), own(value)),
-            ["Get", key] => Operation::Get(own(key)),
-            ["Append", key, value] => Operation::Append(own(key), own(value)),
-            ["Swap", key, old, new] => Operation::Swap(own(key), own(old), own(new)),
+            [_, key, value] if is("Put") => Operation::Put(own(key), own(value)),
+            [_, key] if is("Get") => Operation::Get(own(key)),
+            [_, key, value] if is("Append") => Operation::Append(own(key), own(value)),
+            [_, key, old, new] if is("Swap") => Operation::Swap(own(key), own(old), own(new)),
+            // Accepting another spelling would change which messages a stored run sends.
             ["Reconfigure", number] => number.parse().map_or(Operation::Plain, Operation::Reconfigure),
             _ => bank::Command::parse(&Value::new(text)).map_or(Operation::Plain, Operation::Bank),
         }

@@ -32,10 +32,12 @@ pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
 pub use route::cluster::{ClusterError, default_cluster, parse_cluster, write_cluster};
 pub use route::escape::escaped;
 pub use route::{
-    Route, RouteError, is_of_others, is_same_place, language_of, parse_route, with_language, write_route,
+    Route, RouteError, is_of_others, is_same_place, language_of, parse_route, with_heading, with_language,
+    write_route,
 };
 pub(crate) use route::{
     escape::unescaped,
+    heading_of,
     repair::{repaired, unwrapped},
 };
 pub use run::{Run, RunError};

@@ -61,7 +61,13 @@ pub fn direction() -> String {
 
 /// Runs `act` in English. Lesson scripts and typed conditions use the same keywords in every language.
 pub fn in_english<T>(act: impl FnOnce() -> T) -> T {
-    let current = CURRENT.replace(0);
+    in_language(ENGLISH, act)
+}
+
+/// Runs a function in a language, and then returns to the current one.
+pub(crate) fn in_language<T>(tag: &str, act: impl FnOnce() -> T) -> T {
+    let current = CURRENT.get();
+    speak(tag);
     let result = act();
     CURRENT.set(current);
     result

@@ -30,11 +30,11 @@ use crate::ui::hooks::saving::{
     TAB_KEY, TAB_LESSON_KEY, load_tab, use_drop, use_records, use_saving, use_tab_state,
 };
 use crate::ui::hooks::tools::{busy_note, use_tools};
+use crate::ui::pages::article::{NotePage, printable_lesson};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
 use crate::ui::pages::lab::LabPage;
 use crate::ui::pages::ladder::LadderPage;
 use crate::ui::pages::presentation::PresentationPage;
-use crate::ui::pages::print::printable_lesson;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
 use crate::ui::platform::document::site_catalogue;
@@ -108,14 +108,14 @@ pub fn App() -> Html {
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };
-    let printed = Some(&state.page).filter(|_| state.presentation().is_on_paper);
+    let printed = Some(&state.page).filter(|_| state.presentation().is_on_paper && !state.shows_article());
     // Browsers do not wait for rendering before they print. Yew 0.23 yields before updating existing elements but not
     // before creating new ones, so the printable lesson is added beside the unchanged screen content.
     html! {
         <>
             { screen }
             if let Some(Page::Lesson(page)) = printed {
-                <ContextProvider<Dispatch> context={dispatch.clone()}>{ printable_lesson(&dispatch, page) }</ContextProvider<Dispatch>>
+                { printable_lesson(page) }
             }
         </>
     }
@@ -167,6 +167,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
+        Page::Lesson(_) if state.shows_article() => html! { <NotePage state={state.clone()} /> },
         Page::Sandbox(_) if state.lab_stage().is_some() => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }

@@ -31,17 +31,15 @@ fn check_line(line: &str, column: usize, expected: &str) {
 
 #[test]
 fn invalid_front_matter_is_reported_with_position_and_cause() {
-    check("", "1:1", "must begin with front matter");
+    check(" \n", "1:1", "is empty");
     check(&"x".repeat(100_001), "1:1", "exceeds the size limit");
-    check("title: T\n", "1:1", "must begin with front matter");
+    check("title: T\n```run\nheal\n```\n", "1:1", "must begin with front matter");
     check("---\ntitle: T\n", "1:1", "must begin with front matter");
     check("---\ntitle\n---\n", "2:1", "key: value");
-    check("---\n  tite: T\n---\n", "1:1", "Missing front-matter key \"title\"");
-    check("---\ntitle: # none\n---\n", "1:1", "Missing front-matter key \"title\"");
     check("---\ntitle: T\ntitle: U\n---\n", "3:1", "Duplicate front-matter key");
     check("---\ntitle: T\nsummary: S\nproposers: A\nacceptors: X Y Y\n---\n## P\n", "5:12", "the same name");
-    check("---\ntitle: T\n---\n", "1:1", "Missing front-matter key \"proposers\"");
-    check("---\ntitle: T\nsummary: S\n---\n", "1:1", "Missing front-matter key \"proposers\"");
+    check("---\ntitle: T\n---\n```run\nheal\n```\n", "1:1", "Missing front-matter key \"proposers\"");
+    check("---\ntitle: T\nacceptors: a\n---\n", "1:1", "Missing front-matter key \"proposers\"");
     let head = |lines: &str| format!("---\ntitle: T\nsummary: S\n{lines}\n---\n## P\n");
     let with = |line: &str| head(&format!("{line}\nproposers: A\nacceptors: a"));
     check(&with("protocol: zab"), "4:11", "not one of: synod");

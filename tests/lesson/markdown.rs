@@ -64,8 +64,8 @@ fn images_and_relative_links_are_links() {
 fn comments_are_hidden_and_other_html_is_text() {
     assert_eq!(parse_body("<!-- a\n\nb -->\n"), Ok(Vec::new()));
     assert_eq!(Inline::plain(&paragraph("a <b\nc> d\n")).replace('\n', " "), "a <b c> d");
-    let quote = Block::Quote(vec![Block::Paragraph(vec![Inline::Text("a b <br/>".to_owned())])]);
-    assert_eq!(parse_body("> a\nb <br/>\n"), Ok(vec![Item::Prose(quote)]));
+    let quote = Block::Quote(vec![Block::Paragraph(vec![Inline::Text("a b <hr/>".to_owned())])]);
+    assert_eq!(parse_body("> a\nb <hr/>\n"), Ok(vec![Item::Prose(quote)]));
     let question = parse_body("```ask\nWhy?\n- a <i>\n+ b\n= c\n```\n").expect("valid");
     assert!(format!("{question:?}").contains("Text(\"a <i>\")"), "{question:?}");
 }
@@ -76,7 +76,7 @@ fn unrecognised_markup_stays_text() {
         "a & b &; &x c;",
         "n <m, m > k",
         "<n,v> and <8,A> and <3",
-        "~~a~~ [ ] [^1] [a] [a][b] ![a]",
+        "~a~ [[1, 2], [3]] [ ] [^1] [a] [a][b] ![a]",
         "| a | b |",
         "##a",
         "#1",

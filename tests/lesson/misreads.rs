@@ -100,7 +100,9 @@ fn front_matter_is_read_as_intended() {
     let nested = format!("{CLUSTER}\nbook:\n  chapter: Seven\n  adoption: own");
     assert_eq!(setup(&nested), setup(CLUSTER));
     assert_one(&warned(&source(&nested, "")), "\"book\"");
-    assert_eq!(setup("cluster:\n  proposers: A wants foo\n  acceptors: x y z"), setup(CLUSTER));
+    let lifted = source("cluster:\n  proposers: A wants foo\n  acceptors: x y z", "```run\nA prepares\n```");
+    assert_eq!(parse("case", &lifted).expect("version 1 reads it").setup, setup(CLUSTER));
+    assert_one(&warned(&lifted), "Move them to the top level");
     let names = warned(&source("proposers: A\nacceptors: A1 to A5\nlearners: no", ""));
     assert!(
         matches!(&names[..], [to, no] if to.starts_with("\"to\"") && no.starts_with("\"no\"")),
@@ -207,8 +209,7 @@ fn picture_or_link_that_markdown_reads_as_text_gets_a_warning() {
     for (text, cause) in [
         ("![shot](pictures/Screen Shot 1.PNG)", "(<pictures/Screen Shot 1.PNG>)"),
         ("- See [*this*](Übung 1.md).", "(<Übung 1.md>)"),
-        ("<img src=\"a.png\" width=200>", "![description](<a.png>)"),
-        ("A <img src='b.svg'> here", "![description](<b.svg>)"),
+        ("A <kbd>key</kbd>", "<kbd> and its content are shown as text"),
     ] {
         assert_one(&warned(&source(CLUSTER, text)), cause);
     }
@@ -225,4 +226,119 @@ fn table_that_is_nearly_all_padding_is_shown_as_source() {
         lesson.parts[0].items,
         [paxoscope::lesson::Item::Prose(paxoscope::lesson::Block::Code(table))]
     );
+}
+
+#[test]
+fn keys_under_an_unknown_key_are_not_ours() {
+    for nested in [
+        "author:\n  title: Dr\n  protocol: pmmc",
+        "author:\n- title: Dr",
+        "author: {title: Dr}",
+        "author:\n  title: Dr: x",
+        "author: |\n  title: Dr",
+    ] {
+        let source = format!("---\n{CLUSTER}\n{nested}\n---\n\n# Week 3\n");
+        let lesson = parse("case", &source).expect(nested);
+        assert_eq!((&*lesson.title, lesson.setup.key()), ("Week 3", "synod"), "{nested}");
+        assert_one(&warned(&source), "\"author\"");
+    }
+}
+
+#[test]
+fn structured_settings_are_read_or_refused() {
+    let setup = |list: &str| {
+        parse("case", &source(&format!("acceptors: [{{name: x}}, y]\n{list}"), "")).expect(list).setup
+    };
+    for list in [
+        "proposers: [{name: A, value: foo, ballot: 8}, B]",
+        "proposers:\n- Name: A\n  wants: foo\n  from: 8\n- id: B",
+        "proposers:\n  A: {value: foo, from: 8}\n  B:",
+        "cast: &all [A wants foo from 8, B]\nproposers: *all",
+    ] {
+        assert_eq!(setup(list), setup("proposers: A wants foo from 8; B"), "{list}");
+    }
+    for settings in [
+        "acceptors: x\nproposers: [{name: A, likes: foo}]",
+        "acceptors: x\nproposers: [[A, foo], [B, bar]]",
+        "acceptors: x\nproposers: {count: 2}",
+        "proposers: A\nacceptors: {count: 3}",
+        "proposers: A\nacceptors: x\nlearners: {l: far}",
+        "proposers: A\nacceptors: x\nquorums: {promise: 1, accept: 1}",
+        "protocol: pmmc\noperations: [{Put: k}]",
+    ] {
+        assert_one(&failures(&source(settings, "")), "have no meaning");
+    }
+    for (settings, cause) in [
+        ("protocol: pmmc\noperations: Put a 1, Get a", "is read as one command"),
+        ("acceptors: x\nproposers: A wants foo,B", "is read as one value"),
+        ("protocol: attempt-1\nservers: [{name: S1, value: x, from: 3}, S2, S3]", "no first ballot"),
+    ] {
+        assert_one(&warned(&source(settings, "")), cause);
+    }
+}
+
+#[test]
+fn refused_event_must_be_one_that_the_cluster_has() {
+    for (settings, events) in [
+        (
+            CLUSTER,
+            "A executes foo; A sends commit; x prepares; A asks; fire heartbeat A; fire retry x; x wants foo; cut x - y",
+        ),
+        ("protocol: raft", "S1 prepares; S1 sends accept; S1 proposes a; fire retransmit S1"),
+        ("protocol: pmmc", "a1 prepares; L0 sends accept; R1 executes A"),
+        ("protocol: attempt-1", "S1 prepares 2; S1 sends check"),
+    ] {
+        for event in events.split("; ") {
+            let lesson = source(settings, &format!("```run\nexpect cannot: {event}\n```"));
+            assert_one(&failures(&lesson), &format!("has no event \"{event}\""));
+        }
+    }
+    assert_eq!(
+        failures(&script(
+            "expect cannot: A sends accept; expect cannot: fire retry A; expect cannot: restart x"
+        )),
+        [""; 0]
+    );
+    assert_one(
+        &failures(&source("protocol: raft", "```run\nexpect no pre-commit S1 -> S2\n```")),
+        "can never fail",
+    );
+}
+
+#[test]
+fn every_keyword_ignores_letter_case() {
+    use paxoscope::protocol::Setup;
+    use paxoscope::share::parse_cluster;
+    for setup in Setup::keys().filter_map(Setup::usual) {
+        let cluster = setup.cluster();
+        for (key, _) in cluster.settings().into_iter().chain(cluster.rules()) {
+            for option in cluster.options(key).iter().chain(key.ends_with("quorum").then_some(&"majority")) {
+                let read = |protocol: &str, value: &str| {
+                    parse_cluster(&format!("protocol={protocol}&{key}={value}")).ok()
+                };
+                assert_eq!(
+                    read(&setup.key().to_uppercase(), &option.to_uppercase()),
+                    read(setup.key(), option),
+                    "{key}={option}"
+                );
+            }
+        }
+    }
+    for settings in [
+        "protocol: pmmc\npromise-quorum: Majority",
+        "protocol: textbook-multi-paxos\noperations: put k v; GET k",
+        "protocol: two-phase-commit\nparticipants: P1 Wants No; P2",
+        "proposers: A\nacceptors: x y z\nquorums: Majority 3",
+    ] {
+        assert_eq!(failures(&source(settings, "```figure\nMajorities 5\n```")), [""; 0], "{settings}");
+    }
+    let lines =
+        "A prepares; expect A: state = Preparing; deliver 1ST prepare A -> x; expect rule Promise-Fresh at x";
+    assert_eq!(failures(&script(lines)), [""; 0]);
+    for sizes in ["1 2", "1%202", "1, 2", "1;2"] {
+        assert_eq!(
+            parse_cluster(&format!("quorums={sizes}")),
+            Ok(parse_cluster("quorums=1,2").expect("a cluster"))
+        );
+    }
 }

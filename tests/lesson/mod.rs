@@ -8,6 +8,7 @@ mod files;
 mod lessons;
 mod markdown;
 mod misreads;
+mod notes;
 mod practice;
 mod properties;
 mod record;

@@ -4,7 +4,7 @@ use crate::common::source::{File, code, code_and_literals, files, has_word};
 use std::collections::BTreeMap;
 
 /// The layers in order, each with the layers it may import.
-const LAYERS: [(&str, &[&str]); 13] = [
+const LAYERS: [(&str, &[&str]); 14] = [
     ("protocol", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim"]),
@@ -16,11 +16,12 @@ const LAYERS: [(&str, &[&str]); 13] = [
     ("tools", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture"]),
     ("worker", &["tools"]),
     ("app", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools"]),
+    ("article", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
     (
         "ui",
         &[
             "protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "worker",
-            "app",
+            "app", "article",
         ],
     ),
     ("compat", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),

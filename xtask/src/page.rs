@@ -9,13 +9,15 @@ use anyhow::{Result, bail};
 use paxoscope_site::Site;
 use paxoscope_site::build::{self, Profile};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 /// `cargo xtask dist`.
 pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
     let folder = options.page.clone().unwrap_or_else(|| workspace.root.join("dist"));
     if options.page.is_none() {
-        build(workspace, options.build.profile())?.write(&folder)?;
+        let page = tempfile::tempdir()?;
+        build(workspace, options.build.profile())?.write(page.path())?;
+        add_articles(workspace.cli("dev"), page.path(), &folder)?;
     }
     let site = Site::read(&given_or_built(workspace, Some(&folder))?)?;
     if options.single_file {
@@ -37,6 +39,11 @@ pub fn build_for_browsers(workspace: &Workspace, profile: Profile) -> Result<Pat
     site.write(&folder)?;
     site.write_single_file(&folder)?;
     Ok(folder)
+}
+
+/// Writes a page with its reading edition to `out`. That takes the `paxoscope` command, which can play lessons.
+pub fn add_articles(mut paxoscope: Command, page: &Path, out: &Path) -> Result<()> {
+    run(paxoscope.arg("dist").arg(out).arg("--page").arg(page).stdout(Stdio::null()))
 }
 
 /// The output folder of [`build_for_browsers`].
@@ -69,7 +76,11 @@ fn camera(workspace: &Workspace, program: &str, page: Option<&Path>, out: &Path)
 /// Returns the given page folder, or else builds the page and returns its folder.
 pub fn given_or_built(workspace: &Workspace, given: Option<&Path>) -> Result<PathBuf> {
     match given {
-        None => build_for_browsers(workspace, Profile::Web),
+        None => {
+            let folder = build_for_browsers(workspace, Profile::Web)?;
+            add_articles(workspace.cli("dev"), &folder, &folder)?;
+            Ok(folder)
+        }
         Some(folder) if folder.join("index.html").is_file() => Ok(std::path::absolute(folder)?),
         Some(folder) => bail!("{} contains no index.html", folder.display()),
     }

@@ -34,8 +34,7 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
     );
     let mut site = Site::default();
     let [bindings, module] = site.insert_module(&compile(root, target, profile)?, profile)?;
-    let main = format!("import init from './{bindings}';\nawait init({{ module_or_path: './{module}' }});\n");
-    let main = site.insert_hashed("js", main.as_bytes());
+    let length = site.bytes(&module)?.len();
 
     let (mut index, mut styles) = (String::new(), String::new());
     let read =
@@ -55,8 +54,7 @@ pub fn build(root: &Path, target: &Path, profile: Profile) -> Result<Site> {
         r#"<meta http-equiv="Content-Security-Policy" content="{CONTENT_SECURITY_POLICY}" />
     <link rel="stylesheet" href="{styles}" />
     <link rel="modulepreload" href="{bindings}" />
-    <link rel="preload" href="{module}" as="fetch" crossorigin />
-    <script type="module" src="{main}"></script>
+    <link rel="preload" href="{module}" as="fetch" crossorigin fetchpriority="low" data-size="{length}" />
     <title>"#
     );
     site.insert(INDEX, index.replacen("<title>", &head, 1));

@@ -25,10 +25,10 @@ impl Site {
         syllabus: &Value,
         pictures: impl IntoIterator<Item = (&'a str, &'a [u8])>,
     ) -> Result<Self> {
-        let mut site = self.without_offline_cache()?;
+        let mut site = self.without_offline_cache()?.without_articles()?;
         let [title, description] =
             ["title", "description"].map(|key| syllabus[key].as_str().unwrap_or_default());
-        let block = format!("{COURSE_TAG}{}</script>\n</head>", syllabus.to_string().replace('<', "\\u003c"));
+        let block = format!("{COURSE_TAG}{}</script>\n</body>", syllabus.to_string().replace('<', "\\u003c"));
         let rewrite = |line: &str| match attribute(line, "name") {
             Some("description") if !description.is_empty() => {
                 format!(
@@ -39,7 +39,7 @@ impl Site {
             _ => line.replace(">Paxoscope</", &format!(">{}</", encode_safe(title))),
         };
         let index: String = site.text(INDEX)?.split_inclusive('\n').map(rewrite).collect();
-        site.insert(INDEX, index.replacen("</head>", &block, 1));
+        site.insert(INDEX, index.replacen("</body>", &block, 1));
 
         let mut manifest: Value = serde_json::from_slice(site.bytes(MANIFEST)?)?;
         for (key, text) in [("name", title), ("short_name", title), ("description", description)] {

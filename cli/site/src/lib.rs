@@ -1,5 +1,6 @@
 //! The static files of the page, shared by `cargo xtask` and the `paxoscope` command.
 
+mod articles;
 #[cfg(feature = "build")]
 pub mod build;
 mod course;
@@ -21,6 +22,7 @@ use std::fs;
 use std::io::{self, Write as _};
 use std::path::Path;
 
+pub use articles::is_article;
 pub use course::picture_name;
 pub use single_file::has_single_file;
 
@@ -89,9 +91,11 @@ impl Site {
         Ok(())
     }
 
-    /// The gzipped size of all files.
+    /// The gzipped size of all files. Only the largest article counts, because a visit loads one.
     pub fn gzipped_size(&self) -> usize {
-        self.0.values().map(|bytes| gzip(bytes).len()).sum()
+        let (articles, page): (Vec<_>, Vec<_>) = self.files().partition(|(name, _)| is_article(name));
+        let largest = articles.into_iter().max_by_key(|(_, bytes)| bytes.len());
+        page.into_iter().chain(largest).map(|(_, bytes)| gzip(bytes).len()).sum()
     }
 
     /// The gzipped size of all files.
@@ -119,9 +123,12 @@ impl Site {
         self.0.insert(name.to_owned(), contents.into());
     }
 
-    /// The digest of each file, by name.
+    /// The digest of each file, by name. The articles are left out, because they follow from the other files.
     fn digests(&self) -> serde_json::Value {
-        self.files().map(|(name, bytes)| (name, digest(bytes))).collect()
+        self.files()
+            .filter(|(name, _)| !is_article(name))
+            .map(|(name, bytes)| (name, digest(bytes)))
+            .collect()
     }
 
     fn bytes(&self, name: &str) -> Result<&[u8]> {

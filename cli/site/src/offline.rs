@@ -1,6 +1,6 @@
 //! The manifest of the service worker: a name for the build, and a digest of every file.
 
-use super::{INDEX, Site, digest};
+use super::{INDEX, Site, digest, is_article};
 use anyhow::Result;
 use serde_json::{Value, json};
 use std::fs;
@@ -18,7 +18,9 @@ impl Site {
         let index =
             self.text(INDEX)?.replacen("<title>", &format!("{BUILD_TAG} content=\"{name}\" />\n<title>"), 1);
         self.insert(INDEX, index);
-        let manifest = json!({ "name": name, "files": self.digests() });
+        // Browsers do not keep the articles. They are listed so that the next build can remove them.
+        let articles: Vec<&String> = self.0.keys().filter(|name| is_article(name)).collect();
+        let manifest = json!({ "name": name, "files": self.digests(), "articles": articles });
         self.insert(WORKER, format!("self.build={manifest};\n{WORKER_SOURCE}"));
         Ok(self)
     }
@@ -40,12 +42,8 @@ pub(super) fn listed_files(folder: &Path) -> Vec<String> {
         worker.lines().next().unwrap_or_default().trim_start_matches("self.build=").trim_end_matches(';');
     let manifest: Value = serde_json::from_str(manifest).unwrap_or_default();
     let is_inside =
-        |name: &&String| Path::new(name).components().all(|part| matches!(part, Component::Normal(_)));
-    manifest["files"]
-        .as_object()
-        .into_iter()
-        .flat_map(|files| files.keys())
-        .filter(is_inside)
-        .cloned()
-        .collect()
+        |name: &&str| Path::new(name).components().all(|part| matches!(part, Component::Normal(_)));
+    let files = manifest["files"].as_object().into_iter().flat_map(|files| files.keys()).map(String::as_str);
+    let articles = manifest["articles"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    files.chain(articles).filter(is_inside).map(str::to_owned).collect()
 }

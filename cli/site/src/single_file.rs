@@ -1,5 +1,6 @@
 //! The page as one HTML file that opens from `file://`. `static/single-file.js` unpacks it in the browser.
 
+use super::articles::PLACEHOLDER;
 use super::course::{COURSE_TAG, PICTURE_PREFIX};
 use super::{INDEX, LICENSES, SINGLE_FILE, Site, attribute, gzip, write};
 use anyhow::Result;
@@ -36,7 +37,7 @@ impl Site {
     pub fn single_file(&self) -> Result<String> {
         let mut packed = PACKED.map(|name| (name, name)).to_vec();
         let mut page = String::new();
-        for line in self.text(INDEX)?.lines() {
+        for line in self.text(INDEX)?.lines().filter(|line| !line.contains(PLACEHOLDER)) {
             let file = attribute(line, "href").unwrap_or_default();
             match attribute(line, "rel") {
                 Some("stylesheet") => writeln!(page, "<style>{}</style>", self.text(file)?)?,

@@ -7,6 +7,8 @@ pub enum Severity {
     /// The course cannot be published.
     Error,
     Warning,
+    /// Something that the author has asked for.
+    Note,
 }
 
 /// A message about a file. It prints like a compiler's, so that editors can jump to it.
@@ -39,7 +41,11 @@ impl Diagnostic {
 impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let position = self.position.map(|(line, column)| format!(":{line}:{column}")).unwrap_or_default();
-        let label = if self.severity == Severity::Warning { "warning: " } else { "" };
+        let label = match self.severity {
+            Severity::Error => "",
+            Severity::Warning => "warning: ",
+            Severity::Note => "note: ",
+        };
         write!(f, "{}{position}: {label}{}", self.file, self.message)
     }
 }

@@ -1,11 +1,17 @@
 //! Course folders: Markdown lessons, their pictures, the lab's starting code and `course.toml`. docs/writing-lessons.md describes them.
 
 mod diagnostic;
+mod directives;
+mod generator;
 mod lab;
 mod lesson_files;
+mod lookup;
+mod paths;
+mod pictures;
 mod preview;
 mod references;
 mod settings;
+mod summary;
 mod template;
 
 pub use preview::preview;
@@ -13,8 +19,10 @@ pub use template::create;
 
 use anyhow::{Result, ensure};
 use diagnostic::{Diagnostic, Severity};
+use generator::Generator;
 use lesson_files::LessonFile;
-use paxoscope::lesson::{self, Syllabus};
+use lookup::Lookup;
+use paxoscope::lesson::{self, CourseFile, Syllabus};
 use paxoscope_site::Site;
 use references::Resolver;
 use settings::Settings;
@@ -24,13 +32,16 @@ use std::path::Path;
 /// The contents of a course folder.
 #[derive(Clone, Default)]
 pub struct CourseFolder {
-    /// The lessons, sorted by file name.
+    /// The lessons, in the order that the folder gives them.
     pub files: Vec<LessonFile>,
     pub diagnostics: Vec<Diagnostic>,
     /// The course as the page needs it, but without the sources and diagnostics above.
     syllabus: Syllabus,
     /// The pictures that lessons show, by their name on the site.
     pictures: BTreeMap<String, Vec<u8>>,
+    /// All files in the folder.
+    paths: Vec<String>,
+    generator: Generator,
 }
 
 impl CourseFolder {
@@ -43,32 +54,37 @@ impl CourseFolder {
 
     fn list(folder: &Path) -> Result<Self> {
         let mut diagnostics = Vec::new();
-        let files = lesson_files::read(folder, &mut diagnostics)?;
-        let settings = Settings::read(folder)?;
+        let paths = paths::list(folder)?;
+        let settings = Settings::read(folder, &mut diagnostics)?;
+        let generator =
+            if settings.has_subfolders() { Generator::detect(folder) } else { Generator::default() };
+        let files = lesson_files::read(folder, &paths, &settings, &generator, &mut diagnostics);
         ensure!(
             settings.exists() || !files.is_empty(),
             "{0} has no {1} and no lessons; create them with `paxoscope new {0}`",
             folder.display(),
             settings::FILE
         );
-        let slugs: Vec<&str> = files.iter().map(|file| file.slug.as_str()).collect();
-        let mut syllabus = settings.syllabus(&slugs, &mut diagnostics);
+        let mut syllabus = settings.syllabus(&files, &mut diagnostics);
         syllabus.lab = lab::read(folder, &mut diagnostics);
-        Ok(CourseFolder { files, diagnostics, syllabus, pictures: BTreeMap::new() })
+        Ok(CourseFolder { files, diagnostics, syllabus, pictures: BTreeMap::new(), paths, generator })
     }
 
     fn resolve_references(&mut self, folder: &Path) {
-        let mut resolver = Resolver::new(folder, &self.files);
+        let mut resolver =
+            Resolver::new(folder, &self.files, Lookup::new(&self.paths, &self.files, &self.generator));
         for file in &self.files {
-            self.diagnostics.extend(resolver.resolve(file));
+            let listing = CourseFile { destinations: resolver.resolve(file), ..file.listing.clone() };
+            self.syllabus.files.insert(file.slug.clone(), listing);
         }
+        self.diagnostics.append(&mut resolver.diagnostics);
         (self.syllabus.addresses, self.pictures) = (resolver.addresses, resolver.pictures);
     }
 
     /// Plays every lesson and adds its errors and warnings. Returns the slugs of the lessons that fail.
     pub fn play(&mut self) -> Vec<String> {
         let mut failed = Vec::new();
-        for LessonFile { name, slug, source } in &self.files {
+        for LessonFile { name, slug, source, .. } in &self.files {
             let errors =
                 lesson::parse(slug, source).map_or_else(|error| vec![error], |it| lesson::examine(&it).1);
             if !errors.is_empty() {
@@ -93,7 +109,11 @@ impl CourseFolder {
     /// The course as the page receives it.
     pub fn syllabus(&self) -> Syllabus {
         let mut syllabus = self.syllabus.clone();
-        syllabus.sources = self.files.iter().map(|file| (file.slug.clone(), file.source.clone())).collect();
+        syllabus.sources = self
+            .files
+            .iter()
+            .map(|file| (file.slug.clone(), file.manuscript.public_source.clone()))
+            .collect();
         syllabus
     }
 
@@ -104,5 +124,7 @@ impl CourseFolder {
     }
 }
 
+#[cfg(test)]
+mod notes_tests;
 #[cfg(test)]
 mod tests;

@@ -1,9 +1,12 @@
 //! `serve --course`: rebuilds the site whenever a file is saved. Errors appear in the page, over the last version that worked.
 
 use super::CourseFolder;
+use super::diagnostic::Severity;
 use super::settings::default_title;
+use crate::articles::with_articles;
 use anstream::{eprintln, println};
 use anyhow::Result;
+use paxoscope::article::Edition;
 use paxoscope::tools::without_errors;
 use paxoscope_site::Site;
 use paxoscope_site::serve::Server;
@@ -14,12 +17,27 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
         for line in &course.syllabus.diagnostics {
             eprintln!("{line}");
         }
-        let site = course.add_to(page.clone())?;
+        let mut edition = Edition::new(Some(course.syllabus()));
+        // The articles of all built-in lessons would delay every reload.
+        if server.lecturer_link().is_none() {
+            edition.slugs.retain(|slug| course.syllabus.order.iter().any(|it| it == slug));
+        }
+        let mut course = course.clone();
+        // Warnings name private files, which a class must not see.
+        if server.lecturer_link().is_some() {
+            course.syllabus.diagnostics.clear();
+        }
+        let site = with_articles(course.add_to(page.clone())?, &edition)?;
         // A hall of students must not poll the server, nor lose its place when a file is saved.
         server.show(if server.lecturer_link().is_some() { site } else { site.with_live_reload()? })
     };
     server.run_watching(&[folder.to_owned()], || {
         let mut shown = reread(folder, &CourseFolder::default());
+        shown
+            .diagnostics
+            .iter()
+            .filter(|it| it.severity == Severity::Note)
+            .for_each(|note| eprintln!("{note}"));
         show(&shown)?;
         Ok(move || {
             let next = reread(folder, &shown);
@@ -49,9 +67,14 @@ pub(super) fn reread(folder: &Path, previous: &CourseFolder) -> CourseFolder {
     let failed = course.play();
     for file in course.files.iter_mut().filter(|file| failed.contains(&file.slug)) {
         let old = previous.files.iter().find(|old| old.slug == file.slug);
-        file.source = old.map_or_else(|| without_errors(&file.source), |old| old.source.clone());
+        file.set_source(old.map_or_else(|| without_errors(&file.source), |old| old.source.clone()));
     }
     course.resolve_references(folder);
-    course.syllabus.diagnostics = course.diagnostics.iter().map(ToString::to_string).collect();
+    course.syllabus.diagnostics = course
+        .diagnostics
+        .iter()
+        .filter(|it| it.severity != Severity::Note)
+        .map(ToString::to_string)
+        .collect();
     course
 }

@@ -1,136 +1,253 @@
 //! Resolves the pictures and links in a course's lessons to addresses on its site.
 
 use super::diagnostic::{Diagnostic, Severity, suggestion};
-use super::lesson_files::{LessonFile, is_markdown, slug_of};
-use paxoscope::lesson::{Entry, Reference, parse, references, run};
-use paxoscope::share::{FILE_MAX, Route, parse_route, write_route};
+use super::lesson_files::LessonFile;
+use super::lookup::Lookup;
+use super::paths::{extension, folded, is_index, is_markdown, slug_of, stem};
+use super::pictures;
+use paxoscope::lesson::{Destination, Entry, Reference, ReferenceSyntax, headings, parse, run};
+use paxoscope::share::{Route, parse_route, with_heading, write_route};
 use paxoscope_site::picture_name;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::Path;
-
-const PICTURE_TYPES: [&str; 7] = ["png", "jpg", "jpeg", "gif", "svg", "webp", "avif"];
-
-const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
-
-type Problem = (Severity, String);
 
 pub struct Resolver<'a> {
     folder: &'a Path,
     files: &'a [LessonFile],
-    /// The address on the site of each destination, as written.
+    lookup: Lookup<'a>,
+    /// The anchor and stop of each heading, for the lessons that links lead into.
+    headings: BTreeMap<&'a str, Vec<(String, usize)>>,
+    /// The name on the site of each picture, by its path.
     pub addresses: BTreeMap<String, String>,
     /// The pictures, by their name on the site.
     pub pictures: BTreeMap<String, Vec<u8>>,
+    pub diagnostics: Vec<Diagnostic>,
+}
+
+/// A reference and the file that contains it.
+#[derive(Clone, Copy)]
+struct Link<'a> {
+    file: &'a LessonFile,
+    reference: &'a Reference,
 }
 
 impl<'a> Resolver<'a> {
-    pub fn new(folder: &'a Path, files: &'a [LessonFile]) -> Self {
-        Resolver { folder, files, addresses: BTreeMap::new(), pictures: BTreeMap::new() }
+    pub fn new(folder: &'a Path, files: &'a [LessonFile], lookup: Lookup<'a>) -> Self {
+        Resolver {
+            folder,
+            files,
+            lookup,
+            headings: BTreeMap::new(),
+            addresses: BTreeMap::new(),
+            pictures: BTreeMap::new(),
+            diagnostics: Vec::new(),
+        }
     }
 
-    /// Resolves the references of a lesson.
-    pub fn resolve(&mut self, file: &LessonFile) -> Vec<Diagnostic> {
-        let diagnose = |reference: Reference| {
-            let (severity, message) = self.resolve_one(&reference).err()?;
-            Some(
-                Diagnostic::new(severity, &file.name, message)
-                    .at(reference.place.line, reference.place.column),
-            )
+    /// Resolves the references of a lesson. Those that the result lacks stay as they are written.
+    pub fn resolve(&mut self, file: &'a LessonFile) -> BTreeMap<String, Destination> {
+        let resolve = |reference: &'a Reference| {
+            Some((reference.to.clone(), self.destination(Link { file, reference })?))
         };
-        references(&file.source).into_iter().filter_map(diagnose).collect()
+        file.manuscript.references.iter().filter_map(resolve).collect()
     }
 
-    fn resolve_one(&mut self, Reference { to, is_picture, .. }: &Reference) -> Result<(), Problem> {
-        let path = percent_decode_str(to.split(['?', '#']).next().unwrap_or_default()).decode_utf8_lossy();
-        let is_remote = to.contains(':') || to.starts_with("//");
-        let address = if is_remote && *is_picture {
-            let message = format!(
-                "{to} is shown as a link, because lessons load nothing from other sites. Copy it into the course folder."
-            );
-            return Err((Severity::Warning, message));
-        } else if *is_picture {
-            self.add_picture(&path).map_err(|message| (Severity::Error, message))?
-        } else if to.starts_with('#') {
-            return match parse_route(to) {
-                Ok(Route::Lesson { slug, .. }) if Entry::find(&slug).is_none() => {
-                    self.lesson_address(&slug, "").map(drop)
-                }
-                _ => Ok(()),
-            };
-        } else if is_remote || to.starts_with('/') || to.starts_with("../") {
-            return Ok(());
-        } else if is_markdown(Path::new(&*path)) {
-            self.lesson_address(
-                &slug_of(path.trim_start_matches("./")),
-                to.split_once('#').map_or("", |(_, anchor)| anchor),
-            )?
-        } else if self.folder.join(&*path).is_file() {
-            self.add_picture(&path).map_err(|_| {
-                (
-                    Severity::Warning,
-                    format!("{path} is linked but not published. Copy it into the site yourself."),
-                )
-            })?
+    fn report(&mut self, Link { file, reference }: Link<'_>, severity: Severity, message: String) {
+        self.diagnostics.push(
+            Diagnostic::new(severity, &file.name, message).at(reference.place.line, reference.place.column),
+        );
+    }
+
+    fn report_dead(&mut self, link: Link<'_>, why: &str) {
+        self.report(link, Severity::Warning, format!("This link leads nowhere: {why}"));
+    }
+
+    fn report_unknown(&mut self, link: Link<'_>, slug: &str) {
+        let hint = suggestion(slug, self.files.iter().map(|file| file.slug.as_str()));
+        let hint = if hint.is_empty() { " Add the file, or remove the link." } else { &hint };
+        self.report_dead(link, &format!("the course has no lesson \"{slug}\".{hint}"));
+    }
+
+    fn destination(&mut self, link: Link<'a>) -> Option<Destination> {
+        let Reference { to, is_picture, syntax, .. } = link.reference;
+        let is_wiki = *syntax == ReferenceSyntax::Wiki;
+        let (path, anchor) = to.split_once('#').unwrap_or((to, ""));
+        let decoded = |text: &str| percent_decode_str(text).decode_utf8_lossy().replace('\\', "/");
+        let path = if is_wiki {
+            path.trim().replace('\\', "/")
         } else {
-            return Ok(());
+            decoded(path.split('?').next().unwrap_or_default())
         };
-        self.addresses.insert(to.clone(), address);
-        Ok(())
+        if !is_wiki && (path.contains(':') || path.starts_with("//")) {
+            if *is_picture {
+                let to = &to[..to.floor_char_boundary(100)];
+                let message = format!(
+                    "{to} is not shown as a picture, because lessons load nothing from elsewhere. Copy it into the course folder."
+                );
+                self.report(link, Severity::Warning, message);
+            }
+            return None;
+        }
+        if path.is_empty() && !is_picture {
+            return self.within_page(link, &decoded(anchor));
+        }
+        let found = self.lookup.find(&link.file.path, &path);
+        if pictures::is_picture(&path) && (*is_picture || found.is_some()) || *is_picture && !is_wiki {
+            return self.picture(link, &path, found);
+        }
+        if let Some(target) = self.files.iter().find(|file| Some(&*file.path) == found) {
+            if *is_picture {
+                self.report(
+                    link,
+                    Severity::Warning,
+                    format!("{path} is linked, not embedded. Copy its text here to show it."),
+                );
+            }
+            return Some(self.lesson(link, target, &decoded(anchor)));
+        }
+        self.unpublished(link, &path, found)
     }
 
-    /// Returns the address of a lesson. An anchor, as in `week2.md#two-phases`, names a part by its heading.
-    fn lesson_address(&self, slug: &str, anchor: &str) -> Result<String, Problem> {
-        let nowhere = |why: String| (Severity::Warning, format!("This link leads nowhere: {why}"));
-        let Some(file) = self.files.iter().find(|file| file.slug == slug) else {
-            let hint = suggestion(slug, self.files.iter().map(|file| file.slug.as_str()));
-            return Err(nowhere(format!("the course has no lesson \"{slug}\".{hint}")));
-        };
-        let mut stop = 0;
-        if !anchor.is_empty()
-            && let Ok((played, lesson)) =
-                parse(slug, &file.source).and_then(|lesson| Ok((run(&lesson)?, lesson)))
-        {
-            let anchors: Vec<String> = lesson.parts.iter().map(|part| slug::slugify(&part.title)).collect();
-            let wanted = slug::slugify(percent_decode_str(anchor).decode_utf8_lossy());
-            stop = (played.stops.iter().position(|stop| anchors[stop.part] == wanted))
-                .ok_or_else(|| nowhere(format!("the parts of \"{slug}\" are #{}.", anchors.join(", #"))))?;
+    /// Resolves a link to a heading of the same lesson, or checks one to a route.
+    fn within_page(&mut self, link: Link<'a>, anchor: &str) -> Option<Destination> {
+        match parse_route(anchor) {
+            Ok(Route::Lesson { slug, .. }) => {
+                if Entry::find(&slug).is_none() && self.files.iter().all(|file| file.slug != slug) {
+                    self.report_unknown(link, &slug);
+                }
+                None
+            }
+            _ if anchor.starts_with('/') => None,
+            // A route needs no slash, as in `#sandbox`.
+            Ok(_) if self.heading(link.file, anchor).is_none() => None,
+            _ => Some(self.lesson(link, link.file, anchor)),
         }
-        Ok(write_route(&Route::Lesson { slug: slug.to_owned(), stop }))
     }
 
-    /// Reads a picture and returns its name on the site.
-    fn add_picture(&mut self, path: &str) -> Result<String, String> {
-        let extension = Path::new(path).extension().unwrap_or_default().to_string_lossy().to_lowercase();
-        if !PICTURE_TYPES.contains(&&*extension) {
-            return Err(format!(
-                "Browsers can't show {path} as a picture. Use one of these types: {}.",
-                PICTURE_TYPES.join(", ")
-            ));
+    /// Resolves a link to something that is neither a lesson nor a picture.
+    fn unpublished(&mut self, link: Link<'a>, path: &str, found: Option<&str>) -> Option<Destination> {
+        let (is_wiki, is_note) =
+            (link.reference.syntax == ReferenceSyntax::Wiki, link.file.manuscript.is_note);
+        let candidates = self.lookup.candidates(&link.file.path, path);
+        // The rest of the host is not ours to check.
+        if !is_note && !is_markdown(path) && (path.starts_with('/') || path.starts_with("../")) {
+            return None;
         }
-        let unreadable = |error| format!("Cannot read the picture {path}: {error}");
-        let file = self.folder.join(path).canonicalize().map_err(|_| {
-            format!("Cannot read the picture {path}. Give its path within the course folder, as in pictures/map.png, in the same letter case.")
-        })?;
-        if !file.starts_with(self.folder.canonicalize().map_err(unreadable)?) {
-            return Err(format!("The picture {path} is outside the course folder. Copy it there."));
+        if candidates.first().is_some_and(|it| it.is_empty() || !it.contains('/') && is_index(it)) {
+            return is_note.then(|| Destination::Link(write_route(&Route::Home)));
         }
-        let metadata = file.metadata().map_err(unreadable)?;
-        if !metadata.is_file() || metadata.len() > FILE_MAX as u64 {
-            return Err(format!("The picture {path} must be a file of at most {} MB.", FILE_MAX / 1_000_000));
+        let is_inside =
+            |file: &&LessonFile| candidates.iter().any(|folder| file.path.starts_with(&format!("{folder}/")));
+        match found {
+            Some(file) if is_markdown(file) => self.report_dead(link, &format!("{file} is not published.")),
+            Some(file) => {
+                self.report(
+                    link,
+                    Severity::Warning,
+                    format!("{file} is linked but not published. Copy it to the same path in the site."),
+                );
+                let rest = link.reference.to.find(['?', '#']).map_or("", |at| &link.reference.to[at..]);
+                return Some(Destination::Link(
+                    file.split('/').map(paxoscope::share::escaped).collect::<Vec<_>>().join("/") + rest,
+                ));
+            }
+            None if let Some(first) = self.files.iter().find(is_inside) => {
+                return Some(self.lesson(link, first, ""));
+            }
+            // `[[1, 2]]` is notation.
+            None if is_wiki && !path.contains(char::is_alphabetic) => return None,
+            None if is_wiki || stem(path) != path || extension(path).is_empty() => {
+                self.report_unknown(link, &slug_of(path.trim_start_matches(['.', '/'])));
+            }
+            None if is_note => {
+                self.report_dead(link, &format!("the course folder has no {path}. Copy it into the site."));
+            }
+            None => {}
         }
-        let bytes = fs::read(&file).map_err(unreadable)?;
-        if extension == "svg" && !String::from_utf8_lossy(&bytes).contains(SVG_NAMESPACE) {
-            return Err(format!(
-                "Browsers can't show {path}: its <svg> element needs xmlns=\"{SVG_NAMESPACE}\"."
-            ));
-        }
-        if extension != "svg" && imagesize::blob_size(&bytes).is_err() {
-            return Err(format!("The picture {path} is damaged, or is not a picture."));
-        }
-        let name = picture_name(&extension, &bytes);
-        self.pictures.insert(name.clone(), bytes);
-        Ok(name)
+        // Anything but a note may still be copied into the site.
+        (is_wiki && is_note || found.is_some() || is_markdown(path)).then_some(Destination::Missing)
     }
+
+    /// Links to a lesson, at the heading that an anchor names.
+    fn lesson(&mut self, link: Link<'_>, target: &'a LessonFile, anchor: &str) -> Destination {
+        let route = |stop| write_route(&Route::Lesson { slug: target.slug.clone(), stop });
+        // Obsidian writes `#Part#Heading` for a nested heading, and `#^id` for a paragraph.
+        let anchor = anchor.rsplit('#').next().unwrap_or_default();
+        if anchor.is_empty() || anchor.starts_with('^') {
+            return Destination::Link(route(0));
+        }
+        Destination::Link(match self.heading(target, anchor) {
+            Some((anchor, stop)) => with_heading(&route(stop), &anchor),
+            None if parse(&target.slug, &target.source)
+                .map_or(true, |it| letters(&it.title) == letters(anchor)) =>
+            {
+                route(0)
+            }
+            None => {
+                let known: Vec<&str> = self.headings[&*target.slug].iter().map(|it| &*it.0).collect();
+                let message = format!(
+                    "There is no heading #{anchor}, so this link leads to the start. The headings of \"{}\" are #{}.",
+                    target.slug,
+                    known.join(", #")
+                );
+                self.report(link, Severity::Warning, message);
+                route(0)
+            }
+        })
+    }
+
+    fn heading(&mut self, file: &'a LessonFile, anchor: &str) -> Option<(String, usize)> {
+        let all = self.headings.entry(&file.slug).or_insert_with(|| {
+            parse(&file.slug, &file.source)
+                .and_then(|lesson| Ok(headings(&lesson, &run(&lesson)?)))
+                .unwrap_or_default()
+        });
+        let wanted = letters(file.manuscript.heading_ids.get(anchor).map_or(anchor, String::as_str));
+        // Jekyll drops the number from `2. Quorums`.
+        let unnumbered =
+            || all.iter().find(|it| letters(&it.0).trim_start_matches(char::is_numeric) == wanted);
+        all.iter()
+            .find(|it| it.0 == anchor)
+            .or_else(|| all.iter().find(|it| letters(&it.0) == wanted))
+            .or_else(unnumbered)
+            .cloned()
+    }
+
+    fn picture(&mut self, link: Link<'_>, written: &str, found: Option<&str>) -> Option<Destination> {
+        // Hidden and linked folders are not in the list of files.
+        let candidates = self.lookup.candidates(&link.file.path, written);
+        let path =
+            candidates.iter().map(String::as_str).find(|path| self.folder.join(path).is_file()).or(found);
+        let read = match path {
+            Some(path) => pictures::read(self.folder, path).map(|bytes| (path, bytes)),
+            None if candidates.is_empty() => {
+                Err(format!("The picture {written} is outside the course folder. Copy it there."))
+            }
+            None => Err(format!(
+                "Cannot read the picture {written}. Give its path within the course folder, as in pictures/map.png."
+            )),
+        };
+        match read {
+            Ok((path, bytes)) => {
+                let name = picture_name(&extension(path), &bytes);
+                self.addresses.insert(path.to_owned(), name.clone());
+                self.pictures.insert(name, bytes);
+                Some(Destination::Picture(path.to_owned()))
+            }
+            Err(message) => {
+                // Notes that were written for another tool are published as far as possible.
+                let Reference { is_picture, syntax, .. } = *link.reference;
+                let is_strict =
+                    is_picture && syntax == ReferenceSyntax::Markdown && !link.file.manuscript.is_note;
+                self.report(link, if is_strict { Severity::Error } else { Severity::Warning }, message);
+                is_picture.then_some(Destination::Missing)
+            }
+        }
+    }
+}
+
+/// Reduces a heading or an anchor to what all tools agree on.
+fn letters(text: &str) -> String {
+    slug::slugify(folded(text).replace(|c: char| !c.is_alphanumeric(), "")).replace('-', "")
 }

@@ -2,7 +2,8 @@
 //! rules for homework.
 
 use super::diagnostic::{Diagnostic, Severity, suggestion};
-use super::lesson_files::slug_of;
+use super::lesson_files::LessonFile;
+use super::paths::{folded, slug_of, stem};
 use anyhow::{Result, anyhow};
 use paxoscope::app::{FIRST_LESSON, Progress, learning_path};
 use paxoscope::lesson::{Syllabus, decks, index};
@@ -10,19 +11,35 @@ use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use toml::Spanned;
+use toml::de::{DeTable, Deserializer};
 
 pub const FILE: &str = "course.toml";
 
 /// The name of the Learn Paxos course in `built-in`.
 const LEARN_PAXOS: &str = "learn-paxos";
 
+/// Each setting, with advice for a value that cannot be read.
+const KEYS: [(&str, &str); 7] = [
+    ("title", r#"Put text in quotes, as in title = "My course"."#),
+    ("description", r#"Put text in quotes, as in description = "Three weeks of consensus"."#),
+    ("order", r#"Write a list of names in quotes, as in order = ["week2", "week1"]."#),
+    (
+        "built-in",
+        r#"Write built-in = "all", built-in = "none" or a list such as built-in = ["learn-paxos", "duel"]."#,
+    ),
+    ("subfolders", "Write subfolders = true or false, in lower case and without quotes."),
+    ("personal-test", "Write personal-test = true or false, in lower case and without quotes."),
+    ("solutions", "Write solutions = true or false, in lower case and without quotes."),
+];
+
 #[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
+#[serde(default, rename_all = "kebab-case")]
 struct Values {
     title: String,
     description: String,
     order: Vec<Spanned<String>>,
     built_in: Option<Spanned<Names>>,
+    subfolders: bool,
     personal_test: bool,
     solutions: Option<bool>,
 }
@@ -48,34 +65,57 @@ pub fn default_title(folder: &Path) -> String {
 }
 
 impl Settings {
-    pub fn read(folder: &Path) -> Result<Self> {
+    pub fn read(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Self> {
         let path = folder.join(FILE);
         let text = path.exists().then(|| crate::files::read(&path)).transpose()?;
-        let source = text.as_deref().unwrap_or_default();
-        let values = toml::from_str(source).map_err(|error| {
-            let hint = if error.message().contains("expected a boolean") {
-                ". Write true or false, without quotes."
-            } else if error.message().contains("string") {
-                ". Put text in quotes, as in title = \"My course\"."
-            } else {
-                ""
-            };
-            let diagnostic = Diagnostic::new(
-                Severity::Error,
-                &path.display().to_string(),
-                error.message().to_owned() + hint,
-            );
-            anyhow!("{}", diagnostic.at_offset(source, error.span().unwrap_or_default().start))
-        })?;
-        Ok(Settings { folder: folder.to_owned(), text, values })
+        let settings = Settings { folder: folder.to_owned(), text, values: Values::default() };
+        let values = settings.parse(diagnostics).map_err(|diagnostic| anyhow!("{diagnostic}"))?;
+        Ok(Settings { values, ..settings })
+    }
+
+    /// As in front matter, keys ignore letter case, and an unknown one gets a warning.
+    fn parse(&self, diagnostics: &mut Vec<Diagnostic>) -> Result<Values, Diagnostic> {
+        let source = self.text.as_deref().unwrap_or_default();
+        let explain = |error: toml::de::Error| {
+            let at = error.span().unwrap_or_default().start;
+            self.error(at, format!("{}. {}", error.message(), remedy(source, at, error.message())))
+        };
+        let mut table = DeTable::parse(source).map_err(explain)?;
+        for (written, value) in std::mem::take(table.get_mut()) {
+            let (key, span) = (normalized(written.get_ref()), written.span());
+            if advice(&key).is_none() {
+                let hint = if value.get_ref().is_table() {
+                    " So is everything under it. Put the settings before any [table].".to_owned()
+                } else {
+                    suggestion(&key, KEYS.iter().map(|it| it.0))
+                };
+                let message = format!("Unknown setting \"{}\" is ignored.{hint}", written.get_ref());
+                diagnostics.push(self.diagnostic(Severity::Warning, span.start, message));
+            } else if table.get_mut().insert(Spanned::new(span.clone(), key.clone().into()), value).is_some()
+            {
+                return Err(
+                    self.error(span.start, format!("\"{key}\" is set twice. Remove one of the lines."))
+                );
+            }
+        }
+        Values::deserialize(Deserializer::from(table)).map_err(explain)
+    }
+
+    pub fn has_subfolders(&self) -> bool {
+        self.values.subfolders
+    }
+
+    /// Whether `order` names a file.
+    pub fn lists(&self, file: &LessonFile) -> bool {
+        self.values.order.iter().any(|name| names_file(name.get_ref(), file))
     }
 
     pub fn exists(&self) -> bool {
         self.text.is_some()
     }
 
-    /// Applies the settings to the slugs of the folder's lessons.
-    pub fn syllabus(&self, own: &[&str], diagnostics: &mut Vec<Diagnostic>) -> Syllabus {
+    /// Applies the settings to the folder's lessons.
+    pub fn syllabus(&self, own: &[LessonFile], diagnostics: &mut Vec<Diagnostic>) -> Syllabus {
         if !self.exists() {
             let message = format!(
                 "There is no {FILE}, so the course is named after its folder. `paxoscope new` adds one."
@@ -95,27 +135,48 @@ impl Settings {
     }
 
     /// Returns the listed lessons, followed by the remaining files.
-    fn order(&self, own: &[&str], diagnostics: &mut Vec<Diagnostic>) -> Vec<String> {
-        let known: Vec<&str> = own.iter().copied().chain(index().map(|entry| entry.slug)).collect();
-        let mut order = Vec::new();
+    fn order(&self, own: &[LessonFile], diagnostics: &mut Vec<Diagnostic>) -> Vec<String> {
+        let known: Vec<&str> =
+            own.iter().map(|file| &*file.slug).chain(index().map(|entry| entry.slug)).collect();
+        let (mut order, mut named): (Vec<&str>, Vec<&str>) = (Vec::new(), Vec::new());
         for name in &self.values.order {
-            let (slug, at) = (slug_of(name.get_ref()), name.span().start);
-            if order.contains(&slug) {
-                diagnostics.push(self.error(at, format!("\"{name}\" is listed twice.")));
-            } else if known.contains(&&*slug) {
-                order.push(slug);
-            } else {
-                let hint = suggestion(&slug, known.iter().copied());
-                diagnostics.push(self.error(
-                    at,
-                    format!("\"{name}\" is neither a file in this folder nor a built-in lesson.{hint}"),
-                ));
+            let (name, slug, at) = (name.get_ref(), slug_of(name.get_ref()), name.span().start);
+            let prefix = folded(name.trim_end_matches('/')) + "/";
+            let chapter: Vec<&str> =
+                own.iter().filter(|it| folded(&it.path).starts_with(&prefix)).map(|it| &*it.slug).collect();
+            let exact = || known.iter().copied().find(|it| *it == slug && chapter.is_empty());
+            let file = || own.iter().find(|file| names_file(name, file)).map(|file| &*file.slug);
+            let any_case =
+                || known.iter().copied().find(|it| it.eq_ignore_ascii_case(&slug) && chapter.is_empty());
+            match exact().or_else(file).or_else(any_case) {
+                Some(slug) if named.contains(&slug) => {
+                    diagnostics.push(self.error(at, format!("\"{name}\" is listed twice.")));
+                }
+                Some(slug) => {
+                    order.retain(|other| *other != slug);
+                    order.push(slug);
+                    named.push(slug);
+                }
+                None if chapter.is_empty() => {
+                    let hint = name_hint("order", name, known.iter().copied());
+                    diagnostics.push(self.error(
+                        at,
+                        format!(
+                            "\"{name}\" is neither a file that is published nor a built-in lesson.{hint}"
+                        ),
+                    ));
+                }
+                None => {}
             }
+            order.extend(chapter);
         }
-        let rest: Vec<String> =
-            own.iter().map(|slug| (*slug).to_owned()).filter(|slug| !order.contains(slug)).collect();
-        order.extend(rest);
+        let mut seen = BTreeSet::new();
         order
+            .into_iter()
+            .chain(own.iter().map(|file| &*file.slug))
+            .filter(|slug| seen.insert(*slug))
+            .map(str::to_owned)
+            .collect()
     }
 
     /// Returns the slugs that `built-in` selects, or `None` for all.
@@ -126,12 +187,16 @@ impl Settings {
             Names::Many(names) => names,
         };
         let mut slugs = BTreeSet::new();
-        for name in names.iter().filter(|name| *name != "none") {
-            let selected = built_in_lessons(name);
+        for name in names.iter().filter(|name| !name.eq_ignore_ascii_case("none")) {
+            let selected = built_in_lessons(&name.to_lowercase());
             if selected.is_empty() {
                 let groups: Vec<&str> =
                     [LEARN_PAXOS].into_iter().chain(decks().iter().map(|deck| deck.key)).collect();
-                let hint = suggestion(name, groups.iter().copied().chain(index().map(|entry| entry.slug)));
+                let hint = name_hint(
+                    "built-in",
+                    name,
+                    groups.iter().copied().chain(index().map(|entry| entry.slug)),
+                );
                 let message = format!(
                     "\"{name}\" is not all, none, {} or the name of a built-in lesson.{hint}",
                     groups.join(", ")
@@ -144,8 +209,11 @@ impl Settings {
     }
 
     fn error(&self, offset: usize, message: String) -> Diagnostic {
-        let diagnostic =
-            Diagnostic::new(Severity::Error, &self.folder.join(FILE).display().to_string(), message);
+        self.diagnostic(Severity::Error, offset, message)
+    }
+
+    fn diagnostic(&self, severity: Severity, offset: usize, message: String) -> Diagnostic {
+        let diagnostic = Diagnostic::new(severity, &self.folder.join(FILE).display().to_string(), message);
         diagnostic.at_offset(self.text.as_deref().unwrap_or_default(), offset)
     }
 }
@@ -160,4 +228,39 @@ fn built_in_lessons(name: &str) -> Vec<&'static str> {
             .collect();
     }
     index().filter(|entry| ["all", entry.deck, entry.slug].contains(&name)).map(|entry| entry.slug).collect()
+}
+
+fn names_file(name: &str, file: &LessonFile) -> bool {
+    slug_of(name).eq_ignore_ascii_case(&file.slug) || folded(stem(name)) == folded(stem(&file.path))
+}
+
+fn normalized(key: &str) -> String {
+    key.trim().to_lowercase().replace(['_', ' '], "-")
+}
+
+fn advice(key: &str) -> Option<&'static str> {
+    KEYS.iter().find(|it| it.0 == key).map(|it| it.1)
+}
+
+/// Returns advice for an unknown name in a setting, which may be a whole list in one pair of quotes.
+fn name_hint<'a>(key: &str, name: &str, known: impl Iterator<Item = &'a str>) -> String {
+    advice(key)
+        .filter(|_| name.contains([',', ';']))
+        .map_or_else(|| suggestion(&slug_of(name), known), |it| format!(" {it}"))
+}
+
+/// Returns advice for an error at an offset.
+fn remedy(source: &str, at: usize, message: &str) -> &'static str {
+    let line_end =
+        source.get(at..).and_then(|rest| rest.find('\n')).map_or(source.len(), |length| at + length);
+    let entry = source[..line_end].lines().rev().find_map(|line| line.split_once(['=', ':']));
+    if message.contains("duplicate") {
+        "Remove one of the lines."
+    } else if message.contains("escape") || message.contains("unicode") {
+        "Double the backslash, or put the text in single quotes."
+    } else {
+        let of_value =
+            entry.filter(|_| !message.contains("`=`")).and_then(|(key, _)| advice(&normalized(key)));
+        of_value.unwrap_or(r#"Write each setting as key = value, as in title = "My course"."#)
+    }
 }

@@ -4,12 +4,12 @@ use super::{CourseFolder, create, preview::reread};
 use std::fs;
 use tempfile::TempDir;
 
-const LESSON: &str = "---\ntitle: T\nproposers: A wants foo\nacceptors: x y z\n---\n\n## Part\n\n";
+pub(super) const LESSON: &str = "---\ntitle: T\nproposers: A wants foo\nacceptors: x y z\n---\n\n## Part\n\n";
 
-const GIF: &str = "GIF89a\x01\0\x01\0\0\0\0;";
-const SVG: &str = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
+pub(super) const GIF: &str = "GIF89a\x01\0\x01\0\0\0\0;";
+pub(super) const SVG: &str = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
 
-fn folder(files: &[(&str, &str)]) -> TempDir {
+pub(super) fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in [("course.toml", "")].iter().chain(files) {
         let path = folder.path().join(name);
@@ -20,7 +20,7 @@ fn folder(files: &[(&str, &str)]) -> TempDir {
 }
 
 /// Returns the diagnostics of a folder, without its path.
-fn diagnostics(files: &[(&str, &str)]) -> Vec<String> {
+pub(super) fn diagnostics(files: &[(&str, &str)]) -> Vec<String> {
     let folder = folder(files);
     let lines = reread(folder.path(), &CourseFolder::default()).syllabus.diagnostics;
     let prefix = format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR);
@@ -53,7 +53,11 @@ fn listed_lessons_come_first_and_the_rest_in_natural_order() {
     files.extend([("README.md", "# About"), ("course.toml", "order = ['intro.md', 'duel', 'Übung 1']")]);
     let course = CourseFolder::read(folder(&files).path()).unwrap();
     assert_eq!(course.syllabus.order, ["intro", "duel", "ubung-1", "Week2", "week10"]);
-    assert_eq!(course.diagnostics, []);
+    let left_out: Vec<String> = course.diagnostics.iter().map(ToString::to_string).collect();
+    assert!(
+        matches!(&left_out[..], [a, b] if a.contains("README.md: note:") && b.contains("_draft.md: note:")),
+        "{left_out:?}"
+    );
 }
 
 #[test]
@@ -77,21 +81,33 @@ fn built_in_selects_groups_and_single_lessons() {
 fn mistakes_name_their_file_and_cause() {
     let with = |text: &str| format!("{LESSON}{text}");
     for (name, text, expected) in [
-        ("course.toml", "\ntitel = 'A'".to_owned(), "course.toml:2:1: unknown field `titel`"),
+        (
+            "course.toml",
+            "\ntitel = 'A'".to_owned(),
+            "course.toml:2:1: warning: Unknown setting \"titel\" is ignored. Did you mean \"title\"?",
+        ),
         ("course.toml", "order = ['a', 'week']".to_owned(), "course.toml:1:15: \"week\" is neither a file"),
         ("course.toml", "order = ['a', 'a.md']".to_owned(), "course.toml:1:15: \"a.md\" is listed twice"),
         ("course.toml", "built-in = ['marshal']".to_owned(), "Did you mean \"marshall\"?"),
         ("course.toml", "built-in = true".to_owned(), "course.toml:1:12: expected \"all\""),
+        ("course.toml", "order = 'b, a'".to_owned(), "Write a list of names"),
+        ("course.toml", "order = ['b, a']".to_owned(), "Write a list of names"),
+        ("course.toml", "order = [\n  a,\n]".to_owned(), "Write a list of names"),
+        ("course.toml", "built-in = 'duel, bank'".to_owned(), "or a list such as"),
+        ("course.toml", "Subfolders = 'yes'".to_owned(), "Write subfolders = true or false"),
+        ("course.toml", "title: A".to_owned(), "key = value"),
+        ("course.toml", "title = 'A'\nTitle = 'B'".to_owned(), "is set twice"),
+        ("course.toml", "[course]\ntitle = 'A'".to_owned(), "before any [table]"),
         ("own.md", with(""), "own.md: \"own\" can't be the name"),
         ("a.markdown", with(""), "also has the address #/lesson/a."),
-        ("b.md", "# Notes".to_owned(), "b.md:1:1: "),
+        ("b.md", "```run\nheal\n```".to_owned(), "b.md:1:1: A lesson with a script"),
         ("b.md", with("```run\nA prepars\n```"), "b.md:10:1: "),
         ("b.md", with("![](none.png)"), "b.md:9:1: Cannot read the picture none.png"),
         ("b.md", with("![](a.md)"), "Browsers can't show a.md as a picture"),
         (
             "b.md",
             with("![](https://example.org/a.png)"),
-            "warning: https://example.org/a.png is shown as a link",
+            "warning: https://example.org/a.png is not shown as a picture",
         ),
         (
             "b.md",
@@ -100,9 +116,9 @@ fn mistakes_name_their_file_and_cause() {
         ),
         ("b.md", with("[next](#/lesson/nothing/2)"), "the course has no lesson \"nothing\""),
         ("b.md", with("[settings](course.toml)"), "warning: course.toml is linked but not published"),
-        ("b.md", with("[next](a.md#prat)"), "the parts of \"a\" are #part."),
+        ("b.md", with("[next](a.md#prat)"), "The headings of \"a\" are #part."),
         ("course.toml", "title = CS 451".to_owned(), "Put text in quotes"),
-        ("old/b.md", with(""), "warning: Lessons in subfolders are not published"),
+        ("old/b.md", with(""), "warning: Not published: it is in a subfolder"),
     ] {
         let found = diagnostics(&[("a.md", LESSON), (name, &text)]);
         assert!(matches!(&found[..], [only] if only.contains(expected)), "{name}: {text}\n{found:#?}");
@@ -125,10 +141,12 @@ fn only_the_pictures_that_lessons_show_are_published() {
     assert_eq!(course.diagnostics, []);
     let addresses = &course.syllabus.addresses;
     assert_eq!(
-        [&course.pictures[&addresses["img/a%20b.png"]], &course.pictures[&addresses["c.SVG"]]],
+        [&course.pictures[&addresses["img/a b.png"]], &course.pictures[&addresses["c.SVG"]]],
         [GIF.as_bytes(), SVG.as_bytes()]
     );
-    assert_eq!((course.pictures.len(), &*addresses["./b.md#two-phases"]), (2, "#/lesson/b/1"));
+    assert_eq!(course.pictures.len(), 2);
+    let link = paxoscope::lesson::Destination::Link("#/lesson/b/1?at=two-phases".to_owned());
+    assert_eq!(course.syllabus.files["a"].destinations["./b.md#two-phases"], link);
 }
 
 #[test]
@@ -158,7 +176,7 @@ fn preview_keeps_the_last_working_version_of_a_file() {
     fs::write(folder.path().join("a.md"), format!("{LESSON}```run\nA prepars\n```")).unwrap();
     fs::write(folder.path().join("b.md"), LESSON).unwrap();
     let second = reread(folder.path(), &first);
-    assert_eq!((&*second.syllabus().sources["a"], second.syllabus.order.len()), (LESSON, 2));
+    assert_eq!((&*second.files[0].source, second.syllabus.order.len()), (LESSON, 2));
     fs::write(folder.path().join("course.toml"), "title = 'New").unwrap();
     let third = reread(folder.path(), &second).syllabus();
     assert_eq!((&*third.title, third.sources.len()), ("Old", 2));

@@ -29,7 +29,7 @@ pub(super) struct Problem {
 
 impl Problem {
     pub fn of(options: &ExploreProtocol) -> Result<Self> {
-        let is_protocol = Setup::keys().any(|key| key == options.protocol);
+        let is_protocol = Setup::keys().any(|key| key.eq_ignore_ascii_case(&options.protocol));
         let (start, terms) = if is_protocol {
             let setup = with_settings(&format!("protocol={}", options.protocol), options)?;
             let terms = Terms::usual(&setup);

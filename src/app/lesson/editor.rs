@@ -43,7 +43,9 @@ fn title(draft: &str) -> &str {
     let mut entries = draft.lines().filter_map(|line| line.split_once(':'));
     entries
         .find(|(key, _)| key.eq_ignore_ascii_case("title"))
-        .map_or("…", |(_, title)| title.trim().trim_matches('"'))
+        .map(|(_, title)| title)
+        .or_else(|| draft.lines().find_map(|line| line.strip_prefix("# ")))
+        .map_or("…", |title| title.trim().trim_matches('"'))
 }
 
 /// An action of the lesson editor.

@@ -6,6 +6,13 @@ use crate::lesson::{Catalogue, Entry};
 use crate::share::Route;
 
 impl AppState {
+    /// Whether the page shows a note as an article. The editor and a presentation show it part by part.
+    pub(crate) fn shows_article(&self) -> bool {
+        self.page.lesson().is_some_and(|page| page.course.lesson.is_note())
+            && !self.is_writing()
+            && !self.presentation().is_seen()
+    }
+
     /// Whether the next step leads from the last lesson of the course to its test.
     pub(crate) fn ends_course(&self) -> bool {
         let (Page::Lesson(page), [.., last]) = (&self.page, PATH) else { return false };
@@ -43,9 +50,7 @@ impl AppState {
         {
             return None;
         }
-        let sequence = sequence_of(self.catalogue(), slug);
-        let at = sequence.iter().position(|other| other == slug)?;
-        self.catalogue().find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
+        self.catalogue().neighbour(slug, is_ahead)
     }
 
     /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
@@ -69,10 +74,14 @@ impl AppState {
     }
 }
 
-/// Returns the slugs among which a lesson has its place: those of the site's course, or else the built-in ones.
-fn sequence_of(catalogue: Catalogue, slug: &str) -> Vec<&'static str> {
-    match catalogue.syllabus().filter(|_| catalogue.is_in_course(slug)) {
-        Some(syllabus) => syllabus.order.iter().map(String::as_str).collect(),
-        None => catalogue.offered().map(|entry| entry.slug).collect(),
+impl Catalogue {
+    /// Returns the next or previous lesson: in the site's course, or else among the built-in ones.
+    pub(crate) fn neighbour(self, slug: &str, is_ahead: bool) -> Option<Entry> {
+        let sequence: Vec<&str> = match self.syllabus().filter(|_| self.is_in_course(slug)) {
+            Some(syllabus) => syllabus.order.iter().map(String::as_str).collect(),
+            None => self.offered().map(|entry| entry.slug).collect(),
+        };
+        let at = sequence.iter().position(|other| *other == slug)?;
+        self.find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
     }
 }

@@ -35,7 +35,9 @@ impl Lines {
             match inline {
                 Inline::Text(text) => self.add_text(text, |c| scale * em_width(c)),
                 Inline::Strong(content) => self.add(content, BOLD),
-                Inline::Emphasis(content) | Inline::Link { text: content, .. } => self.add(content, scale),
+                Inline::Emphasis(content)
+                | Inline::Styled(_, content)
+                | Inline::Link { text: content, .. } => self.add(content, scale),
                 Inline::Code(text) | Inline::Math(text, MathStyle::Inline) => {
                     self.add_text(text, |_| MONOSPACED);
                     self.word += MONOSPACED;
@@ -95,7 +97,11 @@ fn block_height(block: &Block, width: f32) -> f32 {
     let indented = |blocks: &[Block]| blocks.iter().map(|it| block_height(it, width - INDENT)).sum::<f32>();
     match block {
         Block::Paragraph(content) | Block::Footnote(content) => text_height(content, width),
-        Block::Heading(content) => text_height(content, width / BOLD),
+        // The slide leaves room for the unfolded content.
+        Block::Fold(summary, blocks) => {
+            text_height(summary, width / BOLD).max(LINE) + height(blocks, width - INDENT)
+        }
+        Block::Heading(_, content) => text_height(content, width / BOLD),
         Block::List(_, items) => items.iter().map(|item| indented(item)).sum(),
         Block::Quote(blocks) => indented(blocks),
         Block::Code(text) => {
@@ -177,7 +183,8 @@ fn split(block: &Block, at: usize, grain: Grain) -> Option<(Block, Block)> {
         Block::Table(rows) => {
             halves(rows.get(1..)?, at)?.map(|body| Block::Table([&rows[..1], &body].concat()))
         }
-        Block::Heading(_) | Block::Rule => return None,
+        Block::Fold(summary, blocks) => halves(blocks, at)?.map(|half| Block::Fold(summary.clone(), half)),
+        Block::Heading(..) | Block::Rule => return None,
     };
     Some((head, tail))
 }

@@ -133,7 +133,11 @@ impl AppState {
         if let Page::Lesson(page) = &self.page {
             let (slug, last) = (page.course.lesson.slug.clone(), page.course.last_stop());
             let is_passed = self.lesson_score().is_none_or(Score::is_complete);
-            self.progress.record(&slug, page.stop, is_passed.then_some(last));
+            self.progress.record(
+                &slug,
+                page.stop,
+                is_passed.then_some(if self.shows_article() { 0 } else { last }),
+            );
         }
     }
 }

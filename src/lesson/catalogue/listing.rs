@@ -1,5 +1,6 @@
 //! What the catalogue knows about one lesson file. Each part is parsed when it is first needed.
 
+use super::syllabus::CourseFile;
 use crate::lesson::parsing::front;
 use crate::lesson::parsing::outline::{self, Outline};
 use std::sync::OnceLock;
@@ -8,6 +9,7 @@ use std::sync::OnceLock;
 pub(super) struct Listing {
     pub slug: &'static str,
     pub source: &'static str,
+    file: Option<&'static CourseFile>,
     head: OnceLock<Option<Head>>,
     outline: OnceLock<Outline>,
 }
@@ -23,7 +25,11 @@ pub(super) struct Head {
 
 impl Listing {
     pub fn new(slug: &'static str, source: &'static str) -> Self {
-        Listing { slug, source, head: OnceLock::new(), outline: OnceLock::new() }
+        Listing { slug, source, file: None, head: OnceLock::new(), outline: OnceLock::new() }
+    }
+
+    pub fn in_course(self, file: Option<&'static CourseFile>) -> Self {
+        Listing { file, ..self }
     }
 
     /// Returns `None` if the front matter is invalid.
@@ -31,10 +37,15 @@ impl Listing {
         let parse = || {
             let front = front::parse(&front::normalize(self.source), &mut Vec::new()).ok()?;
             Some(Head {
-                title: front.title,
+                title: front
+                    .title
+                    .unwrap_or_else(|| self.file.map_or(self.slug, |file| &file.name).to_owned()),
                 summary: front.summary,
                 deck: front.deck.map(|deck| deck.key),
-                chapter: front.chapter.unwrap_or_default(),
+                chapter: front
+                    .chapter
+                    .or_else(|| self.file.map(|file| file.chapter.clone()))
+                    .unwrap_or_default(),
                 protocol: front.setup.key(),
             })
         };
@@ -42,7 +53,9 @@ impl Listing {
     }
 
     pub fn outline(&self) -> &Outline {
-        self.outline.get_or_init(|| outline::parse(self.source).unwrap_or_default())
+        self.outline.get_or_init(|| {
+            outline::parse(self.source, self.head().map_or("", |head| &head.title)).unwrap_or_default()
+        })
     }
 }
 

@@ -1,7 +1,7 @@
 //! The catalogue of one site.
 
 use super::listing::Listing;
-use super::syllabus::Syllabus;
+use super::syllabus::{CourseFile, Destination, Syllabus};
 use crate::protocol::script::Stage;
 
 /// The lessons and files of a site. The default has only the built-in ones.
@@ -10,6 +10,8 @@ pub(crate) struct Catalogue {
     syllabus: Option<&'static Syllabus>,
     /// The course's own lessons, in teaching order.
     pub(super) own: &'static [Listing],
+    /// The lesson whose links [`Catalogue::destination`] resolves.
+    file: Option<&'static CourseFile>,
 }
 
 impl Catalogue {
@@ -17,9 +19,10 @@ impl Catalogue {
     /// course's memory is never freed.
     pub fn new(syllabus: Syllabus) -> Self {
         let syllabus: &'static Syllabus = Box::leak(Box::new(syllabus));
-        let own =
-            syllabus.order.iter().filter_map(|slug| Some(Listing::new(slug, syllabus.sources.get(slug)?)));
-        Catalogue { syllabus: Some(syllabus), own: own.collect::<Vec<_>>().leak() }
+        let own = syllabus.order.iter().filter_map(|slug| {
+            Some(Listing::new(slug, syllabus.sources.get(slug)?).in_course(syllabus.files.get(slug)))
+        });
+        Catalogue { syllabus: Some(syllabus), own: own.collect::<Vec<_>>().leak(), file: None }
     }
 
     /// The site's course, if it has one.
@@ -40,6 +43,22 @@ impl Catalogue {
     /// The URL of a file in the course folder. A lesson can load nothing else.
     pub fn address(self, path: &str) -> Option<&'static str> {
         self.syllabus?.addresses.get(path).map(String::as_str)
+    }
+
+    /// Returns the catalogue as one of the course's lessons sees it.
+    pub(in crate::lesson) fn for_lesson(self, slug: &str) -> Self {
+        Catalogue { file: self.syllabus.and_then(|syllabus| syllabus.files.get(slug)), ..self }
+    }
+
+    /// What a link or picture refers to, if the course knows it.
+    pub(in crate::lesson) fn destination(self, written: &str) -> Option<Destination> {
+        let own = self.file.and_then(|file| file.destinations.get(written)).cloned();
+        own.or_else(|| self.address(written).map(|_| Destination::Picture(written.to_owned())))
+    }
+
+    /// The title of a lesson whose text has none.
+    pub(in crate::lesson) fn default_title(self, slug: &str) -> String {
+        self.file.map_or(slug, |file| &file.name).to_owned()
     }
 
     /// The code that a stage of the lab starts with.

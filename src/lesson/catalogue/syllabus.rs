@@ -21,6 +21,9 @@ pub struct Syllabus {
     pub built_in: Option<BTreeSet<String>>,
     /// The URL of each picture or lesson file, by the path with which lessons refer to it.
     pub addresses: BTreeMap<String, String>,
+    /// What the course folder says about each of its lessons, by slug.
+    #[doc(hidden)]
+    pub files: BTreeMap<String, CourseFile>,
     /// The course's own starting code for stages of the lab.
     pub lab: BTreeMap<Stage, String>,
     /// Whether each student's final test is seeded by their number.
@@ -31,6 +34,30 @@ pub struct Syllabus {
     pub hides_solutions: bool,
     /// The errors and warnings that a preview shows.
     pub diagnostics: Vec<String>,
+}
+
+/// The facts about a lesson that follow from its place in the course folder.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[doc(hidden)]
+pub struct CourseFile {
+    /// The title, if the text has none.
+    pub name: String,
+    /// The chapter, if the front matter has none.
+    pub chapter: String,
+    /// The meaning of each link and picture, by its destination as written.
+    pub destinations: BTreeMap<String, Destination>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[doc(hidden)]
+pub enum Destination {
+    /// A route of the page, or another address relative to it.
+    Link(String),
+    /// A key of [`Syllabus::addresses`].
+    Picture(String),
+    /// Something that the site does not have.
+    Missing,
 }
 
 impl Syllabus {

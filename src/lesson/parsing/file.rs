@@ -1,7 +1,8 @@
 //! Parses a lesson's source text.
 
-use super::markdown::{Fence, Piece};
-use super::{ask, front, lint, markdown, task};
+use super::markdown::{Findings, Piece};
+use super::structure::Fence;
+use super::{ask, comments, front, lint, markdown, task};
 use crate::lesson::playing::run;
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
@@ -19,7 +20,7 @@ const LENGTH_MAX: usize = 100_000;
 impl Catalogue {
     /// [Parses a lesson](crate::lesson::parse) that may show this site's pictures.
     pub fn parse(self, slug: &str, source: &str) -> Result<Lesson, LessonError> {
-        read_stored(slug, source, self, &mut Vec::new())
+        read_stored(slug, source, self.for_lesson(slug), &mut Vec::new())
     }
 }
 
@@ -43,7 +44,11 @@ pub fn warnings(source: &str) -> Vec<LessonError> {
 /// Whether a file is meant to be a lesson, rather than a run or a trace.
 pub fn is_lesson(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
-    text.starts_with("---") || !text.starts_with('{') && text.contains("\n```")
+    let has_heading =
+        || text.lines().any(|line| line.starts_with('#') && line.trim_start_matches('#').starts_with(' '));
+    text.is_empty()
+        || text.starts_with("---")
+        || !text.starts_with('{') && (text.contains("\n```") || has_heading() && !text.contains("#/run/"))
 }
 
 /// Whether a text that fails as a lesson is worth opening in the editor: it has front matter and a body, and is not too long.
@@ -102,10 +107,15 @@ fn read_parts(
     let front = front::parse(source, warnings)?;
     let setup = Rc::new(cluster(front.setup));
     let notation = Notation { setup: &setup, terms: front.terms };
+    let title = front.title.unwrap_or_else(|| catalogue.default_title(slug));
     let untitled =
-        || Part { title: front.title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
+        || Part { title: title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
-    for piece in markdown::parse(Span::within(source, front.end..source.len()), catalogue, warnings)? {
+    let body = Span::within(source, front.end..source.len());
+    let (text, mut found) = (comments::remove(body, warnings), Findings::default());
+    let pieces = markdown::parse(Span { text: &text, ..body }, catalogue, &mut found);
+    warnings.append(&mut found.warnings);
+    for piece in pieces? {
         let piece = match piece {
             Piece::Fence(content, Fence::Task) if !task::has_goal(content) => {
                 warnings.push(content.error("lesson-task-no-goal", &[]));
@@ -115,9 +125,10 @@ fn read_parts(
         };
         match piece {
             Piece::Heading(place, text) => {
-                let (title, scenes) = split_heading(place, &text, front.deck, warnings);
-                parts.push(Part { title: title.unwrap_or(&front.title).to_owned(), scenes, ..untitled() });
+                let (heading, scenes) = split_heading(place, &text, front.deck, warnings);
+                parts.push(Part { title: heading.unwrap_or(&title).to_owned(), scenes, ..untitled() });
             }
+            Piece::Prose(block) if parts.is_empty() && block.is_title(&title) => {}
             Piece::Prose(block) => match parts.last_mut() {
                 Some(part) => part.items.push(Item::Prose((&block).into())),
                 None => intro.push((&block).into()),
@@ -141,7 +152,7 @@ fn read_parts(
     if parts.is_empty() {
         parts.push(untitled());
     }
-    let front::Front { title, deck, chapter, summary, terms, beside, .. } = front;
+    let front::Front { deck, chapter, summary, terms, beside, .. } = front;
     let beside = beside.map(|view| view.to_string());
     Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })
 }

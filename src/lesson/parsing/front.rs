@@ -1,16 +1,18 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
-use super::{lint, yaml};
+use super::{comments, lint, structure, yaml};
 use crate::lesson::Beside;
 use crate::lesson::source::Span;
 use crate::lesson::{Deck, LessonError, decks};
 use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
 use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
+use std::cell::LazyCell;
 
 /// A lesson's parsed front matter.
 pub(in crate::lesson) struct Front {
-    pub title: String,
+    /// The key `title`, or else the first heading.
+    pub title: Option<String>,
     pub deck: Option<&'static Deck>,
     pub chapter: Option<String>,
     pub summary: String,
@@ -20,6 +22,10 @@ pub(in crate::lesson) struct Front {
     pub beside: Option<Beside>,
     /// The byte offset at which the front matter ends and the body begins.
     pub end: usize,
+    /// Whether the front matter describes no cluster, so that `setup` is only a placeholder.
+    pub is_note: bool,
+    /// The entries that have a meaning here, as `key: value` lines.
+    pub known: String,
 }
 
 /// The keys that are valid for every protocol.
@@ -27,6 +33,14 @@ const COMMON: [&str; 7] = ["title", "deck", "chapter", "summary", "protocol", "t
 
 /// The keys of single-decree Paxos with separate roles, besides those of [`Setting`].
 const SYNOD_KEYS: [&str; 4] = ["proposers", "acceptors", "learners", "quorums"];
+
+/// The keys that describe a cluster.
+const CLUSTER_KEYS: [&str; 3] = ["protocol", "proposers", "acceptors"];
+
+/// Keys of Jekyll, Hugo, Obsidian and Pandoc, which a note may have without a warning.
+const FOREIGN_KEYS: &str = "alias aliases author authors categories category comments created cssclass cssclasses date draft \
+    excerpt grand-parent has-children keywords lang layout math mathjax modified nav-exclude nav-order order parent permalink \
+    publish published slug subtitle tag tags toc updated weight";
 
 /// The values of `beside`.
 const BESIDE: [(&str, Option<Beside>); 8] = [
@@ -45,16 +59,44 @@ pub(in crate::lesson) fn normalize(source: &str) -> String {
     source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Parses the front matter: `key: value` lines between two `---` lines.
+/// Parses the front matter: `key: value` lines between two `---` lines. A note without a script needs none.
 pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
-    let (pairs, end) = yaml::read(source)?;
-    let mut entries = Entries::new(Span::within(source, 0..0), &pairs)?;
+    let start = Span::within(source, 0..0);
+    if source.trim().is_empty() {
+        return Err(start.error("lesson-empty", &[]));
+    }
+    let (mut pairs, end) = yaml::read(source)?;
+    let body = LazyCell::new(|| comments::remove(Span::within(source, end..source.len()), &mut Vec::new()));
+    let [protocol, proposers, acceptors] = CLUSTER_KEYS.map(|key| pairs.iter().any(|pair| pair.key == key));
+    let is_note = !proposers && !acceptors && !protocol && !structure::has_script(&body);
+    if is_note {
+        pairs.retain(|pair| FOREIGN_KEYS.split(' ').all(|key| key != pair.key));
+        if pairs.iter().all(|pair| pair.key != "summary") {
+            pairs
+                .iter_mut()
+                .filter(|pair| pair.key == "description")
+                .for_each(|pair| "summary".clone_into(&mut pair.key));
+        }
+    } else if end == 0 {
+        return Err(start.error("lesson-no-head", &[]));
+    } else if !(protocol || proposers && acceptors) {
+        lift_cluster(&mut pairs, warnings);
+    }
+    let mut entries = Entries::new(start, &pairs)?;
     let default_setup = entries.protocol()?;
     entries.drop_unknown(default_setup.as_ref(), warnings);
+    if let Some(pair) = pairs.iter().find(|pair| pair.value.is_none() && entries.get(&pair.key).is_some()) {
+        return Err(pair.key_place.error("lesson-bad-structure", &[("key", pair.key.as_str().into())]));
+    }
     warnings.extend(lint::front_matter(|key| entries.get(key)));
-    let title = entries.require("title")?.text.to_owned();
+    let line = |(key, value): &(Span<'_>, Span<'_>)| {
+        [key.text, ": ", &serde_json::json!(value.text).to_string(), "\n"].concat()
+    };
+    let known = entries.values.values().map(line).collect();
+    let title = entries.get("title").map(|title| title.text.to_owned()).or_else(|| structure::title(&body));
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match default_setup {
+        None if is_note => Setup::Synod(Config::apart(1, 3, 0)),
         None => Setup::Synod(entries.config()?),
         Some(usual) => entries.apply_settings(usual)?,
     };
@@ -63,6 +105,8 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     }
     Ok(Front {
         title,
+        is_note,
+        known,
         deck: entries.deck()?,
         chapter: entries.get("chapter").map(|chapter| chapter.text.to_owned()),
         summary,
@@ -71,6 +115,18 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
         beside: entries.choose("beside", BESIDE)?,
         end,
     })
+}
+
+/// Reads a cluster that is nested under another key, as format version 1 did. The lesson would otherwise have none.
+fn lift_cluster(pairs: &mut Vec<yaml::Pair>, warnings: &mut Vec<LessonError>) {
+    let holds_cluster =
+        |pair: &yaml::Pair| pair.children.iter().any(|child| CLUSTER_KEYS.contains(&&*child.key));
+    let Some(mut parent) = pairs.iter().position(holds_cluster).map(|at| pairs.remove(at)) else { return };
+    warnings.push(parent.key_place.error("lesson-nested-cluster", &[("key", parent.key.into())]));
+    parent
+        .children
+        .retain(|child| child.value.as_deref() != Some("") && pairs.iter().all(|pair| pair.key != child.key));
+    pairs.append(&mut parent.children);
 }
 
 struct Entries<'a> {
@@ -85,7 +141,7 @@ impl<'a> Entries<'a> {
         for pair in pairs {
             let (key, value) = (
                 Span { text: &pair.key, place: pair.key_place },
-                Span { text: &pair.value, place: pair.value_place },
+                Span { text: pair.value.as_deref().unwrap_or_default(), place: pair.value_place },
             );
             if values.insert(key.text, (key, value)).is_some() {
                 return Err(key.quoting_error("lesson-key-twice"));
@@ -114,7 +170,7 @@ impl<'a> Entries<'a> {
         let Some(value) = self.get(key) else {
             return Ok(options.next().expect("there is at least one option").1);
         };
-        let chosen = options.find(|(word, _)| matches_option(value, word));
+        let chosen = options.find(|(word, _)| value.is(word));
         chosen.map(|(_, option)| option).ok_or_else(|| {
             value.error("lesson-bad-choice", &[("text", value.text.into()), ("words", allowed.into())])
         })
@@ -142,8 +198,7 @@ impl<'a> Entries<'a> {
     fn apply_settings(&self, mut setup: Setup) -> Result<Setup, LessonError> {
         for (key, (_, value)) in self.values.iter().filter(|(key, _)| !COMMON.contains(key)) {
             let allowed = setup.cluster().options(key).join(", ");
-            let word = option(*value, setup.cluster().options(key));
-            setup.cluster_mut().set(key, word).map_err(|_| {
+            setup.cluster_mut().set(key, value.text).map_err(|_| {
                 if allowed.is_empty() {
                     value.quoting_error("lesson-bad-setting")
                 } else {
@@ -216,7 +271,7 @@ impl<'a> Entries<'a> {
     }
 
     fn config(&self) -> Result<Config, LessonError> {
-        let (promise_quorum, accept_quorum) = self.quorums()?.unzip();
+        let (promise_quorum, accept_quorum) = self.quorums()?;
         let mut config = Config {
             proposers: self.proposers()?,
             acceptors: names_or_none(self.require("acceptors")?)?,
@@ -232,7 +287,7 @@ impl<'a> Entries<'a> {
             let mut options = setting.options().to_vec();
             options.rotate_left(config.code(setting)); // the default comes first
             options.extend((setting == Setting::Learning).then_some("first-vote"));
-            config.set_rule(setting.key(), option(value, &options)).map_err(|_| {
+            config.set_rule(setting.key(), value.text).map_err(|_| {
                 let args = [("text", value.text.into()), ("words", options.join(", ").into())];
                 value.error("lesson-bad-choice", &args)
             })?;
@@ -251,14 +306,15 @@ impl<'a> Entries<'a> {
     }
 
     /// Parses `quorums`: `majority`, one size for both phases, or the required numbers of promises and acceptances.
-    fn quorums(&self) -> Result<Option<(u32, u32)>, LessonError> {
-        let Some(value) = self.get("quorums").filter(|value| !value.is("majority")) else {
-            return Ok(None);
+    fn quorums(&self) -> Result<(Option<u32>, Option<u32>), LessonError> {
+        let Some(value) = self.get("quorums") else {
+            return Ok((None, None));
         };
         let (promises, acceptances) =
             value.split_once(";").or_else(|| value.split_once(",")).unwrap_or_else(|| value.word());
         let acceptances = if acceptances.text.is_empty() { promises } else { acceptances };
-        Ok(Some((promises.number()?, acceptances.number()?)))
+        let size = |word: Span<'_>| (!word.is("majority")).then(|| word.number()).transpose();
+        Ok((size(promises)?, size(acceptances)?))
     }
 
     /// Returns the key of the list that contains the first duplicate node name.
@@ -327,18 +383,6 @@ fn proposer(entry: Span<'_>, position: u32) -> Result<ProposerConfig, LessonErro
 
 fn names_or_none(value: Span<'_>) -> Result<Vec<String>, LessonError> {
     if ["none", "[]"].contains(&value.text) { Ok(Vec::new()) } else { value.items().map(name).collect() }
-}
-
-/// Whether a value selects an option. YAML's booleans are accepted for `yes` and `no`.
-fn matches_option(value: Span<'_>, option: &str) -> bool {
-    value.is(option)
-        || [("true", "yes"), ("on", "yes"), ("false", "no"), ("off", "no")]
-            .iter()
-            .any(|(word, it)| value.is(word) && *it == option)
-}
-
-fn option<'a>(value: Span<'a>, options: &[&'a str]) -> &'a str {
-    options.iter().copied().find(|option| matches_option(value, option)).unwrap_or(value.text)
 }
 
 /// Parses a node name. It must fit on a node's card and must not look like a number, a list or an arrow.

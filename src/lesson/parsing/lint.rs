@@ -3,6 +3,7 @@
 use super::yaml::NODE_LISTS;
 use crate::lesson::LessonError;
 use crate::lesson::source::Span;
+use crate::protocol::store::Operation;
 use crate::protocol::synod::Config;
 use crate::protocol::{Cluster, NodeId, Numbering, Setup, is_name};
 
@@ -17,6 +18,18 @@ pub(super) fn front_matter<'a>(get: impl Fn(&str) -> Option<Span<'a>>) -> Vec<Le
     let listed = ["acceptors", "learners"].into_iter().filter_map(&get).flat_map(Span::items);
     let names = listed.chain(entries("proposers").map(|entry| entry.word().0));
     warnings.extend(names.filter(is_suspect_name).map(|name| name.quoting_error("lesson-suspect-name")));
+    let is_operation = |it: &Span<'_>| {
+        it.text.is_empty() || Operation::parse(it.text) != Operation::Plain && !it.text.contains(',')
+    };
+    warnings.extend(
+        entries("operations")
+            .filter(|it| !is_operation(it))
+            .map(|it| it.quoting_error("lesson-suspect-operation")),
+    );
+    // Only proposers have a first ballot.
+    let has_ballot =
+        |it: &Span<'_>| it.rsplit_at_word("from").is_some_and(|(_, number)| number.number().is_ok());
+    warnings.extend(entries("servers").filter(has_ballot).map(|it| it.quoting_error("lesson-server-ballot")));
     warnings
 }
 
@@ -41,7 +54,9 @@ pub(super) fn overlapping_ballots(config: &Config, proposers: Span<'_>) -> Optio
 /// Checks an entry such as `A wants foo from 8`. Values may contain commas, so `A wants x, B wants y` is one node.
 fn node_entry(entry: Span<'_>) -> Option<LessonError> {
     let is_numbered_name = |it: &Span<'_>| is_name(it.text) && is_numbered(it.text);
-    if entry.text.matches(" wants ").count() > 1 || entry.split(',').iter().skip(1).any(is_numbered_name) {
+    if entry.text.to_lowercase().matches(" wants ").count() > 1
+        || entry.split(',').iter().skip(1).any(is_numbered_name)
+    {
         return Some(entry.quoting_error("lesson-separator"));
     }
     let wanted = entry.word().1.strip_prefix("wants ")?;
@@ -78,16 +93,16 @@ fn value(value: Span<'_>) -> Option<LessonError> {
     let text = value.text;
     let names_ballot =
         |word: &str| ["ballot", "round", "number", "proposal"].contains(&word.to_lowercase().as_str());
-    let is_suspect = text.starts_with(['"', '\'', '“', '„', '‘'])
+    let is_suspect = text.starts_with(['"', '\'', '“', '„', '‘', '[', '{'])
+        || value.split(',').iter().skip(1).any(|it| it.text.starts_with(char::is_alphabetic))
         || text.ends_with([',', ';', '.'])
         || [", ", "; ", " //", " /*", " -- ", " and "].iter().any(|mark| text.contains(mark))
         || text.split([' ', '(']).skip(1).any(names_ballot);
     is_suspect.then(|| value.quoting_error("lesson-suspect-value"))
 }
 
-/// Finds a link or picture that Markdown reads as text, and that starts within `length` bytes. Returns the key of the warning
-/// and the file's path.
-pub(super) fn reference(text: &str, length: usize) -> Option<(&'static str, &str)> {
+/// Finds a link or picture that Markdown reads as text, and that starts within `length` bytes. Returns the file's path.
+pub(super) fn path_with_spaces(text: &str, length: usize) -> Option<&str> {
     const PATH_MAX: usize = 200;
     let is_file = |path: &&str| {
         let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension).to_lowercase();
@@ -98,11 +113,6 @@ pub(super) fn reference(text: &str, length: usize) -> Option<(&'static str, &str
         rest[..rest.floor_char_boundary(PATH_MAX)].split_once(ends).map(|(path, _)| path).filter(is_file)
     };
     let own = &text[..length];
-    if own.contains("<img ") && !own.starts_with("<!--") {
-        return Some(("lesson-html-picture", until(own.find("src=")? + "src=\"".len(), &['"', '\''])?));
-    }
     let (at, _) = own.match_indices(']').find(|(at, _)| text[*at..].starts_with("]("))?;
-    until(at + "](".len(), &[')'])
-        .filter(|path| path.contains(' '))
-        .map(|path| ("lesson-path-with-spaces", path))
+    until(at + "](".len(), &[')']).filter(|path| path.contains(' '))
 }

@@ -1,17 +1,34 @@
-//! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: HTML and unsafe links become text,
-//! images become links unless the course supplies them, and comments are dropped.
+//! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: most HTML and unsafe links become text,
+//! and images become links unless the course supplies them.
 
-use super::dollars::{mask, unmask};
-use super::lint;
+mod inline;
+mod nested;
+
+pub(in crate::lesson) use inline::is_safe;
+
+use super::mask::{OPTIONS, mask, unmask};
+use super::structure::{Fence, language, split_id};
 use crate::lesson::markup::convert;
-use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle};
+use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle, Rank};
 use crate::lesson::source::Span;
-use crate::lesson::{self, Catalogue, LessonError};
-use pulldown_cmark::{
-    Alignment, CodeBlockKind, Event, HeadingLevel, LinkType, OffsetIter, Options, Parser, Tag,
-};
+use crate::lesson::{self, Catalogue, LessonError, Reference};
+use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, OffsetIter, Parser, Tag};
 use std::collections::BTreeMap;
-use std::ops::{Range, RangeInclusive};
+use std::ops::Range;
+
+/// What the parser finds besides the content.
+#[derive(Default)]
+pub(in crate::lesson) struct Findings {
+    pub warnings: Vec<LessonError>,
+    pub references: Vec<Reference>,
+    /// The text of each heading that ends with `{#id}`, by its id.
+    pub heading_ids: BTreeMap<String, String>,
+    /// The HTML tags that have had their warning.
+    tags: Vec<String>,
+    /// The labels of footnotes, in the order of their first reference.
+    cited: Vec<String>,
+    footnotes: BTreeMap<String, Vec<Block>>,
+}
 
 /// A top-level piece of a lesson.
 pub(in crate::lesson) enum Piece<'a> {
@@ -21,45 +38,31 @@ pub(in crate::lesson) enum Piece<'a> {
     Prose(Block),
 }
 
-/// The fenced blocks that have a meaning in a lesson.
-#[derive(Clone, Copy, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
-#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
-pub(in crate::lesson) enum Fence {
-    Run,
-    Ask,
-    Task,
-    Figure,
-    Notes,
-}
-
 /// The maximum nesting depth. Deeper markup is shown verbatim.
 const DEPTH_MAX: usize = 8;
-pub(in crate::lesson) const OPTIONS: Options =
-    Options::ENABLE_TABLES.union(Options::ENABLE_FOOTNOTES).union(Options::ENABLE_MATH);
 
 /// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
 pub(in crate::lesson) fn parse<'a>(
     body: Span<'a>,
     catalogue: Catalogue,
-    warnings: &mut Vec<LessonError>,
+    found: &mut Findings,
 ) -> Result<Vec<Piece<'a>>, LessonError> {
-    let masked = mask(body.text, OPTIONS);
-    let mut reader = Reader::new(body, &masked, catalogue);
+    let masked = mask(body.text);
+    let mut reader = Reader::new(body, &masked, catalogue, found);
     let mut pieces = Vec::new();
     while let Some((event, range)) = reader.events.next() {
         reader.rest = reader.at(&(range.start..body.text.len()));
-        let cited = reader.cited.len();
+        let cited = reader.found.cited.len();
         let piece = match event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
-                let title = title_text(&reader.inlines(0));
-                Some(Piece::Heading(reader.at(&range), title.trim().to_owned()))
+                let title = title_text(&reader.heading(0));
+                vec![Piece::Heading(reader.at(&range), title.trim().to_owned())]
             }
-            Event::Start(Tag::CodeBlock(kind)) => Some(reader.code(&kind, &range)),
-            event => reader.block(event, &range, 0).map(Piece::Prose),
+            Event::Start(Tag::CodeBlock(kind)) => vec![reader.code(&kind, &range)],
+            event => reader.block(event, &range, 0).into_iter().map(Piece::Prose).collect(),
         };
-        pieces.push((piece, cited..reader.cited.len()));
+        pieces.push((piece, cited..reader.found.cited.len()));
     }
-    warnings.append(&mut reader.warnings);
     // A lesson is read step by step, so a footnote follows the block that first refers to it.
     let pieces = pieces
         .into_iter()
@@ -67,52 +70,10 @@ pub(in crate::lesson) fn parse<'a>(
     reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
 }
 
-/// A top-level block of Markdown.
-pub(in crate::lesson) struct Extent {
-    /// Its lines, from 1.
-    pub lines: RangeInclusive<usize>,
-    pub kind: BlockKind,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::lesson) enum BlockKind {
-    /// A heading that starts a part.
-    Heading,
-    Fence(Fence),
-    Prose,
-}
-
-/// Returns the lines and kind of each top-level block of a body that starts at `first_line`.
-pub(in crate::lesson) fn outline(body: &str, first_line: usize) -> Vec<Extent> {
-    let breaks: Vec<usize> = body.match_indices('\n').map(|(at, _)| at).collect();
-    let line_of = |offset: usize| first_line + breaks.partition_point(|at| *at < offset);
-    let (mut blocks, mut end) = (Vec::new(), 0);
-    for (event, range) in Parser::new_ext(&mask(body, OPTIONS), OPTIONS).into_offset_iter() {
-        let kind = match event {
-            _ if range.start < end => continue,
-            Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => BlockKind::Heading,
-            Event::Start(Tag::CodeBlock(kind)) => {
-                language(&kind).parse().map_or(BlockKind::Prose, BlockKind::Fence)
-            }
-            _ => BlockKind::Prose,
-        };
-        end = range.end;
-        let last = range.start + body[range.clone()].trim_end().len();
-        blocks.push(Extent { lines: line_of(range.start)..=line_of(last), kind });
-    }
-    blocks
-}
-
-/// The first word after a code block's opening fence.
-pub(in crate::lesson) fn language<'a>(kind: &'a CodeBlockKind<'_>) -> &'a str {
-    let info = if let CodeBlockKind::Fenced(info) = kind { info } else { "" };
-    info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default()
-}
-
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
 pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<lesson::Inline> {
-    let masked = mask(text.text, OPTIONS);
-    match &Reader::new(text, &masked, catalogue).blocks(0)[..] {
+    let masked = mask(text.text);
+    match &Reader::new(text, &masked, catalogue, &mut Findings::default()).blocks(0)[..] {
         [Block::Paragraph(content)] if !text.text.starts_with('#') => convert(content),
         _ => vec![lesson::Inline::Text(text.text.to_owned())],
     }
@@ -129,10 +90,9 @@ fn title_text(content: &[Inline]) -> String {
 }
 
 /// Splits the title of a part into text and formulas.
-#[cfg(any(feature = "ui", test))]
 pub(crate) fn title_content(title: &str) -> Vec<Inline> {
     let (mut content, mut end) = (Vec::new(), 0);
-    for (event, range) in Parser::new_ext(&mask(title, OPTIONS), OPTIONS).into_offset_iter() {
+    for (event, range) in Parser::new_ext(&mask(title), OPTIONS).into_offset_iter() {
         if let Event::InlineMath(tex) = event {
             content.push(Inline::Text(title[end..range.start].to_owned()));
             content.push(Inline::Math(unmask(&tex), MathStyle::Inline));
@@ -150,15 +110,17 @@ struct Reader<'a, 'm> {
     rest: Span<'a>,
     events: OffsetIter<'m>,
     catalogue: Catalogue,
-    /// The labels of footnotes, in the order of their first reference.
-    cited: Vec<String>,
-    footnotes: BTreeMap<String, Vec<Block>>,
-    warnings: Vec<LessonError>,
+    masked: &'m str,
+    found: &'m mut Findings,
+    /// The folds within the current text. They become blocks after it.
+    folds: Vec<Block>,
+    /// The number of quotations around the current element.
+    quotes: usize,
     error: Option<LessonError>,
 }
 
 impl<'a, 'm> Reader<'a, 'm> {
-    fn new(body: Span<'a>, masked: &'m str, catalogue: Catalogue) -> Self {
+    fn new(body: Span<'a>, masked: &'m str, catalogue: Catalogue, found: &'m mut Findings) -> Self {
         let events = Parser::new_ext(masked, OPTIONS).into_offset_iter();
         Reader {
             body: body.text,
@@ -166,9 +128,10 @@ impl<'a, 'm> Reader<'a, 'm> {
             rest: body,
             events,
             catalogue,
-            cited: Vec::new(),
-            footnotes: BTreeMap::new(),
-            warnings: Vec::new(),
+            masked,
+            found,
+            folds: Vec::new(),
+            quotes: 0,
             error: None,
         }
     }
@@ -192,7 +155,7 @@ impl<'a, 'm> Reader<'a, 'm> {
         if let Some(&nearest) =
             <Fence as strum::VariantNames>::VARIANTS.iter().find(|it| strsim::osa_distance(it, language) == 1)
         {
-            self.warnings.push(
+            self.found.warnings.push(
                 self.at(range)
                     .error("lesson-unknown-fence", &[("text", language.into()), ("nearest", nearest.into())]),
             );
@@ -201,41 +164,58 @@ impl<'a, 'm> Reader<'a, 'm> {
             .lines()
             .any(|line| line.trim().trim_start_matches(['`', '~']) == "run" && line.trim() != "run");
         if hides_script && !["markdown", "md"].contains(&language) {
-            self.warnings.push(self.at(range).error("lesson-hidden-script", &[]));
+            self.found.warnings.push(self.at(range).error("lesson-hidden-script", &[]));
         }
         Piece::Prose(Block::Code(text))
     }
 
-    /// Reads the block that `event` starts. Returns `None` if nothing is shown in its place.
-    fn block(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize) -> Option<Block> {
-        let alone = |inline| Block::Paragraph(vec![inline]);
-        let Event::Start(tag) = event else { return Some(Block::Rule) };
-        Some(match tag {
-            _ if depth > DEPTH_MAX => alone(Inline::Text(self.verbatim(range))),
-            Tag::BlockQuote(_) => Block::Quote(self.blocks(depth + 1)),
-            Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
-            Tag::Heading { .. } => Block::Heading(self.inlines(depth)),
-            Tag::Table(columns) => self.table(&columns, range),
-            Tag::HtmlBlock => {
-                self.lint_reference(range);
-                alone(Inline::Text(
-                    Some(without_comments(&self.verbatim(range))).filter(|it| !it.is_empty())?,
-                ))
+    /// Reads the element that `event` starts.
+    fn block(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize) -> Vec<Block> {
+        let Event::Start(tag) = event else { return vec![Block::Rule] };
+        let block = match tag {
+            _ if depth > DEPTH_MAX => Block::Paragraph(vec![Inline::Text(self.verbatim(range))]),
+            Tag::BlockQuote(_) => {
+                self.quotes += 1;
+                let block =
+                    self.callout(range, depth + 1).unwrap_or_else(|| Block::Quote(self.blocks(depth + 1)));
+                self.quotes -= 1;
+                block
             }
+            Tag::List(first) => Block::List(first, self.children(|reader, _| reader.blocks(depth + 1))),
+            Tag::Heading { level: HeadingLevel::H1, .. } => Block::Heading(Rank::Major, self.heading(depth)),
+            Tag::Heading { level: HeadingLevel::H2 | HeadingLevel::H3, .. } => {
+                Block::Heading(Rank::Normal, self.heading(depth))
+            }
+            Tag::Heading { .. } => Block::Heading(Rank::Minor, self.heading(depth)),
+            Tag::Table(columns) => self.table(&columns, range, depth),
+            Tag::HtmlBlock => return self.html_block(range, depth + 1),
             Tag::CodeBlock(kind) => {
-                if let Piece::Prose(block) = self.code(&kind, range) {
-                    return Some(block);
-                }
-                self.error = Some(self.at(range).trim().error("lesson-fence-inside", &[]));
-                return None;
+                let Piece::Prose(block) = self.code(&kind, range) else {
+                    self.error = Some(self.at(range).trim().error("lesson-fence-inside", &[]));
+                    return Vec::new();
+                };
+                block
             }
             Tag::FootnoteDefinition(label) => {
                 let blocks = self.blocks(depth + 1);
-                self.footnotes.insert(label.to_lowercase(), blocks);
-                return None;
+                self.found.footnotes.entry(label.to_lowercase()).or_default().extend(blocks);
+                return Vec::new();
             }
-            _ => Block::Paragraph(self.inlines(depth)),
-        })
+            _ => return self.blocks(depth),
+        };
+        [block].into_iter().chain(self.folds.drain(..)).collect()
+    }
+
+    /// Reads the text of a heading, without its `{#id}`.
+    fn heading(&mut self, depth: usize) -> Vec<Inline> {
+        let mut content = self.inlines(depth);
+        if let Some(Inline::Text(last)) = content.last_mut()
+            && let (text, Some(id)) = split_id(&last.clone())
+        {
+            text.clone_into(last);
+            self.found.heading_ids.insert(id.to_owned(), title_text(&content));
+        }
+        content
     }
 
     /// Reads each child element, given its index, up to the end of the parent.
@@ -247,20 +227,20 @@ impl<'a, 'm> Reader<'a, 'm> {
         children
     }
 
-    fn table(&mut self, columns: &[Alignment], range: &Range<usize>) -> Block {
+    fn table(&mut self, columns: &[Alignment], range: &Range<usize>, depth: usize) -> Block {
         let is_too_wide = |row: &Span<'_>| {
             let row = row.text.trim_start_matches([' ', '>']).trim_end().replace("\\|", "_");
             row.trim_start_matches('|').trim_end_matches(['|', ' ']).split('|').count() > columns.len()
         };
         let row = self.at(range).lines().find(is_too_wide);
-        self.warnings.extend(row.map(|row| row.error("lesson-surplus-cells", &[])));
+        self.found.warnings.extend(row.map(|row| row.error("lesson-surplus-cells", &[])));
         let cell = |reader: &mut Self, column: usize| {
             let alignment = match columns.get(column) {
                 Some(Alignment::Center) => prose::Alignment::Centre,
                 Some(Alignment::Right) => prose::Alignment::Right,
                 _ => prose::Alignment::Left,
             };
-            Cell { alignment, content: reader.inlines(0) }
+            Cell { alignment, content: reader.inlines(depth) }
         };
         let rows = self.children(|reader, _| reader.children(cell));
         // Short rows are padded, so a few kilobytes can make more cells than a page can draw.
@@ -270,17 +250,22 @@ impl<'a, 'm> Reader<'a, 'm> {
         Block::Table(rows)
     }
 
-    /// Skips to the end of the current element and returns its source.
-    fn verbatim(&mut self, range: &Range<usize>) -> String {
+    /// Skips to the end of the current element.
+    fn skip(&mut self) {
         let mut open = 1;
         while open > 0
             && let Some((event, _)) = self.events.next()
         {
             open += i32::from(matches!(event, Event::Start(_))) - i32::from(matches!(event, Event::End(_)));
         }
+    }
+
+    /// Skips to the end of the current element and returns its source.
+    fn verbatim(&mut self, range: &Range<usize>) -> String {
+        self.skip();
         let source = &self.body[range.clone()];
-        if without_comments(source).contains("\n```") {
-            self.warnings.push(self.at(range).error("lesson-fence-in-html", &[]));
+        if source.contains("\n```") {
+            self.found.warnings.push(self.at(range).error("lesson-fence-in-html", &[]));
         }
         source.to_owned()
     }
@@ -291,15 +276,19 @@ impl<'a, 'm> Reader<'a, 'm> {
         while let Some((event, range)) = self.events.next() {
             let is_inline = matches!(
                 event,
-                Event::Start(Tag::Emphasis | Tag::Strong | Tag::Link { .. } | Tag::Image { .. })
+                Event::Start(
+                    Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Link { .. } | Tag::Image { .. }
+                )
             );
             if is_inline || !matches!(event, Event::Start(_) | Event::End(_) | Event::Rule) {
                 self.inline(event, &range, depth, &mut loose);
+                if !self.folds.is_empty() {
+                    end_paragraph(&mut loose, &mut blocks);
+                    blocks.append(&mut self.folds);
+                }
                 continue;
             }
-            if !loose.is_empty() {
-                blocks.push(Block::Paragraph(std::mem::take(&mut loose)));
-            }
+            end_paragraph(&mut loose, &mut blocks);
             if let Event::End(_) = event {
                 break;
             }
@@ -308,82 +297,18 @@ impl<'a, 'm> Reader<'a, 'm> {
         blocks
     }
 
-    fn inlines(&mut self, depth: usize) -> Vec<Inline> {
-        let mut content = Vec::new();
-        while let Some((event, range)) =
-            self.events.next().filter(|(event, _)| !matches!(event, Event::End(_)))
-        {
-            self.inline(event, &range, depth, &mut content);
-        }
-        content
-    }
-
-    fn inline(&mut self, event: Event<'_>, range: &Range<usize>, depth: usize, content: &mut Vec<Inline>) {
-        let text = |text: &str| Inline::Text(unmask(text));
-        if matches!(event, Event::Text(_) | Event::InlineHtml(_)) {
-            self.lint_reference(range);
-        }
-        let inline = match event {
-            Event::Text(it) => text(&it),
-            Event::Html(it) | Event::InlineHtml(it) => text(&without_comments(&it)),
-            Event::Code(it) => Inline::Code(unmask(&it)),
-            Event::InlineMath(tex) => Inline::Math(unmask(&tex), MathStyle::Inline),
-            Event::DisplayMath(tex) => Inline::Math(unmask(&tex), MathStyle::Display),
-            Event::HardBreak => Inline::Break,
-            Event::FootnoteReference(label) => self.cite(label.to_lowercase()),
-            Event::Start(tag) => self.span(tag, range, depth + 1),
-            Event::SoftBreak | Event::Rule | Event::End(_) | Event::TaskListMarker(_) => text(" "),
-        };
-        match (content.last_mut(), &inline) {
-            (Some(Inline::Text(before)), Inline::Text(more)) => before.push_str(more),
-            _ => content.push(inline),
-        }
-    }
-
-    fn lint_reference(&mut self, range: &Range<usize>) {
-        if let Some((key, path)) = lint::reference(&self.body[range.start..], range.len()) {
-            self.warnings.push(self.at(range).error(key, &[("text", path.into())]));
-        }
-    }
-
-    fn span(&mut self, tag: Tag<'_>, range: &Range<usize>, depth: usize) -> Inline {
-        match tag {
-            Tag::Emphasis if depth <= DEPTH_MAX => Inline::Emphasis(self.inlines(depth)),
-            Tag::Strong if depth <= DEPTH_MAX => Inline::Strong(self.inlines(depth)),
-            Tag::Image { dest_url, .. }
-                if depth <= DEPTH_MAX && self.catalogue.address(&unmask(&dest_url)).is_some() =>
-            {
-                let (to, text) = self.destination_and_text(&dest_url, depth);
-                Inline::Picture { to, text }
-            }
-            // `<8@A>` is notation, not an email address.
-            Tag::Link { dest_url, link_type, .. } | Tag::Image { dest_url, link_type, .. }
-                if depth <= DEPTH_MAX && link_type != LinkType::Email && is_safe(&dest_url) =>
-            {
-                let (to, text) = self.destination_and_text(&dest_url, depth);
-                Inline::Link { to, text }
-            }
-            _ => Inline::Text(self.verbatim(range)),
-        }
-    }
-
-    /// Reads the text of a link or picture, which defaults to its destination.
-    fn destination_and_text(&mut self, destination: &str, depth: usize) -> (String, Vec<Inline>) {
-        let (to, text) = (unmask(destination), self.inlines(depth));
-        (to.clone(), if text.is_empty() { vec![Inline::Text(to)] } else { text })
-    }
-
     fn cite(&mut self, label: String) -> Inline {
-        let index = self.cited.iter().position(|other| *other == label).unwrap_or(self.cited.len());
-        if index == self.cited.len() {
-            self.cited.push(label);
+        let index =
+            self.found.cited.iter().position(|other| *other == label).unwrap_or(self.found.cited.len());
+        if index == self.found.cited.len() {
+            self.found.cited.push(label);
         }
         Inline::FootnoteMark(index + 1)
     }
 
     fn footnote(&self, index: usize) -> Piece<'a> {
         let mut content = vec![Inline::FootnoteMark(index + 1)];
-        for block in self.footnotes.get(&self.cited[index]).into_iter().flatten() {
+        for block in self.found.footnotes.get(&self.found.cited[index]).into_iter().flatten() {
             content.push(Inline::Text(" ".to_owned()));
             content.extend(if let Block::Paragraph(text) = block {
                 text.clone()
@@ -395,19 +320,12 @@ impl<'a, 'm> Reader<'a, 'm> {
     }
 }
 
-/// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.
-pub(in crate::lesson) fn is_safe(url: &str) -> bool {
-    !url.contains(':')
-        || ["https://", "http://", "mailto:", "#"].iter().any(|start| url.to_lowercase().starts_with(start))
-}
-
-fn without_comments(html: &str) -> String {
-    let mut pieces = html.split("<!--");
-    let first = pieces.next().unwrap_or_default().to_owned();
-    pieces
-        .fold(first, |text, piece| text + piece.split_once("-->").map_or(piece, |(_, rest)| rest))
-        .trim()
-        .to_owned()
+/// Moves the text that has been read into a paragraph, unless it is blank.
+fn end_paragraph(content: &mut Vec<Inline>, blocks: &mut Vec<Block>) {
+    let is_blank = |it: &Inline| {
+        *it == Inline::Break || matches!(it, Inline::Text(text) if text.trim_matches(' ').is_empty())
+    };
+    blocks.extend(Some(std::mem::take(content)).filter(|it| !it.iter().all(is_blank)).map(Block::Paragraph));
 }
 
 #[cfg(test)]
@@ -417,8 +335,9 @@ mod tests {
     #[test]
     fn heading_keeps_its_formulas_and_its_prices() {
         let source = "## *Why* $n \\geq 2f+1$ costs $5 or $10\n";
-        let pieces = parse(Span::within(source, 0..source.len()), Catalogue::default(), &mut Vec::new())
-            .expect("prose");
+        let pieces =
+            parse(Span::within(source, 0..source.len()), Catalogue::default(), &mut Findings::default())
+                .expect("prose");
         let [Piece::Heading(_, title)] = &pieces[..] else { panic!("expected a heading") };
         let text = |text: &str| Inline::Text(text.to_owned());
         let formula = Inline::Math("n \\geq 2f+1".to_owned(), MathStyle::Inline);

@@ -1,12 +1,16 @@
 //! Parses a lesson file: its front matter, prose, questions and tasks.
 
 pub(super) mod ask;
-pub(super) mod dollars;
+pub(super) mod comments;
 mod draft;
 pub(super) mod file;
 pub(super) mod front;
+mod html;
 mod lint;
 pub(super) mod markdown;
+mod mask;
 pub(super) mod outline;
+pub(super) mod structure;
 mod task;
 pub(super) mod yaml;
+mod yaml_tree;

@@ -1,11 +1,12 @@
 //! Parses what the catalogue shows and searches. It skips most scripts and questions, which take three quarters of the time.
 
 use super::file::split_heading;
-use super::markdown::{self, Fence, Piece};
-use super::{front, task};
+use super::markdown::{self, Findings, Piece};
+use super::structure::Fence;
+use super::{comments, front, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Block, LessonError, Line, Order, Wish};
+use crate::lesson::{Block, Catalogue, LessonError, Line, Order, Wish};
 use crate::text::Notation;
 use std::collections::BTreeMap;
 
@@ -23,20 +24,20 @@ pub(in crate::lesson) struct Outline {
     pub graded_count: usize,
 }
 
-pub(in crate::lesson) fn parse(source: &str) -> Result<Outline, LessonError> {
+pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outline, LessonError> {
     let (source, warnings) = (front::normalize(source), &mut Vec::new());
     let front = front::parse(&source, warnings)?;
     let notation = Notation { setup: &front.setup, terms: front.terms };
     let (mut outline, mut holds) = (Outline::default(), BTreeMap::new());
-    for piece in markdown::parse(
-        Span::within(&source, front.end..source.len()),
-        crate::lesson::Catalogue::default(),
-        warnings,
-    )? {
+    let body = Span::within(&source, front.end..source.len());
+    let text = comments::remove(body, warnings);
+    for piece in
+        markdown::parse(Span { text: &text, ..body }, Catalogue::default(), &mut Findings::default())?
+    {
         match piece {
             Piece::Heading(place, text) => {
                 let (title, scenes) = split_heading(place, &text, front.deck, warnings);
-                outline.parts.push((title.unwrap_or(&front.title).to_owned(), String::new()));
+                outline.parts.push((title.unwrap_or(lesson_title).to_owned(), String::new()));
                 for scene in scenes {
                     if !outline.scenes.contains(&scene) {
                         outline.scenes.push(scene);
@@ -49,7 +50,7 @@ pub(in crate::lesson) fn parse(source: &str) -> Result<Outline, LessonError> {
             }
             Piece::Fence(content, fence) => {
                 if outline.parts.is_empty() {
-                    outline.parts.push((front.title.clone(), String::new()));
+                    outline.parts.push((lesson_title.to_owned(), String::new()));
                 }
                 match fence {
                     Fence::Run => holds.extend(content.lines().filter_map(|line| verdict(&notation, line))),

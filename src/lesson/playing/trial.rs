@@ -47,11 +47,21 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     let keys: Vec<&str> = cluster.rules().into_iter().chain(cluster.settings()).map(|(key, _)| key).collect();
     let (mut facts, mut changes) = (Vec::new(), Vec::new());
     for piece in text.split(';') {
-        match piece.split_once(":").filter(|(key, _)| keys.contains(&key.text)) {
+        // A node may have the name of a setting in another letter case.
+        let named = |word: Span<'_>| {
+            keys.iter().copied().find(|&key| {
+                word.text == key || word.is(key) && notation.setup.node_named(word.text).is_none()
+            })
+        };
+        match piece.split_once(":").and_then(|(key, value)| Some((named(key)?, value))) {
             Some((key, value)) => {
-                let set = setup.cluster_mut().set(key.text, value.text);
+                let set = setup.cluster_mut().set(key, value.text);
                 set.map_err(|_| value.quoting_error("lesson-bad-setting"))?;
-                changes.push([key.text, " ", value.text].concat());
+                let spelt =
+                    setup.all_settings().into_iter().find(|(other, _)| *other == key).map(|(_, it)| it);
+                let is_option = setup.cluster().options(key).contains(&value.text);
+                changes
+                    .push([key, " ", spelt.as_deref().filter(|_| !is_option).unwrap_or(value.text)].concat());
             }
             None => facts.push(expect::parse(notation, piece)?),
         }

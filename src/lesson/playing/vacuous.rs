@@ -1,34 +1,96 @@
-//! Finds `expect no …` lines that hold only because their pattern cannot match any message.
+//! Finds expectations that cannot fail: `no` with a message that is never sent, and `cannot` with an event that does not exist.
 
 use crate::lesson::script::expect::Wish;
 use crate::lesson::script::line::Order;
 use crate::lesson::script::names::normalized;
 use crate::lesson::script::pattern::Pattern;
 use crate::lesson::source::Place;
-use crate::lesson::{Item, Lesson, LessonError, Run};
-use crate::protocol::{MessageKind, Role, Setup, Value};
-use crate::sim::{Event, World};
+use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Run};
+use crate::protocol::{Act, MessageKind, Role, Setup, Value};
+use crate::sim::{Event, NotEnabled, World};
 use crate::text::{Notation, in_english};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Returns a failure for each such line.
+/// Returns a failure for each such expectation.
 pub(super) fn check(lesson: &Lesson, run: &Run) -> Vec<LessonError> {
-    let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
-    let absent = lines.filter_map(|line| match &line.order {
-        Order::Expect(it) if let Wish::Absent(patterns) = &it.wish => Some((it.place, patterns)),
-        _ => None,
-    });
-    let absent: Vec<_> = absent.collect();
-    if absent.is_empty() {
-        return Vec::new();
-    }
     let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
-    let traffic = in_english(|| Traffic::of(lesson, run, &notation));
-    let first = |(place, patterns): (Place, &Vec<Pattern>)| {
-        patterns.iter().find_map(|pattern| traffic.objection(&notation, pattern, place))
+    let traffic = LazyCell::new(|| in_english(|| Traffic::of(lesson, run, &notation)));
+    let start = LazyCell::new(|| World::new(Rc::clone(&lesson.setup)));
+    let objection = |it: &Expectation| match &it.wish {
+        Wish::Absent(patterns) => {
+            patterns.iter().find_map(|pattern| traffic.objection(&notation, pattern, it.place))
+        }
+        Wish::Refused(commands) if !commands.iter().all(|command| exists(&start, command)) => {
+            let event = it.text.split_once(':').unwrap_or_default().1.trim();
+            Some(it.place.error(
+                "lesson-never-event",
+                &[("text", event.into()), ("protocol", lesson.setup.key().into())],
+            ))
+        }
+        _ => None,
     };
-    absent.into_iter().filter_map(first).collect()
+    lesson
+        .parts
+        .iter()
+        .flat_map(|part| &part.items)
+        .flat_map(expectations)
+        .flat_map(facts)
+        .filter_map(objection)
+        .collect()
+}
+
+/// Returns the expectations of a script, a question or a task.
+fn expectations(item: &Item) -> Vec<&Expectation> {
+    if let Item::Ask(question) = item {
+        return question.choices.iter().flat_map(|choice| &choice.facts).collect();
+    }
+    if let Some(task) = item.task() {
+        return task.goal.iter().chain(task.dead_ends.iter().flat_map(|it| &it.facts)).collect();
+    }
+    item.lines()
+        .iter()
+        .filter_map(|line| if let Order::Expect(it) = &line.order { Some(it) } else { None })
+        .collect()
+}
+
+/// Returns the facts after `possible` or `impossible`, or else the expectation itself.
+fn facts(expectation: &Expectation) -> &[Expectation] {
+    match &expectation.wish {
+        #[cfg(feature = "full")]
+        Wish::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
+        _ => std::slice::from_ref(expectation),
+    }
+}
+
+/// Whether the cluster has such an event, in any state.
+fn exists(start: &World, command: &Command) -> bool {
+    let setup = start.setup();
+    match command {
+        Command::Multicast(command, _) => exists(start, command),
+        Command::PrepareNext(node) => setup.has_act(*node, Act::Prepare { round: 1 }),
+        Command::Act(node, about, value) => setup.has_act(*node, about.act()) && value.is_sound(),
+        Command::Happen(Event::Act(node, act)) => setup.has_act(*node, *act),
+        Command::Happen(Event::Fire(node, timer)) => setup.has_timer(*node, *timer),
+        Command::Happen(event) => match (event, start.check(event)) {
+            // A server may take requests once it leads.
+            (Event::Request(node, _), Err(NotEnabled::TakesNoRequests)) => {
+                setup.role(*node) == Role::Server && setup.first_slot().is_some()
+            }
+            (
+                _,
+                Err(
+                    NotEnabled::NoSuchLink
+                    | NotEnabled::BadGroups
+                    | NotEnabled::BadValue
+                    | NotEnabled::NoVote,
+                ),
+            ) => false,
+            _ => true,
+        },
+        _ => true,
+    }
 }
 
 /// What a run's messages show about the messages that are possible.
@@ -86,7 +148,8 @@ impl Traffic {
         (!self.is_route(setup, pattern)).then(|| place.error("lesson-never-route", &args))
     }
 
-    /// Whether the sender may send this kind to the receiver. Outside single-decree Paxos, only a reversed arrow is found.
+    /// Whether the sender may send this kind to the receiver. Outside single-decree Paxos, only a reversed arrow or a
+    /// foreign kind is found.
     fn is_route(&self, setup: &Setup, pattern: &Pattern) -> bool {
         use {
             MessageKind as Kind,
@@ -104,7 +167,40 @@ impl Traffic {
                     | (Kind::Success, Proposer, Learner | Acceptor | Proposer)
             )
         } else {
-            !self.routes.contains(&(kind, to, from))
+            // Servers may reject and announce, although their cluster does not list these kinds.
+            let is_optional = matches!(setup, Setup::Synod(_) | Setup::Election(_))
+                && matches!(kind, Kind::Reject | Kind::Success);
+            (is_optional || setup.cluster().kinds().contains(&kind))
+                && !self.routes.contains(&(kind, to, from))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::{library, run};
+
+    #[test]
+    fn every_step_and_timer_that_a_lesson_enables_exists() {
+        let mut missing = BTreeSet::new();
+        for lesson in library().iter() {
+            let start = World::new(Rc::clone(&lesson.setup));
+            let mut world = start.clone();
+            for event in run(lesson).expect("the lesson holds").events {
+                world.apply(&event).expect("the event is enabled");
+                let acts = |node| {
+                    [world.acts(node), world.optional_acts(node)]
+                        .concat()
+                        .into_iter()
+                        .map(move |act| Event::Act(node, act))
+                };
+                let timers = world.timers().iter().map(|it| Event::Fire(it.node, it.timer));
+                let events = lesson.setup.nodes().flat_map(acts).chain(timers).chain([event]);
+                let strays = events.filter(|event| !exists(&start, &Command::Happen(event.clone())));
+                missing.extend(strays.map(|event| format!("{}: {event:?}", lesson.setup.key())));
+            }
+        }
+        assert_eq!(missing, BTreeSet::new());
     }
 }

@@ -70,14 +70,18 @@ impl About {
         }
     }
 
+    /// A step of this kind.
+    pub(in crate::lesson) fn act(self) -> Act {
+        match self {
+            About::Propose => Act::Propose { place: 0 },
+            About::Resend => Act::Resend { place: 0 },
+            About::Execute => Act::Execute { place: 0 },
+            About::Reply => Act::Reply { place: 0 },
+        }
+    }
+
     fn matches_act(self, act: Act) -> bool {
-        matches!(
-            (self, act),
-            (About::Propose, Act::Propose { .. })
-                | (About::Resend, Act::Resend { .. })
-                | (About::Execute, Act::Execute { .. })
-                | (About::Reply, Act::Reply { .. })
-        )
+        std::mem::discriminant(&self.act()) == std::mem::discriminant(&act)
     }
 }
 

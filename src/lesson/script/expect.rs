@@ -238,12 +238,18 @@ impl Evidence<'_> {
             {
                 return true;
             }
+            let is_keyword = matches!(
+                field.value,
+                FieldValue::Phase(_) | FieldValue::State(_) | FieldValue::Record(_) | FieldValue::Flag(_)
+            );
             let sigma =
                 matches!(field.value, FieldValue::Sequence(_) | FieldValue::Seen(_)).then_some(Terms::Meling);
             [self.notation.terms].into_iter().chain(dotted).chain(sigma).any(|terms| {
                 let found =
                     normalized(&in_english(|| Notation { terms, ..self.notation }.value(&field.value)));
-                found == normalized(text) || (means_none(&found) && means_none(text))
+                found == normalized(text)
+                    || (is_keyword && found.eq_ignore_ascii_case(&normalized(text)))
+                    || (means_none(&found) && means_none(text))
             })
         };
         let differs = |expected: &&FieldWish| {
@@ -387,14 +393,15 @@ fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonErro
 
 fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
     let (key, place) = text.word();
-    if !crate::text::has(&format!("rule-{}", key.text)) {
+    let rule = key.text.to_lowercase();
+    if !crate::text::has(&format!("rule-{rule}")) {
         return Err(key.quoting_error("lesson-unknown-rule"));
     }
     let (at, name) = place.word();
     if !at.is("at") {
         return Err(at.quoting_error("lesson-bad-rule"));
     }
-    Ok(Wish::Rule(key.text.to_owned(), pattern::node(notation, name)?))
+    Ok(Wish::Rule(rule, pattern::node(notation, name)?))
 }
 
 fn verdict(property: Property, text: Span<'_>) -> Result<Wish, LessonError> {

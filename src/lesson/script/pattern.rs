@@ -197,6 +197,7 @@ fn by_label(notation: &Notation<'_>, text: Span<'_>) -> Option<(Description, Vec
 
 /// Parses `1st`, `2nd`, `3rd`, `4th` and so on.
 fn ordinal(word: &str) -> Option<usize> {
+    let word = word.to_lowercase();
     let digits = ["st", "nd", "rd", "th"].into_iter().find_map(|end| word.strip_suffix(end))?;
     digits.parse().ok().filter(|nth| *nth > 0)
 }

@@ -19,9 +19,9 @@ impl Command {
     pub fn parse(value: &Value) -> Option<Command> {
         let (verb, amount) = value.as_str().split_once(" $")?;
         let amount = dollars(amount)?;
-        match verb {
-            "Withdraw" => Some(Command::Withdraw(amount)),
-            "Deposit" => Some(Command::Deposit(amount)),
+        match &*verb.to_ascii_lowercase() {
+            "withdraw" => Some(Command::Withdraw(amount)),
+            "deposit" => Some(Command::Deposit(amount)),
             _ => None,
         }
     }

@@ -33,11 +33,7 @@ impl Config {
 
     /// Parses a participant's configured vote, which defaults to yes. Returns `None` if it is neither yes nor no.
     pub(super) fn vote(configured: Option<&Value>) -> Option<bool> {
-        match configured.map_or("yes", Value::as_str) {
-            "yes" => Some(true),
-            "no" => Some(false),
-            _ => None,
-        }
+        option(&["no", "yes"], configured.map_or("yes", Value::as_str)).ok().map(|index| index == 1)
     }
 
     /// Whether nodes run Skeen's termination and recovery protocols.

@@ -2,7 +2,7 @@
 
 use super::{Answers, Config, ElectionPolicy, Guard};
 use crate::protocol::SettingError;
-use crate::protocol::settings::{NO_YES, option};
+use crate::protocol::settings::{NO_YES, is_majority, option};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
 use strum::{EnumString, IntoStaticStr, VariantArray};
@@ -165,7 +165,7 @@ impl Config {
     pub(super) fn read_setting(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
         let count = |max: u32| value.parse().ok().filter(|count| *count <= max).ok_or(SettingError::Bad);
         // An empty value selects the default size.
-        let quorum = || if value.is_empty() { Ok(None) } else { count(9).map(Some) };
+        let quorum = || if value.is_empty() || is_majority(value) { Ok(None) } else { count(9).map(Some) };
         let small_count = |max: u8| Ok(u8::try_from(count(u32::from(max))?).expect("at most 9"));
         match key {
             "replicas" => self.replicas = small_count(5)?,

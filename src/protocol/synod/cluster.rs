@@ -4,6 +4,7 @@ use super::{
     Accepting, Adoption, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, SettingKind,
     Switches,
 };
+use crate::protocol::settings::is_majority;
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
     Value,
@@ -110,13 +111,12 @@ impl Config {
 
     /// Sets a rule, or another enumerated setting, from its key and option name.
     pub fn set_rule(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
-        let need = || match value {
-            MAJORITY => Ok(None),
-            _ => value.parse().map(Some).map_err(|_| SettingError::Bad),
+        let need = || {
+            if is_majority(value) { Ok(None) } else { value.parse().map(Some).map_err(|_| SettingError::Bad) }
         };
         match key.parse() {
             // `learning: first-vote` is short for direct learning with `learns: first-vote`.
-            Ok(Setting::Learning) if value == "first-vote" => {
+            Ok(Setting::Learning) if value.eq_ignore_ascii_case("first-vote") => {
                 self.switches.learns = Learns::FirstVote;
                 if self.layout == Layout::Apart {
                     self.learning = Learning::Direct;

@@ -51,14 +51,17 @@ pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let protocol = pairs.clone().find(|(setting, _)| *setting == "protocol").map_or("synod", |(_, key)| key);
+    let protocol = Setup::keys().find(|key| key.eq_ignore_ascii_case(protocol)).unwrap_or(protocol);
     if protocol != "synod" {
         return parse_settings(protocol, pairs);
     }
     let mut config = default_synod();
-    for (setting, value) in pairs.clone().filter(|&pair| pair != NUMBERED) {
+    let is_numbered =
+        |(key, value): (&str, &str)| key == NUMBERED.0 && value.eq_ignore_ascii_case(NUMBERED.1);
+    for (setting, value) in pairs.clone().filter(|&pair| !is_numbered(pair)) {
         apply(&mut config, setting, value)?;
     }
-    if pairs.clone().any(|pair| pair == NUMBERED) {
+    if pairs.clone().any(is_numbered) {
         config.number_proposers();
     }
     config.validate().map_err(ClusterError::Config)?;
@@ -92,14 +95,14 @@ fn apply(config: &mut Config, setting: &str, value: &str) -> Result<(), ClusterE
         ("proposers", value) => config.proposers = parse_proposers(value).ok_or_else(bad)?,
         ("acceptors", _) => config.acceptors = Config::acceptor_names(count()?),
         ("learners", _) => config.learners = Config::learner_names(count()?),
-        ("quorums", MAJORITY) => (config.promise_quorum, config.accept_quorum) = (None, None),
         ("quorums", value) => {
-            let size = |word: &str| match word {
-                MAJORITY => Ok(None),
-                _ => word.parse().map(Some).map_err(|_| bad()),
-            };
-            let (promise, accept) = value.split_once(',').ok_or_else(bad)?;
-            (config.promise_quorum, config.accept_quorum) = (size(promise)?, size(accept)?);
+            let sizes = unescaped(value).ok_or_else(bad)?;
+            let sizes = sizes.trim();
+            let (promise, accept) =
+                sizes.split_once([',', ';']).or(sizes.split_once(' ')).unwrap_or((sizes, sizes));
+            for (key, size) in [("promise-quorum", promise), ("accept-quorum", accept)] {
+                config.set_rule(key, size.trim()).map_err(|_| bad())?;
+            }
         }
         _ => {
             return config.set_rule(setting, value).map_err(|error| match error {
@@ -208,7 +211,7 @@ mod tests {
             ("acceptors=1000000000", value("acceptors", "1000000000")),
             ("acceptors=many", value("acceptors", "many")),
             ("numbers=roman", value("numbers", "roman")),
-            ("quorums=2", value("quorums", "2")),
+            ("quorums=1 2 3", value("quorums", "1 2 3")),
             ("quorums=2,most", value("quorums", "2,most")),
             ("quorums=0,3", ClusterError::Config(ConfigError::Quorum(0))),
             ("proposers=foo", value("proposers", "foo")),

@@ -137,9 +137,24 @@ fn without_language(query: &str) -> String {
     pairs.collect::<Vec<_>>().join("&")
 }
 
-/// Whether two URL fragments refer to the same route, ignoring the language and explicit default settings.
+/// The parameter that names a heading of a note: `at=a-detail`.
+const HEADING: &str = "at=";
+
+/// The anchor of the heading that a URL fragment points to, if any.
+pub(crate) fn heading_of(hash: &str) -> Option<String> {
+    escape::unescaped(hash.split_once('?')?.1.split('&').find_map(|pair| pair.strip_prefix(HEADING))?)
+}
+
+/// Adds a heading to a lesson's route.
+#[doc(hidden)]
+pub fn with_heading(hash: &str, anchor: &str) -> String {
+    [hash, "?", HEADING, &escape::escaped(anchor)].concat()
+}
+
+/// Whether two URL fragments refer to the same route, ignoring the language, a heading and explicit default settings.
 pub fn is_same_place(a: &str, b: &str) -> bool {
     let bare = |hash: &str| match hash.split_once('?') {
+        Some((path, _)) if heading_of(hash).is_some() => [path, "?"].concat(),
         Some((path, query)) => [path, "?", &without_language(query)].concat(),
         None => [hash, "?"].concat(),
     };

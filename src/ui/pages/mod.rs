@@ -1,5 +1,6 @@
 //! One component per page.
 
+pub mod article;
 pub mod catalogue;
 pub mod challenges;
 #[cfg(feature = "full")]
@@ -13,7 +14,6 @@ pub mod ladder;
 pub mod learn;
 pub mod practice;
 pub mod presentation;
-pub mod print;
 pub mod problems;
 pub mod reach;
 pub mod run;

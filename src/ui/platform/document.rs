@@ -7,7 +7,7 @@ use crate::text::{direction, spoken};
 
 thread_local! {
     static CATALOGUE: Catalogue = {
-        let block = window().document().and_then(|document| document.get_element_by_id("course"));
+        let block = super::dom::find("script#course");
         let json = block.and_then(|block| block.text_content()).unwrap_or_default();
         serde_json::from_str(&json).map(Catalogue::new).unwrap_or_default()
     };

@@ -97,4 +97,3 @@ backup-damaged = Diese Sicherung ist beschädigt, deshalb wurde nichts importier
 lesson-search-budget = Keine Antwort: Die Suchen dieser Lektion überschreiten zusammen ihre Grenze von { $max } Zwischentabellen. Verwende weniger oder kleinere Tabellen
 problem-file-too-dense = Die Datei enthält weit mehr JSON-Werte als jeder Lauf und jeder Trace dieser Größe und wurde deshalb nicht gelesen.
 lesson-path-with-spaces = Das wird als Text gezeigt, weil der Pfad ein Leerzeichen enthält. Setze ihn in spitze Klammern: (<{ $text }>)
-lesson-html-picture = HTML wird als Text gezeigt. Um das Bild zu zeigen, schreibe ![Beschreibung](<{ $text }>)

@@ -2,7 +2,7 @@
 # Seite selbst kommt ohne aus. Wörter einer Lektion („run“, „deliver“, „chosen = foo“) sind in jeder Sprache dieselben.
 
 lesson-too-long = Die Lektion überschreitet die zulässige Größe
-lesson-no-head = Eine Lektion beginnt mit ihrem Kopf: Zeilen „key: value“ zwischen zwei Zeilen „---“
+lesson-no-head = Eine Lektion mit Skript beginnt mit ihrem Kopf: Zeilen „key: value“ zwischen zwei Zeilen „---“
 lesson-bad-head-line = „{ $text }“ hat nicht die Form „key: value“
 lesson-unknown-key = Der unbekannte Schlüssel „{ $text }“ wird ignoriert
 lesson-key-twice = „{ $text }“ steht zweimal im Kopf
@@ -252,3 +252,24 @@ lesson-no-run-found = kein Lauf in diesem Cluster, obwohl Paxos diese Stimmen er
 lesson-given-setting = „given“ und „expect unreachable“ funktionieren nicht mit diesem Wert von „{ $key }“
 lesson-given-field = Ein vorgegebener Zustand kann nur „accepted“ und „promised“ setzen
 lesson-given-undecided = Die Lektion kann nicht in diesem Zustand beginnen: { $why }
+lesson-empty = Die Datei ist leer
+lesson-never-event = Diese Erwartung kann nie scheitern: In diesem Cluster ({ $protocol }) gibt es kein Ereignis „{ $text }“
+lesson-bad-structure = Die verschachtelten Schlüssel oder Listen unter „{ $key }“ haben keine Bedeutung. Schreib { $key ->
+        [proposers] „A wants foo from 8; B“ oder gib jedem Proposer die Schlüssel name, value und from
+        [servers] „S1 wants foo; S2; S3“ oder bei einem Protokoll mit Log eine Zahl
+        [participants] „P1; P2 wants no“ oder gib jedem Teilnehmer die Schlüssel name und vote
+        [acceptors] ihre Namen, etwa „A1 A2 A3“
+        [learners] ihre Namen, etwa „L1 L2“
+        [quorums] die Größen für Phase 1 und Phase 2, etwa „3 2“
+        [operations] sie wie in „Put k v; Get k“
+       *[other] einen einzelnen Wert
+    }
+lesson-nested-cluster = Die Schlüssel unter „{ $key }“ werden als Cluster gelesen, weil die Lektion keinen anderen hat. Verschiebe sie auf die oberste Ebene
+lesson-suspect-operation = „{ $text }“ wird als ein Befehl gelesen. Trenne Operationen mit „;“ und schreib sie wie Put k v, Get k, Append k v, Swap k alt neu, Deposit $50, Withdraw $20 oder Reconfigure 2
+lesson-server-ballot = Ein Server hat kein erstes Ballot, daher gehört „from“ in „{ $text }“ zum Wert. Nenne das Ballot im Skript, etwa „S1 prepares 8“
+lesson-open-comment = Dieser Kommentar wird nie geschlossen, daher ist der Text danach verborgen. Schließ ihn oder setz einen Backslash davor
+lesson-open-details = Dieses <details> wird nie geschlossen, daher ist der ganze Text danach eingeklappt. Ergänze </details>
+lesson-html = { $tag ->
+        [details] Dieses <details> wird offen gezeigt, weil es einen run-, ask-, task-, figure- oder notes-Block enthält. Setz den Block davor oder dahinter
+       *[other] Das HTML-Tag <{ $tag }> und sein Inhalt werden als Text gezeigt. Nutze Markdown oder verbirg es in einem Kommentar
+    }

@@ -97,4 +97,3 @@ backup-damaged = This backup is damaged, so nothing was imported: { $why }
 lesson-search-budget = No answer: together, this lesson’s searches exceed their limit of { $max } intermediate tables. Use fewer or smaller tables
 problem-file-too-dense = The file has far more JSON values than any run or trace of its size, so it was not read.
 lesson-path-with-spaces = This is shown as text, because its path has a space. Put the path in angle brackets: (<{ $text }>)
-lesson-html-picture = HTML is shown as text. To show the picture, write ![description](<{ $text }>)

@@ -1,7 +1,7 @@
 # Text for the lesson parser, importers and exporters. Only the command line and the worker use it.
 
 lesson-too-long = The lesson exceeds the size limit
-lesson-no-head = A lesson must begin with front matter: "key: value" lines between two "---" lines
+lesson-no-head = A lesson with a script must begin with front matter: "key: value" lines between two "---" lines
 lesson-bad-head-line = "{ $text }" is not of the form "key: value"
 lesson-unknown-key = Unknown front-matter key "{ $text }" is ignored
 lesson-key-twice = Duplicate front-matter key "{ $text }"
@@ -251,3 +251,24 @@ lesson-no-run-found = no run in this cluster, although Paxos allows these votes.
 lesson-given-setting = "given" and "expect unreachable" do not work with this value of "{ $key }"
 lesson-given-field = A given state can set only "accepted" and "promised"
 lesson-given-undecided = The lesson cannot start from this state: { $why }
+lesson-empty = The file is empty
+lesson-never-event = This expectation can never fail: this { $protocol } cluster has no event "{ $text }"
+lesson-bad-structure = The nested keys or lists under "{ $key }" have no meaning. Write { $key ->
+        [proposers] "A wants foo from 8; B", or give each proposer the keys name, value and from
+        [servers] "S1 wants foo; S2; S3", or a number if the protocol has a log
+        [participants] "P1; P2 wants no", or give each participant the keys name and vote
+        [acceptors] their names, as in "A1 A2 A3"
+        [learners] their names, as in "L1 L2"
+        [quorums] the sizes for phase 1 and phase 2, as in "3 2"
+        [operations] them as in "Put k v; Get k"
+       *[other] a single value
+    }
+lesson-nested-cluster = The keys under "{ $key }" are read as the cluster, because the lesson has no other. Move them to the top level
+lesson-suspect-operation = "{ $text }" is read as one command. Separate operations with ";", and write them as in Put k v, Get k, Append k v, Swap k old new, Deposit $50, Withdraw $20 or Reconfigure 2
+lesson-server-ballot = A server has no first ballot, so "from" in "{ $text }" is read as part of its value. Give the ballot in the script, as in "S1 prepares 8"
+lesson-open-comment = This comment is never closed, so the text after it is hidden. Close it, or put a backslash before it
+lesson-open-details = This <details> is never closed, so all the text after it is folded. Add </details>
+lesson-html = { $tag ->
+        [details] This <details> is shown openly, because it contains a run, ask, task, figure or notes block. Move that block out of it
+       *[other] The HTML tag <{ $tag }> and its content are shown as text. Use Markdown instead, or hide it in a comment
+    }

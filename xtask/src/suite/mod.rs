@@ -69,7 +69,11 @@ impl<'a> Suite<'a> {
     /// Waits until the page is built, and returns its folder.
     fn wait_for_page(&mut self) -> Result<PathBuf> {
         if let Some(build) = self.page.take() {
-            self.built_page = Some(build.join().expect("the build does not panic"));
+            let built = build.join().expect("the build does not panic");
+            self.built_page = Some(built.and_then(|folder| {
+                page::add_articles(stages::tested_command(self.workspace)?, &folder, &folder)?;
+                Ok(folder)
+            }));
         }
         self.built_page
             .as_ref()

@@ -1,7 +1,7 @@
 //! The stages of `cargo xtask test`.
 
 use super::{Suite, browser, install};
-use crate::process::run;
+use crate::process::{executable, run};
 use crate::workspace::Workspace;
 use crate::{licenses, system, tlc, tools};
 use anyhow::{Context, Result, ensure};
@@ -120,6 +120,12 @@ pub fn tests(workspace: &Workspace, targets: &[&str]) -> Command {
     command.args(HOST).args(["--exclude=xtask", "--exclude=paxoscope-benches"]).args(targets).arg("--");
     command.env("RUST_BACKTRACE", "0");
     command
+}
+
+/// Returns the `paxoscope` command as its tests build it. `cargo run` would compile the core again, with other features.
+pub fn tested_command(workspace: &Workspace) -> Result<Command> {
+    run(&mut tests(workspace, &["--test=command_line", "--no-run"]))?;
+    Ok(Command::new(workspace.target.join("debug").join(executable("paxoscope"))))
 }
 
 fn unit(suite: &mut Suite) -> Result<()> {

@@ -51,7 +51,12 @@ fn chosen_in(notation: &Notation<'_>, text: Span<'_>) -> Result<Claim, LessonErr
     if number < first {
         return Err(slot.error("lesson-slot-range", &[("first", first.into())]));
     }
-    let listed = if values.is("none") { Vec::new() } else { values.split(',') };
+    let values = values.strip_prefix("=").unwrap_or(values);
+    let listed = if values.is("none") || ["⊥", "∅"].contains(&values.text) {
+        Vec::new()
+    } else {
+        values.split(',')
+    };
     Ok(Claim::ChosenIn(number, listed.iter().map(|it| normalized(it.text.trim_matches('"'))).collect()))
 }
 

@@ -2,7 +2,7 @@
 
 use super::KEY;
 use crate::protocol::ladder::{Config, Executes, Rung};
-use crate::protocol::settings::option;
+use crate::protocol::settings::{is_majority, option};
 use crate::protocol::store::{self, Application, Operation, Store};
 use crate::protocol::{ConfigError, Sequence, SettingError, Value, is_plain};
 
@@ -164,7 +164,7 @@ impl Config {
         let options = self.textbook.as_mut().ok_or(SettingError::Unknown)?;
         let number =
             |max: u32| value.parse().ok().filter(|it| (1..=max).contains(it)).ok_or(SettingError::Bad);
-        let quorum = || if ["", "majority"].contains(&value) { Ok(None) } else { number(9).map(Some) };
+        let quorum = || if value.is_empty() || is_majority(value) { Ok(None) } else { number(9).map(Some) };
         match key {
             "promise-quorum" => options.promise_quorum = quorum()?,
             "accept-quorum" => options.accept_quorum = quorum()?,

@@ -3,7 +3,6 @@
 pub mod dialog;
 pub mod drawing;
 pub mod icons;
-pub mod math;
 pub mod moves;
 pub mod offers;
 pub mod prose;

@@ -10,9 +10,9 @@ use super::common::{drawing, prose};
 use crate::app::{
     AppState, Author, Jump, LayoutChange, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
 };
+use crate::article::lesson::illustration;
 use crate::lesson::{Block, Figure, Item, Part};
-use crate::scene;
-use crate::text::{Arg, Met, Notation, Terms, say};
+use crate::text::{Arg, Met, Terms, say};
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
@@ -120,7 +120,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     }
 }
 
-pub fn item_html(
+fn item_html(
     dispatch: &Dispatch,
     page: &LessonPage,
     (index, item): (usize, &Item),
@@ -142,16 +142,8 @@ pub fn item_html(
     }
 }
 
-pub fn figure_html(page: &LessonPage, figure: Figure) -> Html {
-    let lesson = &page.course.lesson;
-    let notation = Notation { setup: &lesson.setup, terms: page.session.terms };
-    let figure = match figure {
-        Figure::Majorities(nodes) => scene::majorities(nodes),
-        Figure::Failures(nodes) => scene::failures(nodes),
-        Figure::Roles => scene::roles(&notation),
-        Figure::Office => scene::election_chart(),
-    };
-    drawing::illustration(&figure)
+fn figure_html(page: &LessonPage, figure: Figure) -> Html {
+    drawing::illustration(&illustration(page, figure))
 }
 
 /// Renders the list of parts.

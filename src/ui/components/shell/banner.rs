@@ -29,7 +29,7 @@ impl BannerProps {
     pub fn of(state: &AppState) -> Self {
         BannerProps {
             trail: trail(state),
-            page: page_key(state),
+            page: if state.shows_article() { "note" } else { page_key(state) },
             theme: state.progress.theme,
             layout: state.layout(),
             is_checker_open: state.checker.is_open,
@@ -85,6 +85,8 @@ pub fn Banner(props: &BannerProps) -> Html {
                     if !is_editing { { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) } }
                     <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
                         onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
+                }
+                if has_run || page == "note" {
                     <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
                         onclick={send(dispatch, Request::Presentation(PresentationAction::Present))}>{ icon("present") }</button>
                 }

@@ -32,10 +32,16 @@ enum Kind {
     Frames(Duration),
     /// The time to first paint, over this many first visits.
     FirstPaint(usize),
-    /// The time until a lesson is usable on a slow connection, over this many first visits.
-    Usable(usize),
+    /// The time until a lesson is readable and until it is usable, over this many first visits.
+    Usable(Connection, usize),
     /// The input latency: the keys to press in turn, the number of presses and the pause before each.
     Latency(&'static [&'static str], usize, Duration),
+}
+
+#[derive(Clone, Copy)]
+struct Connection {
+    kbit_per_s: u32,
+    latency_ms: u32,
 }
 
 const HOME: Start = Start { route: "#/", steps: &[] };
@@ -120,7 +126,12 @@ const ROWS: &[Row] = &[
     Row {
         title: "a lesson at 10 Mbit/s",
         start: Start { route: "#/lesson/duel/0", steps: &[] },
-        kind: Kind::Usable(7),
+        kind: Kind::Usable(Connection { kbit_per_s: 10_000, latency_ms: 40 }, 7),
+    },
+    Row {
+        title: "a lesson at 1.6 Mbit/s",
+        start: Start { route: "#/lesson/duel/0", steps: &[] },
+        kind: Kind::Usable(Connection { kbit_per_s: 1_600, latency_ms: 150 }, 3),
     },
     Row { title: "home, at rest", start: HOME_IDLE, kind: Kind::Activity(Duration::from_secs(3)) },
     Row {
@@ -245,7 +256,7 @@ async fn main() -> Result<()> {
             Kind::Import(steps) => logs::import(&server, title, steps).await?,
             Kind::Lab => logs::lab(&server, title).await?,
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
-            Kind::Usable(visits) => usable(title, start.route, visits).await?,
+            Kind::Usable(connection, visits) => usable(title, start.route, connection, visits).await?,
             Kind::Activity(time) => {
                 let session = with_workbench(&server, false).await?;
                 let found = measure::activity(&session, &server, *start, time).await?;
@@ -296,8 +307,9 @@ async fn first_paint(server: &PageServer, title: &str, route: &str, visits: usiz
 }
 
 /// Serves the page gzipped at 10 Mbit/s with 40 ms of latency, and times the first frame that shows a node.
-async fn usable(title: &str, route: &str, visits: usize) -> Result<()> {
+async fn usable(title: &str, route: &str, connection: Connection, visits: usize) -> Result<()> {
     const WATCH: &str = "(function look() {
+        if (document.querySelector('.article, .card')) setTimeout(() => window.readable ??= performance.now());
         if (document.querySelector('.card')) setTimeout(() => window.usable = performance.now());
         else requestAnimationFrame(look);
     })()";
@@ -313,18 +325,22 @@ async fn usable(title: &str, route: &str, visits: usize) -> Result<()> {
         }
     }
     let server = PageServer::serve(gzipped.path()).await?;
-    let mut times = Vec::new();
+    let mut times = [("readable", Vec::new()), ("usable", Vec::new())];
     for _ in 0..visits {
         let session = Session::start_in(Browser::Chromium).await?;
-        let link = json!({ "offline": false, "latency": 40, "downloadThroughput": 1_250_000, "uploadThroughput": -1 });
+        let link = json!({ "offline": false, "latency": connection.latency_ms, "downloadThroughput": connection.kbit_per_s * 125, "uploadThroughput": -1 });
         session.devtools("Network.emulateNetworkConditions", link).await?;
         session.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await?;
         session.open(&server.url(&format!("/{route}"))).await?;
         session.wait_until("window.usable").await?;
-        times.extend(session.evaluate("window.usable").await?.as_f64());
+        for (state, times) in &mut times {
+            times.extend(session.evaluate(&format!("window.{state}")).await?.as_f64());
+        }
     }
-    if let Some(Spread { median_ms, max_ms, .. }) = Spread::of(times) {
-        println!("{title}: usable after median {median_ms:.0} ms, max {max_ms:.0} ms ({visits} visits)");
+    for (state, times) in times {
+        if let Some(Spread { median_ms, max_ms, .. }) = Spread::of(times) {
+            println!("{title}: {state} after median {median_ms:.0} ms, max {max_ms:.0} ms ({visits} visits)");
+        }
     }
     Ok(())
 }

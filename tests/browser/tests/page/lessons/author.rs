@@ -41,7 +41,7 @@ async fn lesson_prints_one_section_per_part() -> Result<()> {
         page.wait_until("document.querySelectorAll('.paper section').length === 10").await?;
         assert_eq!(page.console_errors().await?, Vec::<String>::new());
         ensure!(
-            page.holds("document.querySelectorAll('.paper .paired svg').length >= 8").await?,
+            page.holds("document.querySelectorAll('.paper .article-diagram > svg').length >= 8").await?,
             "each part with steps should have a diagram"
         );
         page.evaluate("dispatchEvent(new Event('afterprint'))").await?;
@@ -83,7 +83,7 @@ async fn slow_computer_prints_every_step() -> Result<()> {
         (async () => {
             for (let turn = 0; turn < 5; turn++) await null;
             const steps = [...document.querySelectorAll('.strip > li')];
-            done([steps.length, steps.filter(step => step.querySelectorAll('.card').length === 5).length,
+            done([steps.length, steps.filter(step => step.querySelectorAll('svg rect').length >= 5).length,
                 steps[0]?.lastChild.data, steps.at(-1)?.lastChild.data]);
         })();";
     visit("#/lesson/first-minute", async |page| {
@@ -118,7 +118,7 @@ async fn longest_lesson_prints_every_step() -> Result<()> {
     .await
 }
 
-/// A landscape A4 page fits 28 steps.
+/// A landscape A4 page fits 16 steps.
 #[tokio::test]
 async fn long_diagram_is_split_to_fit_the_printed_page() -> Result<()> {
     visit("#/sandbox", async |page| {
@@ -126,12 +126,12 @@ async fn long_diagram_is_split_to_fit_the_printed_page() -> Result<()> {
         drop_file(page, "tea.md", tea).await?;
         wait_for_own_lesson(page, 0).await?;
         page.evaluate("dispatchEvent(new Event('beforeprint'))").await?;
-        page.wait_until("document.querySelectorAll('.paper .paired').length === 3").await?;
-        // A landscape A4 page is 1010 px wide, of which the node names take 100.
+        page.wait_until("document.querySelectorAll('.paper .article-diagram').length === 4").await?;
+        // A landscape A4 page is 1010 px wide.
         let widths =
-            "[...document.querySelectorAll('.paper .paired-plot')].map(plot => parseFloat(plot.style.width))";
+            "[...document.querySelectorAll('.article-diagram > svg')].map(svg => svg.viewBox.baseVal.width)";
         let widest = page.evaluate(&format!("Math.max(...{widths})")).await?;
-        ensure!(widest.as_f64().is_some_and(|width| (400.0..=900.0).contains(&width)), "{widest} px");
+        ensure!(widest.as_f64().is_some_and(|width| (400.0..=1200.0).contains(&width)), "{widest} px");
         Ok(())
     })
     .await

@@ -6,5 +6,6 @@ pub mod mistakes;
 pub mod monkey;
 pub mod offline;
 pub mod places;
-pub mod single;
+pub mod reading;
+mod single;
 pub mod storage;

@@ -1,12 +1,8 @@
 //! Formulas. Only the listed elements and attributes reach the page; any other formula is shown as its source.
 
-use super::words::leaf;
+use super::html::{Node, element};
 use crate::lesson::prose::MathStyle;
 use crate::lesson::typeset;
-use wasm_bindgen::JsCast;
-use web_sys::{DomParser, Element, Node, SupportedType};
-use yew::Html;
-use yew::virtual_dom::VTag;
 
 const ELEMENTS: &[&str] = &[
     "math",
@@ -50,29 +46,25 @@ const ATTRIBUTES: &[&str] = &[
 const STYLES: &[&str] = &["background-color", "border", "border-color", "color", "height", "margin-left"];
 const DEPTH_MAX: usize = 40;
 
-pub fn formula(tex: &str, style: MathStyle) -> Html {
-    let element = || {
-        let document = DomParser::new()
-            .ok()?
-            .parse_from_string(&typeset(tex, style)?, SupportedType::ApplicationXml)
-            .ok()?;
-        copy(&document.document_element()?.into(), 0)
-    };
-    element().unwrap_or_else(|| leaf("code", "", format!("${tex}$")))
+pub(super) fn formula(tex: &str, style: MathStyle) -> Node {
+    let checked = |xml: String| copy(roxmltree::Document::parse(&xml).ok()?.root_element(), 0);
+    typeset(tex, style).and_then(checked).unwrap_or_else(|| element("code").child(format!("${tex}$")).into())
 }
 
-fn copy(node: &Node, depth: usize) -> Option<Html> {
-    let Some(element) = node.dyn_ref::<Element>() else { return Some(node.text_content()?.into()) };
-    let name = element.tag_name();
-    let mut tag = VTag::new(*ELEMENTS.iter().find(|known| **known == name && depth < DEPTH_MAX)?);
-    for name in element.get_attribute_names().iter().filter_map(|name| name.as_string()) {
-        let value = element.get_attribute(&name).filter(|value| is_allowed(&name, value))?;
-        tag.add_attribute(ATTRIBUTES.iter().find(|known| **known == name)?, value);
+fn copy(node: roxmltree::Node<'_, '_>, depth: usize) -> Option<Node> {
+    if !node.is_element() {
+        return Some(node.text()?.into());
     }
-    for child in std::iter::successors(node.first_child(), Node::next_sibling) {
-        tag.add_child(copy(&child, depth + 1)?);
+    let mut copied =
+        element(ELEMENTS.iter().find(|known| **known == node.tag_name().name() && depth < DEPTH_MAX)?);
+    for attribute in node.attributes() {
+        let name = ATTRIBUTES
+            .iter()
+            .find(|known| **known == attribute.name() && is_allowed(known, attribute.value()))?;
+        copied = copied.attribute(name, attribute.value());
     }
-    Some(tag.into())
+    copied.children = node.children().map(|child| copy(child, depth + 1)).collect::<Option<_>>()?;
+    Some(copied.into())
 }
 
 /// Only the classes of `static/styles/math.css` are allowed, and only styles that cannot load anything.

@@ -1,0 +1,83 @@
+//! Rewrites the template directives of Jekyll and mdBook as Markdown. Lines keep their numbers.
+
+use super::diagnostic::{Diagnostic, Severity};
+use super::generator::Generator;
+use super::lesson_files::LessonFile;
+use paxoscope::lesson::code_ranges;
+
+/// Returns a file's source without the directives that have a meaning here, and warns about the others.
+pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) -> String {
+    let (source, code) = (&file.source, code_ranges(&file.source));
+    let (mut text, mut end, mut is_raw) = (String::new(), 0, false);
+    for (at, _) in source.match_indices('{') {
+        let Some(directive) = directive(&source[at..]).filter(|_| at >= end) else { continue };
+        let inner = directive[2..].trim_matches(['{', '}', '%', '-', ' ']);
+        let is_code = code.iter().any(|range| range.contains(&at));
+        let replacement = match &directive[..2] {
+            "{%" if ["raw", "endraw"].contains(&inner) => {
+                is_raw = inner == "raw";
+                Some(String::new())
+            }
+            "{{" if inner.starts_with('#') && !is_raw => inner.starts_with("#title").then(String::new),
+            // The lesson parser removes comments.
+            _ if is_code || is_raw || inner.ends_with("comment") || inner == "/" => continue,
+            "{%" => tag(inner),
+            "{{" if ["site.", "page.", "'", "\""].iter().any(|it| inner.starts_with(it)) => {
+                variable(inner, file, generator)
+            }
+            "{:" if inner.starts_with(['.', '#']) || inner.contains("=\"") || inner.ends_with("toc") => {
+                Some(String::new())
+            }
+            _ => continue,
+        };
+        let Some(replacement) = replacement else {
+            let message = format!(
+                "The directive {directive} is shown as text. Replace it with the text that it stands for."
+            );
+            diagnostics.push(Diagnostic::new(Severity::Warning, &file.name, message).at_offset(source, at));
+            continue;
+        };
+        text.extend([&source[end..at], &replacement]);
+        // The list item before `{:toc}` only marks the place of the table of contents.
+        if inner == "toc" {
+            let item_end = text.trim_end().len();
+            text.replace_range(text[..item_end].rfind('\n').map_or(0, |at| at + 1)..item_end, "");
+        }
+        end = at + directive.len();
+    }
+    text + &source[end..]
+}
+
+/// Returns the directive that a text starts with.
+fn directive(text: &str) -> Option<&str> {
+    let (_, close) =
+        [("{{", "}}"), ("{%", "%}"), ("{:", "}")].into_iter().find(|(open, _)| text.starts_with(open))?;
+    Some(&text[..2 + text[2..].lines().next()?.find(close)? + close.len()])
+}
+
+/// Evaluates a Liquid tag.
+fn tag(inner: &str) -> Option<String> {
+    let (name, argument) = inner.split_once(' ').unwrap_or((inner, ""));
+    let path = argument.trim().trim_start_matches('/').replace(' ', "%20");
+    match name {
+        "link" => Some(format!("/{path}")),
+        "post_url" => Some(format!("/_posts/{path}.md")),
+        "highlight" | "endhighlight" => Some("```".to_owned()),
+        _ => None,
+    }
+}
+
+/// Evaluates a Liquid variable, or a path with filters that only prepend the site's address.
+fn variable(inner: &str, file: &LessonFile, generator: &Generator) -> Option<String> {
+    let mut pieces = inner.split('|').map(str::trim);
+    let value = pieces.next().filter(|_| pieces.all(|filter| filter.ends_with("url")))?;
+    match value {
+        "site.baseurl" | "site.url" | "site.github.url" => Some(String::new()),
+        "site.title" => generator.title.clone(),
+        "site.description" => generator.description.as_ref().map(|it| it.trim().replace('\n', " ")),
+        _ if value.starts_with(['\'', '"']) => {
+            Some(format!("/{}", value.trim_matches(['\'', '"']).trim_start_matches('/').replace(' ', "%20")))
+        }
+        _ => file.manuscript.metadata.get(&value.strip_prefix("page.")?.replace('_', "-")).cloned(),
+    }
+}

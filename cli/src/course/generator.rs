@@ -1,0 +1,79 @@
+//! Reads the configuration of the tool that a folder of notes was written for: mdBook, Jekyll or Obsidian.
+
+use std::path::Path;
+use yaml_rust2::{Yaml, YamlLoader};
+
+/// What that tool would publish. Paths are relative to the course folder.
+#[derive(Clone, Default)]
+pub struct Generator {
+    pub title: Option<String>,
+    pub description: Option<String>,
+    /// The folder of the notes, with its final slash, or an empty string.
+    pub source: String,
+    /// The path that the old site had on its host.
+    pub base_url: String,
+    /// The folders that are published although their names start with `_`.
+    pub collections: Vec<String>,
+    /// Patterns of the files and folders that are not published, each with the file that says so.
+    excluded: Vec<(glob::Pattern, &'static str)>,
+}
+
+const JEKYLL: &str = "_config.yml";
+const OBSIDIAN_TEMPLATES: &str = ".obsidian/templates.json";
+
+impl Generator {
+    pub fn detect(folder: &Path) -> Self {
+        let read = |name| crate::files::read(&folder.join(name)).ok();
+        let mut generator = if let Some(text) = read("book.toml") {
+            Self::mdbook(&text.parse().unwrap_or_default())
+        } else if let Some(text) = read(JEKYLL).or_else(|| read("_config.yaml")) {
+            Self::jekyll(YamlLoader::load_from_str(&text).unwrap_or_default().first().unwrap_or(&Yaml::Null))
+        } else {
+            Generator::default()
+        };
+        if generator.source.is_empty() && folder.join("src/SUMMARY.md").is_file() {
+            "src/".clone_into(&mut generator.source);
+        }
+        let templates: serde_json::Value =
+            read(OBSIDIAN_TEMPLATES).and_then(|it| it.parse().ok()).unwrap_or_default();
+        generator.exclude(templates["folder"].as_str(), OBSIDIAN_TEMPLATES);
+        generator
+    }
+
+    fn mdbook(config: &toml::Table) -> Self {
+        let text = |key| Some(config.get("book")?.get(key)?.as_str()?.to_owned());
+        let source = text("src").unwrap_or_else(|| "src".to_owned());
+        let source =
+            source.split('/').filter(|it| !["", "."].contains(it)).flat_map(|it| [it, "/"]).collect();
+        Generator { title: text("title"), description: text("description"), source, ..Generator::default() }
+    }
+
+    fn jekyll(config: &Yaml) -> Self {
+        let text = |key: &str| config[key].as_str().map(str::to_owned);
+        let collections = config["collections"].as_hash().into_iter().flatten();
+        let published = collections
+            .filter(|(_, it)| it["output"].as_bool() == Some(true))
+            .filter_map(|(name, _)| name.as_str());
+        let mut generator = Generator {
+            title: text("title"),
+            description: text("description"),
+            base_url: text("baseurl").unwrap_or_default().trim_end_matches('/').to_owned(),
+            collections: published.chain(["posts"]).map(|name| format!("_{name}")).collect(),
+            ..Generator::default()
+        };
+        let listed = config["exclude"].as_vec().into_iter().flatten().filter_map(Yaml::as_str);
+        generator.exclude(listed.chain(["vendor"]), JEKYLL);
+        generator
+    }
+
+    fn exclude<'a>(&mut self, patterns: impl IntoIterator<Item = &'a str>, file: &'static str) {
+        let pattern = |text: &str| glob::Pattern::new(text.trim_start_matches("./").trim_matches('/')).ok();
+        self.excluded.extend(patterns.into_iter().filter_map(pattern).map(|it| (it, file)));
+    }
+
+    /// Returns the configuration file that excludes a path or one of its folders.
+    pub fn excluded_by(&self, path: &str) -> Option<&'static str> {
+        let ancestors = || path.match_indices('/').map(|(at, _)| &path[..at]).chain([path]);
+        self.excluded.iter().find(|(pattern, _)| ancestors().any(|it| pattern.matches(it))).map(|it| it.1)
+    }
+}

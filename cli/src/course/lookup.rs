@@ -1,0 +1,67 @@
+//! Finds the file that a link means, by the rules of Markdown, Jekyll, mdBook and Obsidian.
+
+use super::generator::Generator;
+use super::lesson_files::LessonFile;
+use super::paths::{folded, is_index, is_markdown, join, split, stem};
+
+pub struct Lookup<'a> {
+    generator: &'a Generator,
+    /// Each name by which a file is known, folded, with its path. A file's own path comes before any other name.
+    names: Vec<(String, &'a str)>,
+}
+
+impl<'a> Lookup<'a> {
+    pub fn new(paths: &'a [String], lessons: &'a [LessonFile], generator: &'a Generator) -> Self {
+        let pages = || paths.iter().filter(|path| is_markdown(path));
+        let mut names: Vec<(String, &str)> = pages().map(|path| (folded(stem(path)), &**path)).collect();
+        names
+            .extend(paths.iter().filter(|path| !is_markdown(path)).map(|path| (folded(stem(path)), &**path)));
+        for LessonFile { path, manuscript, .. } in lessons {
+            let listed =
+                ["permalink", "aliases", "alias"].iter().filter_map(|key| manuscript.metadata.get(*key));
+            let mut others: Vec<String> =
+                listed.flat_map(|list| list.split("; ")).map(str::to_owned).collect();
+            // Jekyll serves `_notes/a.md` at `/notes/a`, and `_posts/2024-01-31-a.md` at `/2024/01/31/a`.
+            others.extend(path.strip_prefix('_').map(str::to_owned));
+            others.extend(path.strip_prefix("_posts/").map(|name| name.replacen('-', "/", 3)));
+            if is_index(path) {
+                others.extend([split(path).0.to_owned(), format!("{}/index", split(path).0)]);
+            }
+            names.extend(others.iter().map(|name| (folded(stem(name.trim_matches('/'))), &**path)));
+        }
+        Lookup { generator, names }
+    }
+
+    /// Returns the paths that a destination may stand for: from the linking file, and then from the root.
+    pub fn candidates(&self, from: &str, to: &str) -> Vec<String> {
+        let rooted =
+            to.strip_prefix(&self.generator.base_url).filter(|rest| rest.starts_with('/')).unwrap_or(to);
+        let relative = join(split(from).0, to).filter(|_| !to.starts_with('/'));
+        // A site that serves `a.md` at `a/` writes `../b/` for its neighbour.
+        let pretty = join(stem(from), to)
+            .filter(|_| to.starts_with("../") && (from.contains('/') || to.ends_with('/')));
+        [relative, join(&self.generator.source, rooted), join("", rooted), pretty]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
+    /// Finds a file by its path, or else by the end of its path, as Obsidian does.
+    pub fn find(&self, from: &str, to: &str) -> Option<&'a str> {
+        let at = |path: String| {
+            let name = folded(stem(&path));
+            self.names
+                .iter()
+                .filter(|(other, _)| *other == name)
+                .min_by_key(|(_, other)| stem(other) != stem(&path))
+        };
+        let by_end = || {
+            let end = format!("/{}", folded(stem(to)));
+            let matching = self.names.iter().filter(|(name, _)| name.ends_with(&end));
+            matching.min_by_key(|(name, path)| {
+                (path.starts_with('_'), !path.starts_with(split(from).0), name.len())
+            })
+        };
+        self.candidates(from, to).into_iter().find_map(at).or_else(by_end).map(|(_, path)| *path)
+    }
+}

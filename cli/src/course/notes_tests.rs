@@ -1,0 +1,197 @@
+//! Publishing notes that were written for Obsidian, Jekyll and mdBook.
+
+use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
+use super::{CourseFolder, create};
+use paxoscope::article::Edition;
+use paxoscope::lesson::Syllabus;
+
+/// Runs `new` on some files, and returns the course with its diagnostics. Nothing in it may contain the word SECRET.
+fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
+    let folder = folder(files);
+    std::fs::remove_file(folder.path().join("course.toml")).unwrap();
+    create(folder.path()).unwrap();
+    let mut course = CourseFolder::read(folder.path()).unwrap();
+    course.play();
+    let json = serde_json::to_string(&course.syllabus()).unwrap();
+    assert!(!json.contains("SECRET"), "{json}");
+    let prefix = format!("{}/", folder.path().display());
+    (course.syllabus(), course.diagnostics.iter().map(|it| it.to_string().replace(&prefix, "")).collect())
+}
+
+#[track_caller]
+fn assert_article(course: &Syllabus, slug: &str, expected: &[&str]) {
+    let html = Edition::new(Some(course.clone())).articles(slug).unwrap().remove(0).html;
+    for text in expected {
+        assert!(html.contains(text), "{text}\n{html}");
+    }
+}
+
+#[track_caller]
+fn assert_starts(found: &[String], expected: &[&str]) {
+    assert!(
+        found.len() == expected.len() && found.iter().zip(expected).all(|(a, b)| a.starts_with(b)),
+        "{found:#?}"
+    );
+}
+
+#[test]
+fn obsidian_vault_is_published_without_its_private_parts() {
+    let home = "---\ntags: [SECRET] # SECRET\n---\n[[Basic paxos#Phase 1: prepare|phases]], [[Synod]], [[Exam]] and [[Later]].\n\n\
+                ![[q 1.gif|300]] %%SECRET ![[SECRET.svg]]%%\n\n| a |\n|-|\n| [[Basic Paxos\\|cell]] |\n";
+    let (course, found) = publish(&[
+        ("Start here.md", home),
+        (
+            "Week 2/Basic Paxos.md",
+            "---\naliases:\n  - Synod\n---\nText.\n\n## A\n\n## B\n\n### Phase 1: prepare\n\n[[#A]]",
+        ),
+        ("Week 10/Raft.md", "# Raft"),
+        ("Exam.md", "---\npublish: false\n---\nSECRET"),
+        ("Untitled.md", ""),
+        ("Templates/Lecture.md", "SECRET"),
+        (".obsidian/templates.json", r#"{"folder": "Templates"}"#),
+        (".trash/Old.md", "SECRET"),
+        ("files/q 1.gif", GIF),
+        ("files/SECRET.svg", SVG),
+    ]);
+    assert_eq!(course.order, ["start-here", "week-2-basic-paxos", "week-10-raft"]);
+    assert_starts(
+        &found,
+        &[
+            "Exam.md: note:",
+            "Templates/Lecture.md: note:",
+            "Untitled.md:1:1: warning:",
+            "Start here.md:4:",
+            "Start here.md:4:",
+        ],
+    );
+    assert_article(
+        &course,
+        "start-here",
+        &[
+            "<h1>Start here</h1>",
+            "href=\"week-2-basic-paxos.html#phase-1-prepare\"",
+            ">Synod</a>",
+            ">cell</a>",
+            "<span>Later</span>",
+            "src=\"../paxoscope-picture-",
+        ],
+    );
+    assert_article(
+        &course,
+        "week-2-basic-paxos",
+        &["Week 2</p><h1>Basic Paxos</h1>", "id=\"phase-1-prepare\"", ".html#a\""],
+    );
+}
+
+#[test]
+fn jekyll_site_keeps_its_collections_and_links() {
+    let index = "---\nlayout: home\ntitle: Welcome\n---\n* TOC\n{:toc}\n\n[a]({{ site.baseurl }}/about/) [b]({% link _lectures/b.md %}){: .btn}\n\
+                 [c](/ds/lectures/a.html#why) [d]({% post_url 2024-01-31-news %})\n\n![e]({{ '/assets/e.gif' | relative_url }})\n\n\
+                 {% comment %}SECRET{% endcomment %}\n{% include footer.html %}\n";
+    let (course, found) = publish(&[
+        (
+            "_config.yml",
+            "title: DS\nbaseurl: /ds\nexclude: [staff/, '*.key.md']\ncollections:\n  lectures:\n    output: true",
+        ),
+        ("index.md", index),
+        ("course-info.md", "---\npermalink: /about/\n---\n# About"),
+        ("_lectures/a.md", "---\nnav_order: 2\n---\n# A\n\n## Reasons {#why}"),
+        ("_lectures/b.md", "---\nnav_order: 1\n---\n# B"),
+        ("_posts/2024-01-31-news.md", "# News"),
+        ("_drafts/next.md", "SECRET"),
+        ("hw.key.md", "SECRET"),
+        ("staff/grades.md", "SECRET"),
+        ("assets/e.gif", GIF),
+    ]);
+    assert_eq!(course.title, "DS");
+    assert_eq!(course.order, ["index", "course-info", "lectures-b", "lectures-a", "posts-2024-01-31-news"]);
+    assert_starts(
+        &found,
+        &[
+            "_drafts/next.md: note:",
+            "hw.key.md: note:",
+            "index.md:14:1: warning: The directive",
+            "staff/grades.md: note:",
+        ],
+    );
+    assert_article(
+        &course,
+        "index",
+        &[
+            "</header><p><a href=\"course-info.html\"",
+            "\"lectures-b.html\"",
+            "\"lectures-a.html#reasons\"",
+            "-news.html\"",
+            "<img",
+        ],
+    );
+}
+
+#[test]
+fn mdbook_follows_its_summary() {
+    let (course, found) = publish(&[
+        ("book.toml", "[book]\ntitle = 'Book'"),
+        (
+            "src/SUMMARY.md",
+            "# Summary\n\n[Preface](README.md)\n\n- [Z](z/README.md)\n  - [One](./z/one.md)\n- [Draft]()\n\n# Logs\n\n- [A](a.md)\n- [Gone](gone.md)",
+        ),
+        ("src/README.md", "[z](z/index.html)"),
+        ("src/z/README.md", "# Zed"),
+        ("src/z/one.md", r"\\( n > m \\) [back](../a.html) ![](/p.gif)"),
+        ("src/a.md", "# A"),
+        ("src/unlisted.md", "SECRET"),
+        ("src/p.gif", GIF),
+    ]);
+    let listed: Vec<_> = course.order.iter().map(|slug| (&**slug, &*course.files[slug].chapter)).collect();
+    assert_eq!(listed, [("README", ""), ("z", "Z"), ("z-one", "Z"), ("a", "Logs")]);
+    assert_starts(&found, &["src/SUMMARY.md:12:3: warning:", "src/unlisted.md: warning:"]);
+    assert_article(&course, "z-one", &["<h1>One</h1>", "<math", "href=\"a.html\"", "<img"]);
+}
+
+#[test]
+fn each_file_resolves_paths_from_its_own_folder() {
+    let other = format!("{GIF} ");
+    for text in [
+        "![](i/p.gif)",
+        r"![](i\p.gif)",
+        "![](/b/i/p.gif)",
+        "![](b/i/p.gif)",
+        "![](../b/i/P.GIF)",
+        r"![](i\..\i\p.gif)",
+        "![[p.gif]]",
+        "<p align=center>\n    <IMG width=9 src='i/p.gif'>\n</p>",
+        "<details>\n![][r]\n</details>\n\n[r]: i/p.gif",
+    ] {
+        let (course, found) = publish(&[
+            ("a/n.md", "![](i/p.gif)"),
+            ("a/i/p.gif", GIF),
+            ("b/n.md", text),
+            ("b/i/p.gif", &other),
+        ]);
+        assert_starts(&found, &[]);
+        for folder in ["a", "b"] {
+            assert_article(
+                &course,
+                &format!("{folder}-n"),
+                &[&format!("src=\"../{}", course.addresses[&format!("{folder}/i/p.gif")])],
+            );
+        }
+    }
+}
+
+#[test]
+fn subfolders_need_their_setting_and_never_take_an_address() {
+    let order = |settings| {
+        let files = [
+            ("course.toml", settings),
+            ("paxos.md", LESSON),
+            ("paxos/README.md", "# P"),
+            ("x/y/z.md", "# Z"),
+        ];
+        CourseFolder::read(folder(&files).path()).unwrap().syllabus.order
+    };
+    assert_eq!(order(""), ["paxos"]);
+    assert_eq!(order("SubFolders = true\nBuilt_In = 'None'"), ["paxos", "paxos-2", "x-y-z"]);
+    assert_eq!(order("subfolders = true\norder = ['x', 'Duel']"), ["x-y-z", "duel", "paxos", "paxos-2"]);
+    assert_starts(&diagnostics(&[("x/y/z.md", "# Z")]), &["x/y/z.md: warning: Not published"]);
+}

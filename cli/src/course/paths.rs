@@ -1,0 +1,79 @@
+//! Paths within a course folder. They are relative to it, and have forward slashes.
+
+use anyhow::{Context, Result, ensure};
+use std::path::Path;
+use unicode_normalization::UnicodeNormalization;
+use walkdir::{DirEntry, WalkDir};
+
+/// Lists the files in a folder, except those that belong to other tools.
+pub fn list(folder: &Path) -> Result<Vec<String>> {
+    ensure!(folder.is_dir(), "{} is not a folder", folder.display());
+    let is_ours = |entry: &DirEntry| {
+        let name = entry.file_name().to_string_lossy();
+        entry.depth() == 0 || !(name.starts_with('.') || ["node_modules", "_site"].contains(&&*name))
+    };
+    let mut paths = Vec::new();
+    for entry in WalkDir::new(folder).sort_by_file_name().into_iter().filter_entry(is_ours) {
+        let entry = match entry {
+            Err(error) if error.depth() > 0 => continue,
+            entry => entry.with_context(|| format!("cannot read {}", folder.display()))?,
+        };
+        if !entry.path().is_dir() {
+            paths.push(
+                entry.path().strip_prefix(folder)?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"),
+            );
+        }
+    }
+    Ok(paths)
+}
+
+/// Splits a path into its folder, which may be empty, and its file name.
+pub fn split(path: &str) -> (&str, &str) {
+    path.rsplit_once('/').unwrap_or(("", path))
+}
+
+/// The extension in lower case, or an empty string.
+pub fn extension(path: &str) -> String {
+    Path::new(path).extension().unwrap_or_default().to_string_lossy().to_lowercase()
+}
+
+pub fn is_markdown(path: &str) -> bool {
+    ["md", "markdown"].contains(&&*extension(path))
+}
+
+/// Removes the extension of a Markdown file or a web page.
+pub fn stem(path: &str) -> &str {
+    let is_page = is_markdown(path) || ["html", "htm"].contains(&&*extension(path));
+    path.rsplit_once('.').filter(|_| is_page).map_or(path, |(stem, _)| stem)
+}
+
+/// Whether a file is its folder's front page.
+pub fn is_index(path: &str) -> bool {
+    ["readme", "index"].contains(&&*stem(split(path).1).to_lowercase())
+}
+
+/// Follows a relative path from a folder. Returns `None` if it leaves the course folder.
+pub fn join(folder: &str, path: &str) -> Option<String> {
+    let mut names = Vec::new();
+    for name in folder.split('/').chain(path.split(['/', '\\'])) {
+        match name {
+            "" | "." => {}
+            ".." => _ = names.pop()?,
+            name => names.push(name),
+        }
+    }
+    Some(names.join("/"))
+}
+
+/// Makes paths equal that are the same file on Windows or macOS.
+pub fn folded(path: &str) -> String {
+    path.nfc().flat_map(char::to_lowercase).collect()
+}
+
+/// Returns the name in URLs of a lesson file, which may be given without its extension.
+pub fn slug_of(path: &str) -> String {
+    let (folder, _) = split(path);
+    let path = if is_index(path) && !folder.is_empty() { folder } else { stem(path) };
+    let is_plain = path.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c));
+    if is_plain && folder.is_empty() { path.to_owned() } else { slug::slugify(path) }
+}

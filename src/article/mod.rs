@@ -1,0 +1,14 @@
+//! Lessons as HTML, without a browser.
+//!
+//! One tree of elements serves the files of the reading edition, the notes in the page and the printed lesson. The page also
+//! takes a lesson's narration from `prose`.
+
+mod contents;
+mod edition;
+pub(crate) mod html;
+pub(crate) mod lesson;
+mod math;
+pub(crate) mod prose;
+mod questions;
+
+pub use edition::{ArticleFile, Edition};

@@ -1,0 +1,41 @@
+//! A lesson file as the command sees it when it publishes a course.
+
+use super::Reference;
+use super::parsing::{comments, front, structure, yaml};
+use super::references::survey;
+use super::source::Span;
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+#[doc(hidden)]
+pub struct Manuscript {
+    /// The front matter, including the keys of other tools. The items of a list are joined with semicolons.
+    pub metadata: BTreeMap<String, String>,
+    /// Whether the file has neither a cluster nor a script.
+    pub is_note: bool,
+    /// All links and pictures, whatever their scheme.
+    pub references: Vec<Reference>,
+    /// The text of each heading that ends with `{#id}`, by its id.
+    pub heading_ids: BTreeMap<String, String>,
+    /// The source without comments, and without the front matter that Paxoscope ignores. A site contains only this.
+    pub public_source: String,
+}
+
+impl Manuscript {
+    pub fn read(source: &str) -> Self {
+        let source = front::normalize(source);
+        let (pairs, end) = yaml::read(&source).unwrap_or_default();
+        let body = comments::remove(Span::within(&source, end..source.len()), &mut Vec::new());
+        let (front, found) = (front::parse(&source, &mut Vec::new()).ok(), survey(&source));
+        let has_nodes = pairs.iter().any(|pair| ["proposers", "acceptors", "servers"].contains(&&*pair.key));
+        Manuscript {
+            metadata: pairs.into_iter().filter_map(|pair| Some((pair.key, pair.value?))).collect(),
+            is_note: front
+                .as_ref()
+                .map_or_else(|| !has_nodes && !structure::has_script(&body), |front| front.is_note),
+            references: found.references,
+            heading_ids: found.heading_ids,
+            public_source: format!("---\n{}---\n{body}", front.map(|front| front.known).unwrap_or_default()),
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! Removes the author's comments from a lesson's body. The remaining text keeps its line numbers.
+
+use super::mask::{covers, has_lesson_block};
+use super::structure::code_ranges;
+use crate::lesson::LessonError;
+use crate::lesson::source::Span;
+
+/// Each comment that contains code needs another parse. After so many, comments are removed from code too.
+const PARSES_MAX: usize = 50;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Syntax {
+    Html,
+    Obsidian,
+    Liquid,
+    Kramdown,
+    /// A link definition that nothing refers to: `[//]: # (text)`.
+    Definition,
+}
+
+impl Syntax {
+    /// The comment that a text starts with.
+    fn of(text: &str) -> Option<Self> {
+        let openings = [
+            ("<!--", Syntax::Html),
+            ("%%", Syntax::Obsidian),
+            ("{::comment}", Syntax::Kramdown),
+            ("[//]: ", Syntax::Definition),
+            ("[comment]: ", Syntax::Definition),
+        ];
+        let liquid =
+            text.strip_prefix("{%").filter(|tag| tag.trim_start_matches(['-', ' ']).starts_with("comment"));
+        openings
+            .into_iter()
+            .find(|(opening, _)| text.starts_with(opening))
+            .map(|it| it.1)
+            .or(liquid.map(|_| Syntax::Liquid))
+    }
+
+    /// The length of the comment, if it is closed.
+    fn length(self, text: &str) -> Option<usize> {
+        let past = |from: usize, mark: &str| Some(from + text[from..].find(mark)? + mark.len());
+        match self {
+            Syntax::Html => past(2, "-->"),
+            Syntax::Obsidian => past(2, "%%"),
+            Syntax::Liquid => past(past(2, "endcomment")?, "%}"),
+            Syntax::Kramdown => past(past(2, "{:/")?, "}"),
+            Syntax::Definition => text.lines().next().map(str::len),
+        }
+    }
+}
+
+pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
+    let source = body.text;
+    let (mut text, mut end) = (String::new(), 0);
+    // The code in the source from `code_start` on.
+    let (mut code, mut code_start, mut parses) = (None, 0, 0);
+    for (at, _) in source.match_indices(['<', '%', '{', '[']) {
+        let (before, rest) = source.split_at(at);
+        let Some(syntax) = Syntax::of(rest).filter(|_| at >= end && !before.ends_with('\\')) else {
+            continue;
+        };
+        if parses < PARSES_MAX
+            && covers(code.get_or_insert_with(|| code_ranges(&source[code_start..])), at - code_start)
+        {
+            continue;
+        }
+        let length = syntax.length(rest).unwrap_or_else(|| {
+            warnings.push(body.part(rest).error("lesson-open-comment", &[]));
+            // A stray marker must not remove a lesson's steps.
+            let lines = rest.split_inclusive('\n').take_while(|line| !has_lesson_block(line));
+            let open: usize = lines.map(str::len).sum();
+            if open == rest.len() { open } else { rest[..open].find("\n## ").unwrap_or(open - 1) }
+        });
+        let comment = &rest[..length];
+        text.push_str(&source[end..at]);
+        if comment.contains('\n') {
+            // A blank line would end a quotation, and with it a folded callout.
+            let line = before.rsplit('\n').next().unwrap_or_default();
+            let prefix: String = line.chars().take_while(|c| "> \t".contains(*c)).take(32).collect();
+            text.push_str(&["\n", &prefix].concat().repeat(comment.matches('\n').count()));
+        }
+        end = at + length;
+        if comment.contains('`') || comment.contains("~~~") {
+            (code, code_start, parses) = (None, end, parses + 1);
+        }
+    }
+    text + &source[end..]
+}

@@ -1,0 +1,147 @@
+//! Hides from the Markdown parser the syntax that it would misread. Byte offsets are preserved.
+//!
+//! A `<details>` element, an `<img>` tag or a formula in `\(…\)` becomes an autolink of the same length. The parser reports
+//! that as one element, and the reader then looks at the source.
+
+use super::html;
+use crate::lesson::prose::MathStyle;
+use pulldown_cmark::{Event, Options, Parser, Tag};
+use std::ops::Range;
+
+pub(super) const OPTIONS: Options = Options::ENABLE_TABLES
+    .union(Options::ENABLE_FOOTNOTES)
+    .union(Options::ENABLE_MATH)
+    .union(Options::ENABLE_STRIKETHROUGH)
+    .union(Options::ENABLE_WIKILINKS);
+
+/// Placeholders that Markdown treats as ordinary text.
+const DOLLAR: &str = "\u{1}";
+const NEWLINE: &str = "\u{2}";
+
+/// The start of an autolink that hides other syntax.
+pub(super) const HIDDEN: &str = "<px:";
+
+pub(super) fn mask(source: &str) -> String {
+    let mut text = if source.contains('$') { mask_dollars(source) } else { source.to_owned() };
+    if !source.contains(['<', '\\']) {
+        return text;
+    }
+    let is_literal = |event: &Event<'_>| {
+        matches!(
+            event,
+            Event::Start(Tag::CodeBlock(_)) | Event::Code(_) | Event::InlineMath(_) | Event::DisplayMath(_)
+        )
+    };
+    // Markdown finds no code in an HTML block, but the content of a fold is read as Markdown.
+    let untagged = text.replace('<', "(");
+    let events = Parser::new_ext(&untagged, OPTIONS).into_offset_iter();
+    let literal: Vec<_> = events.filter(|(event, _)| is_literal(event)).map(|(_, range)| range).collect();
+    let is_live = |at: usize| !covers(&literal, at) && !source[..at].ends_with('\\');
+    let tags: Vec<_> = html::tags(source).filter(|tag| is_live(tag.range.start)).collect();
+    let mut hidden = folds(source, &tags);
+    hidden.extend(tags.iter().filter(|tag| tag.picture().is_some()).map(|tag| tag.range.clone()));
+    let backslashes = source.match_indices('\\').map(|(at, _)| at).filter(|at| is_live(*at));
+    hidden.extend(backslashes.filter_map(|at| Some(at..at + formula_length(source, at)?)));
+    hidden.sort_by_key(|range| range.start);
+    let mut end = 0;
+    for range in hidden {
+        if range.start >= end {
+            end = range.end;
+            let filling = "x".repeat(range.len() - HIDDEN.len() - 1);
+            text.replace_range(range, &[HIDDEN, &filling, ">"].concat());
+        }
+    }
+    text
+}
+
+/// Whether one of some sorted ranges contains an offset.
+pub(super) fn covers(ranges: &[Range<usize>], at: usize) -> bool {
+    ranges.get(ranges.partition_point(|range| range.end <= at)).is_some_and(|range| range.contains(&at))
+}
+
+/// Returns the outermost `<details>` elements. One that holds a script or a question stays open, so that its steps remain.
+fn folds(source: &str, tags: &[html::Tag<'_>]) -> Vec<Range<usize>> {
+    let (mut folds, mut open) = (Vec::new(), Vec::new());
+    for tag in tags.iter().filter(|tag| tag.is("details")) {
+        if !tag.is_closing() {
+            open.push(tag.range.start);
+        } else if let Some(start) = open.pop().filter(|_| open.is_empty()) {
+            folds.push(start..tag.range.end);
+        }
+    }
+    folds.extend(open.first().map(|&start| start..source.len()));
+    folds.retain(|range| !has_lesson_block(&source[range.clone()]));
+    folds
+}
+
+/// Whether a line opens one of the fenced blocks that have a meaning in a lesson.
+pub(super) fn has_lesson_block(text: &str) -> bool {
+    let mut fences = text.lines().filter(|line| line.starts_with("```") || line.starts_with("~~~"));
+    fences.any(|line| {
+        ["run", "ask", "task", "figure", "notes"]
+            .contains(&&*line.trim_matches(['`', '~', ' ']).to_lowercase())
+    })
+}
+
+/// Returns the length of a formula in `\(…\)` or `\[…\]` that starts at an offset. mdBook doubles the backslashes.
+fn formula_length(source: &str, at: usize) -> Option<usize> {
+    const LENGTH_MAX: usize = 2_000;
+    let rest = &source[at..source.floor_char_boundary(at + LENGTH_MAX)];
+    let delimiters = [(r"\(", r"\)"), (r"\[", r"\]"), (r"\\(", r"\\)"), (r"\\[", r"\\]")];
+    let (open, close) = delimiters.into_iter().find(|(open, _)| rest.starts_with(open))?;
+    let (tex, _) = rest[open.len()..].split_once(close)?;
+    // These are also Markdown's escapes for plain brackets, as in `\[1\]` or `\(see above\)`.
+    let has_operator = tex.replace(r"\[", "").contains(['\\', '^', '_', '=', '<', '>', '+', '|']);
+    let has_words =
+        tex.split(|c: char| !c.is_alphabetic()).any(|word| word.len() > 3) && tex.trim().contains(' ');
+    let is_math =
+        has_operator || open.len() == 3 || tex.starts_with([' ', '\n']) || open.ends_with('(') && !has_words;
+    let is_one_block = !["\n\n", "\n#", "`", "~~~"].iter().any(|it| tex.contains(it));
+    (is_math && is_one_block && !tex.trim().is_empty()).then(|| open.len() + tex.len() + close.len())
+}
+
+/// Returns the TeX and the style of a hidden formula.
+pub(super) fn formula(source: &str) -> (String, MathStyle) {
+    let width = if source.starts_with(r"\\") { 3 } else { 2 };
+    let tex = source.get(width..source.len().saturating_sub(width)).unwrap_or_default().trim();
+    let style = if source.ends_with(']') { MathStyle::Display } else { MathStyle::Inline };
+    // With doubled delimiters, the author also escapes the formula for Markdown.
+    let escapes = [(r"\\\\", r"\\"), (r"\\{", r"\{"), (r"\\}", r"\}"), (r"\_", "_"), (r"\*", "*")];
+    (
+        escapes.iter().filter(|_| width == 3).fold(tex.to_owned(), |tex, (from, to)| tex.replace(from, to)),
+        style,
+    )
+}
+
+/// Decides which dollar signs delimit math.
+fn mask_dollars(source: &str) -> String {
+    let mut text = source.to_owned();
+    let mut code = Vec::new();
+    for (event, range) in Parser::new_ext(source, OPTIONS).into_offset_iter() {
+        match event {
+            // As in Pandoc, `$10–$20` is money.
+            Event::InlineMath(_) if source[range.end..].starts_with(|c: char| c.is_ascii_digit()) => {
+                text.replace_range(range.clone(), &source[range].replace('$', DOLLAR));
+            }
+            Event::Start(Tag::CodeBlock(_) | Tag::BlockQuote(_)) | Event::Code(_) => code.push(range),
+            _ => {}
+        }
+    }
+    // A line of a displayed formula may start with `+` or `=`, which would start a list or underline a heading.
+    let marks: Vec<_> = source
+        .match_indices("$$")
+        .map(|(at, _)| at)
+        .filter(|at| !code.iter().any(|it| it.contains(at)))
+        .collect();
+    for &[start, end] in marks.as_chunks().0 {
+        let formula = &source[start..end];
+        if !["\n\n", "\n#", "```", "~~~"].iter().any(|it| formula.contains(it)) {
+            text.replace_range(start..end, &formula.replace('\n', NEWLINE));
+        }
+    }
+    text
+}
+
+pub(super) fn unmask(text: &str) -> String {
+    text.replace(DOLLAR, "$").replace(NEWLINE, "\n")
+}

@@ -1,0 +1,155 @@
+// Loads the module, and meanwhile shows the home page's text or the linked lesson's article (src/article/).
+// The module empties the body when it starts.
+
+const placeholder = document.querySelector(".placeholder") ?? document.createElement("div");
+const bar = document.querySelector(".loading");
+const live = new AbortController();
+
+/** The parameters before and after the `#`. */
+const parameters = () => new URLSearchParams(`${location.search}&${location.hash.split("?")[1] ?? ""}`.replaceAll("&amp;", "&"));
+
+/** @param {string} name */
+const isOn = (name) => !["false", "0", "no", "off", null].includes(parameters().get(name));
+
+/**
+ * Reads from a storage, which a frame may not be allowed to do.
+ * @template T
+ * @param {() => T} read
+ */
+function stored(read) {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns this site's version of a storage key, as `storage_scope` in src/app does.
+ * @param {string} key
+ */
+const scoped = (key) => `${key}@${new URL(".", location.href).pathname}`;
+
+const homes = [...placeholder.querySelectorAll("div")];
+const languages = [parameters().get("lang"), stored(() => localStorage.getItem("paxoscope.language.1")), ...navigator.languages];
+const home = languages.map((tag) => homes.find((it) => it.lang === tag?.toLowerCase().split("-")[0])).find(Boolean) ?? homes.at(0);
+const showsOnlyTitle = isOn("embed") || isOn("present") || Boolean(stored(() => sessionStorage.getItem(scoped("paxoscope.hall"))));
+
+/** The file and title of each article, by the route of its lesson. */
+const articles = new Map(Array.from(home?.querySelectorAll("a") ?? [], (it) => [it.dataset.live, { file: it.href, title: it.text }]));
+
+const LESSON = /^(#\/lesson\/[^/?]+)(?:\/(\d+))?/;
+
+/** The scroll position that this script last set. Any other is the reader's. */
+let placedAt = 0;
+/** The article's distance from the top of the window, once the reader has scrolled. @type {number | undefined} */
+let articleTop;
+
+/**
+ * Gives links and pictures the addresses that they have in the page, so that following a link does not restart the download.
+ * @param {Element} text
+ */
+function show(text) {
+  for (const it of text.querySelectorAll("[data-live]")) it.setAttribute(it.hasAttribute("src") ? "src" : "href", it.getAttribute("data-live") ?? "");
+  placeholder.replaceChildren(text);
+  scrollTo(0, 0);
+  [placedAt, articleTop] = [0, undefined];
+}
+
+async function showAddress() {
+  const { hash } = location;
+  const [, lesson, stop = "0"] = LESSON.exec(hash) ?? [];
+  const entry = articles.get(`${lesson}/0`);
+  if (home && !showsOnlyTitle && /^(#\/?(learn)?)?(\?|$)/.test(hash)) return show(home);
+  show(Object.assign(document.createElement("h1"), { textContent: entry?.title ?? document.title }));
+  // An offline copy starts at once, and has no articles.
+  if (!entry || showsOnlyTitle || stored(() => navigator.serviceWorker.controller)) return;
+  const html = await fetch(entry.file, { priority: "high" }).then((response) => response.text()).catch(() => "");
+  const article = new DOMParser().parseFromString(html, "text/html").querySelector(".article");
+  if (!article || !placeholder.isConnected || location.hash !== hash) return;
+  show(article);
+  const passages = [...article.querySelectorAll("[data-stop]")];
+  const reached = Math.max(...passages.map(stopOf).filter((it) => it <= Number(stop)));
+  const heading = [...article.querySelectorAll("[id]")].find((it) => it.id === parameters().get("at"));
+  (heading ?? passages.find((it) => stop !== "0" && stopOf(it) === reached))?.scrollIntoView();
+  placedAt = scrollY;
+}
+
+/** @param {Element} passage */
+const stopOf = (passage) => Number(passage.closest("[data-stop]")?.getAttribute("data-stop"));
+
+/** Keeps the address at the passage that is being read, so that the page goes live there. */
+function followReader() {
+  const article = placeholder.querySelector(".article");
+  if (!article?.isConnected || (articleTop === undefined && scrollY === placedAt)) return;
+  articleTop = article.getBoundingClientRect().top;
+  const part = [...article.querySelectorAll("section")].filter((it) => it.getBoundingClientRect().top < innerHeight / 3).at(-1);
+  const passage = [...(part?.children ?? [])].find((it) => it.getBoundingClientRect().bottom > 20) ?? part;
+  const hash = location.hash.replace(LESSON, `$1/${passage ? stopOf(passage) : 0}`).replace(/\?at=[^&]*$|(?<=\?)at=[^&]*&/, "");
+  if (hash !== location.hash) history.replaceState(null, "", hash);
+}
+
+/** A note stays an article in the live page. It keeps its scroll position and its open folds. */
+function handOver() {
+  const article = document.querySelector("main .article");
+  if (!placeholder.querySelector(".article")) return;
+  if (!article) return scrollTo(0, 0);
+  const folds = placeholder.querySelectorAll("details");
+  article.querySelectorAll("details").forEach((fold, index) => (fold.open = folds[index]?.open ?? false));
+  if (articleTop !== undefined) scrollBy(0, article.getBoundingClientRect().top - articleTop);
+}
+
+/**
+ * @param {Response} response
+ * @param {number} size The module's size. `Content-Length` would give the compressed one.
+ */
+async function showProgress(response, size) {
+  const reader = response.body?.getReader();
+  for (let loaded = 0, chunk; (chunk = (await reader?.read())?.value); ) {
+    loaded += chunk.length;
+    bar?.querySelector("progress")?.setAttribute("value", (loaded / size).toFixed(2));
+  }
+}
+
+async function startModule() {
+  const bindings = /** @type {HTMLLinkElement | null} */ (document.querySelector("link[rel=modulepreload]"));
+  const module = /** @type {HTMLLinkElement | null} */ (document.querySelector("link[data-size]"));
+  // A page that Trunk has built starts its module itself.
+  if (!bindings || !module) return;
+  const isParsed = document.readyState !== "loading" || new Promise((resolve) => document.addEventListener("readystatechange", resolve));
+  const [response, { default: init }] = await Promise.all([fetch(module.href), import(bindings.href), isParsed]);
+  if (!response.ok) throw new Error(`${module.href}: status ${response.status}`);
+  await Promise.all([showProgress(response.clone(), Number(module.dataset.size)), init({ module_or_path: response })]);
+}
+
+/** @param {unknown} error */
+function showFailure(error) {
+  console.error(error);
+  bar?.setAttribute("data-failed", "");
+  bar?.querySelector("p")?.replaceChildren(home?.dataset.failed ?? "The page could not be loaded.");
+  bar?.querySelector("progress")?.remove();
+  bar?.querySelector("button")?.removeAttribute("hidden");
+}
+
+if (placeholder.isConnected) {
+  const theme = stored(() => JSON.parse(localStorage.getItem(scoped("paxoscope.progress.2")) ?? "{}").theme);
+  if (theme && !isOn("embed")) document.documentElement.dataset.theme = theme;
+  if (showsOnlyTitle) document.querySelector(".banner")?.remove();
+  if (home) {
+    bar?.setAttribute("lang", home.lang);
+    bar?.querySelector("p")?.replaceChildren(home.dataset.loading ?? "");
+    bar?.querySelector("button")?.replaceChildren(home.dataset.retry ?? "");
+  }
+  bar?.querySelector("button")?.addEventListener("click", () => location.reload());
+  placeholder.setAttribute("data-chosen", "");
+  addEventListener("hashchange", showAddress, { signal: live.signal });
+  addEventListener("scroll", followReader, { signal: live.signal });
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector("main")) return;
+    observer.disconnect();
+    live.abort();
+    requestAnimationFrame(handOver);
+  }).observe(document.body, { childList: true });
+  showAddress();
+}
+startModule().catch(showFailure);

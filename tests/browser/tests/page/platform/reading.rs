@@ -1,0 +1,158 @@
+//! The reading edition, and what the page shows until its module has loaded.
+
+use anyhow::{Context, Result};
+use paxoscope::article::Edition;
+use paxoscope::lesson::Syllabus;
+use paxoscope_browser::{PageServer, Session};
+use paxoscope_site::Site;
+use std::fs;
+use std::path::PathBuf;
+use tempfile::TempDir;
+
+use crate::support::DESKTOP;
+
+/// A site with one note, whose module starts only when the test calls `release()` in the page.
+struct HeldSite {
+    server: PageServer,
+    session: Session,
+    module: PathBuf,
+    _folder: TempDir,
+}
+
+impl HeldSite {
+    async fn start() -> Result<Self> {
+        let page =
+            std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
+        let (mut course, text) = (Syllabus::default(), "Text.\n\n".repeat(40));
+        (course.title, course.order) = ("Systems".to_owned(), vec!["note".to_owned(), "duel".to_owned()]);
+        let note = format!(
+            "# Note\n\n[Down](#/lesson/note/1?at=deep)\n\n<details>$n > m$</details>\n\n## Course\n\n{text}## B\n\n{text}### Deep\n\n{text}"
+        );
+        course.sources.insert("note".to_owned(), note);
+        let mut edition = Edition::new(Some(course.clone()));
+        edition.slugs = vec!["note", "duel"];
+        let files = edition.articles("note")?.into_iter().chain(edition.articles("duel")?);
+        let site = Site::read(&page)?.with_course(&serde_json::to_value(course)?, [])?;
+        let site = site
+            .with_articles(&edition.home(), files.map(|it| (it.path, it.html)))?
+            .without_offline_cache()?;
+        let folder = TempDir::new()?;
+        site.write(folder.path())?;
+        let file = |extension: &str| {
+            let found =
+                site.files().find(|(name, _)| name.starts_with("paxoscope-") && name.ends_with(extension));
+            found.map(|(name, _)| folder.path().join(name)).context("the page lacks a file")
+        };
+        let (bindings, module) = (file(".js")?, file(".wasm")?);
+        fs::write(
+            &bindings,
+            format!(
+                "await new Promise((resolve) => self.release = resolve);\n{}",
+                fs::read_to_string(&bindings)?
+            ),
+        )?;
+        let (server, session) = (PageServer::serve(folder.path()).await?, Session::start().await?);
+        session.resize(DESKTOP).await?;
+        Ok(HeldSite { server, session, module, _folder: folder })
+    }
+
+    /// Opens an address and waits for an element of the placeholder.
+    async fn open(&self, address: &str, selector: &str) -> Result<()> {
+        self.session.client.goto("about:blank").await?;
+        self.session.client.goto(&self.server.url(address)).await?;
+        self.session.wait_for(&format!("[data-chosen] > {selector}")).await.map(drop)
+    }
+
+    async fn release(&self, selector: &str) -> Result<()> {
+        self.session.wait_until("window.release && (release(), true)").await?;
+        self.session.wait_for(selector).await.map(drop)
+    }
+
+    async fn wait_until_at_top(&self, selector: &str) -> Result<()> {
+        self.session
+            .wait_until(&format!(
+                "Math.abs(document.querySelector('{selector}')?.getBoundingClientRect().top - 16) < 3"
+            ))
+            .await
+    }
+}
+
+#[tokio::test]
+async fn lesson_goes_live_at_the_part_that_is_being_read() -> Result<()> {
+    let site = HeldSite::start().await?;
+    let session = &site.session;
+    site.open("/#/lesson/duel/9", ".article").await?;
+    session.wait_until("scrollY > 0").await?;
+    site.release(".card").await?;
+    assert_eq!(session.evaluate("location.hash").await?, "#/lesson/duel/9");
+
+    site.open("/", ".contents").await?;
+    session.wait_for(".contents a[href*=duel]").await?.click().await?;
+    let stop =
+        session.wait_for("section:nth-of-type(5)").await?.attr("data-stop").await?.context("no stop")?;
+    session.evaluate("void document.querySelector('section:nth-of-type(5)').scrollIntoView()").await?;
+    session.wait_until(&format!("location.hash === '#/lesson/duel/{stop}'")).await?;
+    site.release(".card").await?;
+    session
+        .wait_until(&format!("document.querySelector('.transport input[type=range]')?.value === '{stop}'"))
+        .await?;
+    assert_eq!(session.console_errors().await?, Vec::<String>::new());
+    Ok(())
+}
+
+#[tokio::test]
+async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
+    let site = HeldSite::start().await?;
+    let session = &site.session;
+    site.open("/#/lesson/note", ".article").await?;
+    session.wait_for("summary").await?.click().await?;
+    session.evaluate("void document.querySelector('#deep').scrollIntoView()").await?;
+    session.wait_until("location.hash === '#/lesson/note/1'").await?;
+    site.release("main details[open] math").await?;
+    site.wait_until_at_top("main #deep").await?;
+    for _ in 0..2 {
+        session.evaluate("void (scrollTo(0, 0), document.querySelector('.article p a').click())").await?;
+        site.wait_until_at_top("main #deep").await?;
+    }
+    session.press("Home").await?;
+    session.wait_until("scrollY === 0").await
+}
+
+#[tokio::test]
+async fn embedded_and_presenting_pages_show_only_the_title() -> Result<()> {
+    let site = HeldSite::start().await?;
+    for address in ["/?embed#/lesson/note/1", "/#/lesson/note/1?present"] {
+        site.open(address, "h1").await?;
+        let text = site.session.evaluate("document.body.innerText.trim().split(/\\n+/)").await?;
+        assert_eq!(text, serde_json::json!(["Loading the interactive version…", "Note"]));
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn failed_load_keeps_the_article_and_offers_a_retry() -> Result<()> {
+    let site = HeldSite::start().await?;
+    let moved = site.module.with_extension("moved");
+    fs::rename(&site.module, &moved)?;
+    site.open("/#/lesson/duel/3?lang=de", ".article[lang=de]").await?;
+    site.release(".loading[data-failed]").await?;
+    assert!(site.session.wait_for(".loading p").await?.text().await?.contains("nicht geladen"));
+    fs::rename(moved, &site.module)?;
+    site.session.wait_for(".loading button").await?.click().await?;
+    site.session.wait_for(".loading progress").await?;
+    site.release(".card").await
+}
+
+#[tokio::test]
+async fn articles_and_the_loading_page_have_no_accessibility_fault() -> Result<()> {
+    let site = HeldSite::start().await?;
+    for (address, selector) in [("/", ".contents"), ("/#/lesson/note", ".article")] {
+        site.open(address, selector).await?;
+        site.session.check_accessibility(address).await?;
+    }
+    site.release("main .article").await?;
+    site.session.check_accessibility("a note").await?;
+    site.session.open(&site.server.url("/read/duel.html")).await?;
+    assert_eq!(site.session.console_errors().await?, Vec::<String>::new());
+    site.session.check_accessibility("an article").await
+}
