@@ -63,13 +63,18 @@ fn all_tables(servers: usize, last_term: Term, length_max: usize) -> Vec<Logs> {
     )
 }
 
+/// The number of tables of one size that are searched, evenly spaced. Searching all of the larger ones takes hours.
+const TABLES_MAX: usize = 5_000;
+
 /// The enumeration has three more terms than the tables.
 fn assert_same_verdicts(servers: u8, last_term: Term, length: usize) {
     let reachable = after_terms(vec![Vec::new(); servers.into()], 1..=last_term + 3, length);
     let mut config = Config::default();
     (config.servers, config.clients, config.batch) = (servers, 0, 1);
     let mut counts = [0; 2];
-    for logs in all_tables(servers.into(), last_term, length) {
+    let tables = all_tables(servers.into(), last_term, length);
+    let stride = tables.len().div_ceil(TABLES_MAX);
+    for logs in tables.into_iter().step_by(stride) {
         let (expected, table) = (reachable.contains(&logs), TermTable { logs });
         let plan = table.plan(&mut { u32::MAX }).expect("no limit").ok();
         assert_eq!(plan.is_some(), expected, "{table}");
