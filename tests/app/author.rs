@@ -68,7 +68,7 @@ fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
 #[test]
 fn invalid_dropped_lesson_is_reported_and_the_open_lesson_stays() {
     let mut state = opened("#/lesson/duel/4");
-    state.reduce(Action::OpenText(Rc::from("---\ntitle: x\n---\n")));
+    state.reduce(Action::OpenText(Rc::from("---\nproposers: A\n---\n")));
     assert!(
         matches!(&state.problem, Some(Problem::Refused(message)) if message.starts_with("1:1: ")),
         "{:?}",
@@ -193,7 +193,7 @@ fn invalid_draft_is_restored_on_the_next_visit() {
 #[test]
 fn draft_with_invalid_front_matter_opens_in_the_editor() {
     for (valid, mistake, title) in [
-        ("title: Mine", "titel: Mine", "…"),
+        ("proposers: A", "propsers: A", "…"),
         ("proposers: A", "proposers A", "…"),
         ("summary: s", "summary: s\neager: maybe", "Mine"),
     ] {

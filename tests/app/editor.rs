@@ -146,7 +146,8 @@ fn dropped_file_with_an_error_opens_in_the_editor_at_that_line() {
     assert_eq!((editor.caret_line, editor.error_line, editor.selection.is_some()), (15, Some(15), true));
     assert_eq!(state.author.drafts().count(), 1);
     let notes = dropped("# Notes\n```\ncode\n```");
-    assert!(notes.problem.is_some() && notes.author.kept.is_empty());
+    assert!(notes.problem.is_none() && notes.author.kept.is_empty());
+    assert_eq!(page(&notes).course.lesson.title, "Notes");
 }
 
 #[test]

@@ -15,17 +15,9 @@ fn bank(order: &str) -> Run {
 fn commands_are_parsed_and_applied() {
     let read = |text: &str| Command::parse(&Value::new(text));
     assert_eq!(read("Withdraw $20"), Some(Command::Withdraw(20)));
+    assert_eq!(read("withdraw $20"), Some(Command::Withdraw(20)));
     assert_eq!(read("Deposit $9999"), Some(Command::Deposit(9999)));
-    let bad = [
-        "Deposit $10000",
-        "Withdraw 20",
-        "withdraw $20",
-        "Withdraw $+2",
-        "Withdraw $-2",
-        "Withdraw $",
-        "Steal $5",
-        "",
-    ];
+    let bad = ["Deposit $10000", "Withdraw 20", "Withdraw $+2", "Withdraw $-2", "Withdraw $", "Steal $5", ""];
     for text in bad {
         assert_eq!(read(text), None, "{text}");
     }
