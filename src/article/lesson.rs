@@ -83,8 +83,9 @@ impl Article<'_> {
                     self.page.course.right_answer(index, at),
                     answer,
                 )),
-                Item::Run(_) if item.stop_count() > 0 => Some(self.steps(stop, stop + item.stop_count())),
-                _ => item.task().map(|task| questions::task(prose, task, &self.route(stop), answer)),
+                Item::Run(_) => (item.stop_count() > 0).then(|| self.steps(stop, stop + item.stop_count())),
+                #[cfg(feature = "full")]
+                Item::Task(task) => Some(questions::task(prose, task, &self.route(stop), answer)),
             };
             content.extend(
                 rendered

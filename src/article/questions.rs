@@ -2,7 +2,7 @@
 
 use super::html::{Element, element, link};
 use super::prose::Prose;
-use crate::lesson::{Inline, Question, Task};
+use crate::lesson::{Inline, Question};
 use crate::text::say;
 
 /// How an article shows an answer.
@@ -36,7 +36,8 @@ pub(super) fn question(prose: Prose, question: &Question, right: Option<usize>, 
 }
 
 /// `route` opens the task in the page.
-pub(super) fn task(prose: Prose, task: &Task, route: &str, answer: Answer) -> Element {
+#[cfg(feature = "full")]
+pub(super) fn task(prose: Prose, task: &crate::lesson::Task, route: &str, answer: Answer) -> Element {
     let paragraph = |text: &Vec<Inline>| element("p").children(prose.inlines(text));
     let attempt = link(route, &say("task-try", &[])).class("live");
     element("div")
