@@ -1,5 +1,6 @@
 //! Builds the page: `cargo build`, wasm-bindgen, and the assets that `index.html` lists for Trunk.
 
+use super::function_order::sort_functions;
 use super::{CONTENT_SECURITY_POLICY, INDEX, Site, attribute, digest};
 use anyhow::{Context, Result, bail, ensure};
 use std::fmt::Write as _;
@@ -99,15 +100,12 @@ fn sysroot(root: &Path) -> Result<PathBuf> {
 impl Site {
     /// Runs wasm-bindgen, and returns the names of the bindings and the binary.
     fn insert_module(&mut self, path: &Path, profile: Profile) -> Result<[String; 2]> {
-        let mut output = Bindgen::new()
-            .input_path(path)
-            .remove_name_section(profile == Profile::Web)
-            .web(true)?
-            .generate_output()?;
-        Ok([
-            self.insert_hashed("js", output.js().as_bytes()),
-            self.insert_hashed("wasm", &output.wasm_mut().emit_wasm()),
-        ])
+        let mut output = Bindgen::new().input_path(path).web(true)?.generate_output()?;
+        let mut module = output.wasm_mut().emit_wasm();
+        if profile == Profile::Web {
+            module = sort_functions(&module)?;
+        }
+        Ok([self.insert_hashed("js", output.js().as_bytes()), self.insert_hashed("wasm", &module)])
     }
 
     /// Adds a file under a name that changes with its contents, and returns that name.

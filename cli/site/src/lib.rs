@@ -4,6 +4,8 @@ mod articles;
 #[cfg(feature = "build")]
 pub mod build;
 mod course;
+#[cfg(feature = "build")]
+mod function_order;
 mod live_reload;
 mod offline;
 #[cfg(feature = "serve")]

@@ -96,7 +96,7 @@ async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     let folder =
         std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
     let copy = tempfile::tempdir()?;
-    let (translated, untranslated) = (b"title: Ein Cluster mit siebzehn", b"titel: Ein Cluster mit siebzehn");
+    let (translated, untranslated) = (b"title: Ein Cluster mit siebzehn", b"terms: Ein Cluster mit siebzehn");
     for file in fs::read_dir(folder)? {
         let file = file?;
         let Ok(mut bytes) = fs::read(file.path()) else { continue };
