@@ -59,7 +59,7 @@ function show(text) {
 async function showAddress() {
   const { hash } = location;
   const [, lesson, stop = "0"] = LESSON.exec(hash) ?? [];
-  const entry = articles.get(`${lesson}/0`);
+  const entry = articles.get(`${lesson}/0`.toLowerCase());
   if (home && !showsOnlyTitle && /^(#\/?(learn)?)?(\?|$)/.test(hash)) return show(home);
   show(Object.assign(document.createElement("h1"), { textContent: entry?.title ?? document.title }));
   // An offline copy starts at once, and has no articles.
@@ -92,11 +92,20 @@ function followReader() {
 /** A note stays an article in the live page. It keeps its scroll position and its open folds. */
 function handOver() {
   const article = document.querySelector("main .article");
-  if (!placeholder.querySelector(".article")) return;
-  if (!article) return scrollTo(0, 0);
+  if (!article || article.querySelector("h1")?.textContent !== placeholder.querySelector(".article h1")?.textContent) return;
   const folds = placeholder.querySelectorAll("details");
   article.querySelectorAll("details").forEach((fold, index) => (fold.open = folds[index]?.open ?? false));
   if (articleTop !== undefined) scrollBy(0, article.getBoundingClientRect().top - articleTop);
+}
+
+/** The live page scrolls a note to its address some frames after rendering it, and then sends `articleshown`. */
+function goLive() {
+  live.abort();
+  const later = new AbortController();
+  addEventListener("articleshown", handOver, { once: true, signal: later.signal });
+  addEventListener("hashchange", () => later.abort(), { once: true });
+  if (placeholder.querySelector(".article") && !document.querySelector("main .article")) scrollTo(0, 0);
+  handOver();
 }
 
 /**
@@ -147,8 +156,7 @@ if (placeholder.isConnected) {
   new MutationObserver((_, observer) => {
     if (!document.querySelector("main")) return;
     observer.disconnect();
-    live.abort();
-    requestAnimationFrame(handOver);
+    goLive();
   }).observe(document.body, { childList: true });
   showAddress();
 }

@@ -67,44 +67,58 @@ static COMMANDS: &[Command] = &[
     command("first", &["Home"], "Home", has_steps, |_, _| Jump::First.into()),
     command("last", &["End"], "End", has_steps, |_, _| Jump::Last.into()),
     command("play", &[" "], "Space", has_run, |_, _| Playback::Play.into()),
-    command("decide", &["Shift+ArrowRight"], "Shift →", has_run, |_, _| {
+    command("decide", &["Shift+ArrowRight"], "Shift →", AppState::shows_cluster, |_, _| {
         Playback::RunTo(Goal::Decision).into()
     }),
     command("previous-part", &["["], "[", is_lesson, |_, _| Jump::PreviousPart.into()),
     command("next-part", &["]"], "]", is_lesson, |_, _| Jump::NextPart.into()),
     command("faster", &["+", "="], "+", has_run, |_, _| Playback::Faster.into()),
     command("slower", &["-"], "−", has_run, |_, _| Playback::Slower.into()),
-    command("choose", DIGITS, "1 – 9", has_run, |_, press| {
+    command("choose", DIGITS, "1 – 9", has_choices, |_, press| {
         Simulation::Choose(press.key.parse().unwrap_or(0)).into()
     }),
-    command("deliver-round", &["Shift+d"], "Shift D", has_run, |target, _| {
+    command("deliver-round", &["Shift+d"], "Shift D", AppState::shows_cluster, |target, _| {
         Simulation::Round(Fate::Deliver, target).into()
     }),
-    command("drop-round", &["Shift+x"], "Shift X", has_run, |target, _| {
+    command("drop-round", &["Shift+x"], "Shift X", AppState::shows_cluster, |target, _| {
         Simulation::Round(Fate::Drop, target).into()
     }),
-    command("finish", &["Shift+End"], "Shift End", has_run, |_, _| Simulation::Finish(None).into()),
-    command("step-size", &["m"], "M", has_run, |_, _| LayoutChange::ToggleStepSize.into()),
-    command("deliver", &["d"], "D", has_run, |target, _| Simulation::Act(Verb::Deliver, target).into()),
-    command("drop", &["x"], "X", has_run, |target, _| Simulation::Act(Verb::Drop, target).into()),
-    command("duplicate", &["u"], "U", has_run, |target, _| Simulation::Act(Verb::Duplicate, target).into()),
-    command("hold", &["h"], "H", has_run, |target, _| Simulation::Act(Verb::Hold, target).into()),
-    command("crash", &["c"], "C", has_run, |target, _| Simulation::Act(Verb::Crash, target).into()),
-    command("fire", &["t"], "T", has_run, |target, _| Simulation::Act(Verb::Fire, target).into()),
+    command("finish", &["Shift+End"], "Shift End", AppState::shows_cluster, |_, _| {
+        Simulation::Finish(None).into()
+    }),
+    command("step-size", &["m"], "M", AppState::shows_cluster, |_, _| LayoutChange::ToggleStepSize.into()),
+    command("deliver", &["d"], "D", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Deliver, target).into()
+    }),
+    command("drop", &["x"], "X", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Drop, target).into()
+    }),
+    command("duplicate", &["u"], "U", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Duplicate, target).into()
+    }),
+    command("hold", &["h"], "H", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Hold, target).into()
+    }),
+    command("crash", &["c"], "C", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Crash, target).into()
+    }),
+    command("fire", &["t"], "T", AppState::shows_cluster, |target, _| {
+        Simulation::Act(Verb::Fire, target).into()
+    }),
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),
-    command("explore", &["e"], "E", is_lesson, |_, _| Navigation::Explore.into()),
+    command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
     command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Location::Route(Route::Home)).into()),
     command("search", &["/"], "/", is_home, |_, _| ViewChange::FocusSearch.into()),
-    command("time", &["g"], "G", has_run, |_, _| Request::Time(TimeChange::Toggle)),
-    command("grid", &["j"], "J", has_run, |_, _| LayoutChange::ToggleGrid.into()),
-    command("details", &["z"], "Z", has_run, |_, _| LayoutChange::ToggleDetails.into()),
-    command("table", &["a"], "A", has_run, |_, _| ViewChange::ToggleTable.into()),
+    command("time", &["g"], "G", AppState::shows_cluster, |_, _| Request::Time(TimeChange::Toggle)),
+    command("grid", &["j"], "J", AppState::shows_cluster, |_, _| LayoutChange::ToggleGrid.into()),
+    command("details", &["z"], "Z", AppState::shows_cluster, |_, _| LayoutChange::ToggleDetails.into()),
+    command("table", &["a"], "A", AppState::shows_cluster, |_, _| ViewChange::ToggleTable.into()),
     command("check", &["k"], "K", always, |_, _| Request::Check(CheckAction::Open)),
     command("share", &["l"], "L", has_run, |_, _| ViewChange::ToggleDialog(DialogKind::Share).into()),
-    command("guess", &["q"], "Q", has_run, |_, _| Quiz::TogglePrediction.into()),
+    command("guess", &["q"], "Q", AppState::shows_cluster, |_, _| Quiz::TogglePrediction.into()),
     command("present", &["f"], "F", has_slides, |_, _| Request::Presentation(PresentationAction::Present)),
     command("speaker", &["s"], "S", has_slides, |_, _| Request::Presentation(PresentationAction::Speaker)),
     command("view", &["v"], "V", shows_presentation, |_, _| {
@@ -135,6 +149,14 @@ fn always(_: &AppState) -> bool {
 fn has_run(state: &AppState) -> bool {
     // In an article, the keys for stepping scroll.
     has_slides(state) && !state.shows_article()
+}
+
+fn has_choices(state: &AppState) -> bool {
+    state.shows_cluster() || state.current_question().is_some()
+}
+
+fn can_explore(state: &AppState) -> bool {
+    is_lesson(state) && state.shows_cluster()
 }
 
 fn has_slides(state: &AppState) -> bool {

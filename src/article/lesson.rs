@@ -95,13 +95,13 @@ impl Article<'_> {
         }
         if self.shows_every_step && stop > first {
             content.extend(self.every_step(first, stop));
-        } else if stop > first || self.has_cluster() && !part.items.iter().any(is_picture) {
+        } else if stop > first || self.has_script() && !part.items.iter().any(Item::is_picture) {
             content.push(self.picture(stop));
         }
         section.children(heading).children(content)
     }
 
-    fn has_cluster(&self) -> bool {
+    fn has_script(&self) -> bool {
         self.page
             .course
             .lesson
@@ -218,11 +218,6 @@ impl Article<'_> {
 
 pub(super) fn route(slug: &str, stop: usize) -> String {
     write_route(&Route::Lesson { slug: slug.to_owned(), stop })
-}
-
-fn is_picture(item: &Item) -> bool {
-    matches!(item, Item::Figure(_))
-        || matches!(item, Item::Prose(block) if crate::lesson::prose::Block::from(block).is_picture())
 }
 
 pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {

@@ -3,6 +3,7 @@
 use super::source::Place;
 use super::{Deck, Expectation, Figure, Line, Trial};
 use crate::protocol::Setup;
+use crate::protocol::synod;
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -52,6 +53,18 @@ impl Lesson {
             .all(|item| matches!(item, Item::Prose(_) | Item::Figure(_)))
     }
 
+    /// The `setup` of a lesson whose front matter describes no cluster.
+    pub(super) fn placeholder_setup() -> Setup {
+        Setup::Synod(synod::Config::apart(1, 3, 0))
+    }
+
+    /// Whether there is a cluster to show. Otherwise the lesson has only text, pictures and questions.
+    pub(crate) fn has_cluster(&self) -> bool {
+        let is_played = |item: &Item| matches!(item, Item::Run(_)) || item.task().is_some();
+        self.parts.iter().flat_map(|part| &part.items).any(is_played)
+            || *self.setup != Self::placeholder_setup()
+    }
+
     /// The view that the field `beside` names. `None` leaves the choice to the page.
     pub(crate) fn beside(&self) -> Option<Beside> {
         self.beside.as_ref()?.parse().ok()
@@ -89,6 +102,14 @@ pub enum Item {
 }
 
 impl Item {
+    /// Whether the item is a figure, or a paragraph with nothing but a picture.
+    pub(crate) fn is_picture(&self) -> bool {
+        match self {
+            Item::Prose(block) => super::prose::Block::from(block).is_picture(),
+            _ => matches!(self, Item::Figure(_)),
+        }
+    }
+
     /// The lines of the item's script. Only a `run` block has any.
     pub(crate) fn lines(&self) -> &[Line] {
         if let Item::Run(lines) = self { lines } else { &[] }

@@ -15,7 +15,7 @@ pub fn opened(hash: &str) -> AppState {
     state
 }
 
-fn press(state: &mut AppState, key: &str) {
+pub fn press(state: &mut AppState, key: &str) {
     let press = KeyPress { key: key.to_owned(), ..KeyPress::default() };
     if let Some(action) = command_for(state, &press, None) {
         state.reduce(action);

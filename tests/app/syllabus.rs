@@ -1,8 +1,8 @@
 //! A site with a lecturer's own course.
 
-use super::presentation::opened;
+use super::presentation::{opened, press};
 use paxoscope::app::{
-    Jump, LocaleSource, Playback, PreferenceChange, Progress, deck_lessons, home, learning_path,
+    Jump, LocaleSource, Page, Playback, PreferenceChange, Progress, deck_lessons, home, learning_path,
     syllabus_view,
 };
 use paxoscope::lesson::{Entry, Syllabus, decks, index};
@@ -93,4 +93,20 @@ fn lessons_that_are_left_out_are_not_listed_but_still_open() {
 fn address_beyond_a_shortened_lesson_opens_its_end() {
     install(None);
     assert_eq!(opened("#/lesson/week1/9").address(), "#/lesson/week1/1");
+}
+
+#[test]
+fn note_with_a_question_takes_answers_but_has_no_cluster_to_act_on() {
+    let mut syllabus = Syllabus::default();
+    syllabus.order = vec!["quiz".to_owned()];
+    let source = "# Quiz\n\n## A\n\nText.\n\n## B\n\n```ask\nWhich?\n+ this\n- that\n= Because.\n```\n";
+    syllabus.sources.insert("quiz".to_owned(), source.to_owned());
+    syllabus.install();
+    let mut state = opened("#/lesson/quiz");
+    for key in ["1", "e", "q", "ArrowRight", "1"] {
+        assert_eq!(state.describe_step(), "");
+        press(&mut state, key);
+    }
+    let Page::Lesson(page) = &state.page else { panic!("the lesson is still open") };
+    assert_eq!((page.stop, page.answers.len(), page.session.history.position()), (1, 1, 0));
 }

@@ -96,11 +96,22 @@ fn other_dialects_mean_the_same_as_ours() {
         (r"see \[1\] \(the first paper\)", "see [1] (the first paper)"),
         ("a<br>b", "a\\\nb"),
         ("> [!NOTE]\n> a", "> **Note**\n>\n> a"),
+        ("<IMG SRC=p.png ALT='Q &amp; A'>", "![Q & A](p.png)"),
+        ("if a<b <img alt='<n, v>' src='p.png'>", "if a<b ![\\<n, v>](p.png)"),
         ("<center><img alt=\"a > b\" src=\"p.png\"/></center>", "![a > b](p.png)"),
     ] {
         assert_eq!(html(theirs), html(ours));
     }
     assert!(html("~~three~~ n<sub>p</sub>").contains("<del>three</del> n<sub>p</sub>"));
+}
+
+#[test]
+fn html_gets_a_warning_and_notation_does_not() {
+    for (source, count) in
+        [("<a href='b'>c</a>", 1), ("<A HREF=b>c</A>", 1), ("<prepare n=5>", 0), ("<accept n, v>", 0)]
+    {
+        assert_eq!(warnings(source).len(), count, "{source}");
+    }
 }
 
 #[test]

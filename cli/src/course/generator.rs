@@ -1,5 +1,6 @@
 //! Reads the configuration of the tool that a folder of notes was written for: mdBook, Jekyll or Obsidian.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use yaml_rust2::{Yaml, YamlLoader};
 
@@ -14,6 +15,8 @@ pub struct Generator {
     pub base_url: String,
     /// The folders that are published although their names start with `_`.
     pub collections: Vec<String>,
+    /// The prefix of the lines that a code block hides, by its language.
+    pub hidden_lines: BTreeMap<String, String>,
     /// Patterns of the files and folders that are not published, each with the file that says so.
     excluded: Vec<(glob::Pattern, &'static str)>,
 }
@@ -45,7 +48,17 @@ impl Generator {
         let source = text("src").unwrap_or_else(|| "src".to_owned());
         let source =
             source.split('/').filter(|it| !["", "."].contains(it)).flat_map(|it| [it, "/"]).collect();
-        Generator { title: text("title"), description: text("description"), source, ..Generator::default() }
+        let prefixes =
+            || config.get("output")?.get("html")?.get("code")?.get("hidelines")?.clone().try_into().ok();
+        let mut hidden_lines: BTreeMap<String, String> = prefixes().unwrap_or_default();
+        hidden_lines.insert("rust".to_owned(), "#".to_owned());
+        Generator {
+            title: text("title"),
+            description: text("description"),
+            source,
+            hidden_lines,
+            ..Generator::default()
+        }
     }
 
     fn jekyll(config: &Yaml) -> Self {

@@ -1,11 +1,11 @@
 //! Decides which Markdown files of a course folder are lessons, and gives them names and an order.
 
 use super::diagnostic::{Diagnostic, Severity};
-use super::directives;
 use super::generator::Generator;
 use super::paths::{folded, is_index, is_markdown, slug_of, split, stem};
 use super::settings::{self, Settings};
 use super::summary::{self, SummaryEntry};
+use super::{dialects, directives};
 use alphanumeric_sort::compare_str;
 use paxoscope::lesson::{CourseFile, Manuscript, parse};
 use paxoscope::share::OWN;
@@ -97,6 +97,9 @@ pub fn read(
             Ok(mut file) => {
                 if file.manuscript.is_note || settings.has_subfolders() {
                     file.set_source(directives::expand(&file, generator, diagnostics));
+                }
+                if file.manuscript.is_note {
+                    file.set_source(dialects::rewrite(&file.source, generator));
                 }
                 files.push(file);
             }

@@ -1,6 +1,7 @@
 //! Course folders: Markdown lessons, their pictures, the lab's starting code and `course.toml`. docs/writing-lessons.md describes them.
 
 mod diagnostic;
+mod dialects;
 mod directives;
 mod generator;
 mod lab;

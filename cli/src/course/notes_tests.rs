@@ -4,6 +4,7 @@ use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
 use super::{CourseFolder, create};
 use paxoscope::article::Edition;
 use paxoscope::lesson::Syllabus;
+use paxoscope::share::{Route, parse_route, write_route};
 
 /// Runs `new` on some files, and returns the course with its diagnostics. Nothing in it may contain the word SECRET.
 fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
@@ -194,4 +195,28 @@ fn subfolders_need_their_setting_and_never_take_an_address() {
     assert_eq!(order("SubFolders = true\nBuilt_In = 'None'"), ["paxos", "paxos-2", "x-y-z"]);
     assert_eq!(order("subfolders = true\norder = ['x', 'Duel']"), ["x-y-z", "duel", "paxos", "paxos-2"]);
     assert_starts(&diagnostics(&[("x/y/z.md", "# Z")]), &["x/y/z.md: warning: Not published"]);
+}
+
+#[test]
+fn every_file_name_gives_a_route_that_leads_to_it() {
+    let names = ["Home.md", "WEEK_2.MD", "Übung 1.md", "Why?.md", "v1.2.md", "Topic/README.md", "2PC.md"];
+    let (course, found) = publish(&names.map(|name| (name, "Text.")));
+    assert_eq!((course.order.len(), found.len()), (names.len(), 0));
+    for slug in course.order {
+        let route = Route::Lesson { slug, stop: 0 };
+        assert_eq!(parse_route(&write_route(&route)), Ok(route));
+    }
+}
+
+#[test]
+fn lines_that_mdbook_hides_are_not_published() {
+    let chapter =
+        "```rust,ignore\n# // SECRET\n#[test]\nfn a() {}\n```\n\n```python\n~SECRET\n# b\n```\n\n[c](c.md)";
+    let (course, found) = publish(&[
+        ("book.toml", "[output.html.code.hidelines]\npython = \"~\""),
+        ("src/SUMMARY.md", "- [A](a.md)"),
+        ("src/a.md", chapter),
+    ]);
+    assert_starts(&found, &["src/a.md:12:1: warning:"]);
+    assert_article(&course, "a", &[">#[test]\nfn a() {}\n</pre>", "># b\n</pre>"]);
 }

@@ -70,10 +70,10 @@ pub fn folded(path: &str) -> String {
     path.nfc().flat_map(char::to_lowercase).collect()
 }
 
-/// Returns the name in URLs of a lesson file, which may be given without its extension.
+/// Returns the name in URLs of a lesson file, which may be given without its extension. Routes are read in lower case.
 pub fn slug_of(path: &str) -> String {
     let (folder, _) = split(path);
     let path = if is_index(path) && !folder.is_empty() { folder } else { stem(path) };
     let is_plain = path.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c));
-    if is_plain && folder.is_empty() { path.to_owned() } else { slug::slugify(path) }
+    if is_plain && folder.is_empty() { path.to_ascii_lowercase() } else { slug::slugify(path) }
 }

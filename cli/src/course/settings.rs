@@ -231,7 +231,7 @@ fn built_in_lessons(name: &str) -> Vec<&'static str> {
 }
 
 fn names_file(name: &str, file: &LessonFile) -> bool {
-    slug_of(name).eq_ignore_ascii_case(&file.slug) || folded(stem(name)) == folded(stem(&file.path))
+    slug_of(name) == file.slug || folded(stem(name)) == folded(stem(&file.path))
 }
 
 fn normalized(key: &str) -> String {

@@ -13,6 +13,13 @@ impl AppState {
             && !self.presentation().is_seen()
     }
 
+    /// Whether a run is open and its cluster is shown.
+    pub(crate) fn shows_cluster(&self) -> bool {
+        self.session().is_some()
+            && !self.shows_article()
+            && self.page.lesson().is_none_or(|page| page.course.lesson.has_cluster())
+    }
+
     /// Whether the next step leads from the last lesson of the course to its test.
     pub(crate) fn ends_course(&self) -> bool {
         let (Page::Lesson(page), [.., last]) = (&self.page, PATH) else { return false };

@@ -98,6 +98,7 @@ impl AppState {
             return say(if can_step { "sandbox-empty" } else { "sandbox-idle" }, &[]);
         }
         self.view()
+            .filter(|_| self.shows_cluster())
             .zip(self.step_group())
             .map(|(view, group)| scene::summary(&view, &group))
             .unwrap_or_default()

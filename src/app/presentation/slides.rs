@@ -156,7 +156,7 @@ impl AppState {
         let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
             return self.step_slides(&layout);
         };
-        let slides = match (self.current_question(), self.task()) {
+        let mut slides = match (self.current_question(), self.task()) {
             (Some(item), _) => self.question_slides(page, item, &layout),
             (None, Some(view)) => {
                 let height =
@@ -172,6 +172,12 @@ impl AppState {
             }
             (None, None) => self.story_slides(page, &layout),
         };
+        if !self.shows_cluster() {
+            let backdrop = if page.has_picture() { Backdrop::Picture } else { Backdrop::Nothing };
+            for slide in &mut slides {
+                slide.backdrop = backdrop;
+            }
+        }
         if self.presentation().is_on { slides } else { vec![merged(slides)] }
     }
 
@@ -256,11 +262,11 @@ impl AppState {
         let text = page.news_after(item);
         let ends_part =
             page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
-        let has_picture = page.readable()[item..].iter().any(|it| match it {
-            Item::Prose(block) => Block::from(block).is_picture(),
-            _ => matches!(it, Item::Figure(_)),
-        });
-        let area = layout.grid.map(|(_, format)| layout.text_area(format.enlarged().size.height));
+        let has_picture = page.readable()[item..].iter().any(Item::is_picture);
+        let area = layout
+            .grid
+            .filter(|_| self.shows_cluster())
+            .map(|(_, format)| layout.text_area(format.enlarged().size.height));
         match area.filter(|area| area.height >= 4.0 * pages::LINE) {
             _ if text.is_empty() => Vec::new(),
             Some(area) if ends_part && !has_picture && self.presentation().is_on => {
@@ -293,6 +299,13 @@ impl SlideLayout {
 }
 
 impl LessonPage {
+    /// Whether this stop reveals a figure or a picture.
+    fn has_picture(&self) -> bool {
+        let is_new = |(index, item): (usize, &Item)| self.is_news(index) && item.is_picture();
+        self.readable().iter().enumerate().any(is_new)
+            || self.stop == 0 && self.course.lesson.intro.iter().any(|it| Block::from(it).is_picture())
+    }
+
     fn has_only_text(&self) -> bool {
         let prose: Option<Vec<_>> = self.part().items.iter().map(super::prose).collect();
         let story = self.story().0;

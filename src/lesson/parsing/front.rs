@@ -3,7 +3,7 @@
 use super::{comments, lint, structure, yaml};
 use crate::lesson::Beside;
 use crate::lesson::source::Span;
-use crate::lesson::{Deck, LessonError, decks};
+use crate::lesson::{Deck, Lesson, LessonError, decks};
 use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
 use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
@@ -96,7 +96,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     let title = entries.get("title").map(|title| title.text.to_owned()).or_else(|| structure::title(&body));
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match default_setup {
-        None if is_note => Setup::Synod(Config::apart(1, 3, 0)),
+        None if is_note => Lesson::placeholder_setup(),
         None => Setup::Synod(entries.config()?),
         Some(usual) => entries.apply_settings(usual)?,
     };
@@ -198,8 +198,11 @@ impl<'a> Entries<'a> {
     fn apply_settings(&self, mut setup: Setup) -> Result<Setup, LessonError> {
         for (key, (_, value)) in self.values.iter().filter(|(key, _)| !COMMON.contains(key)) {
             let allowed = setup.cluster().options(key).join(", ");
+            let usual = setup.all_settings().into_iter().find(|(other, it)| other == key && !it.is_empty());
             setup.cluster_mut().set(key, value.text).map_err(|_| {
-                if allowed.is_empty() {
+                if let Some((_, usual)) = usual.filter(|_| allowed.is_empty()) {
+                    value.error("lesson-bad-form", &[("text", value.text.into()), ("usual", usual.into())])
+                } else if allowed.is_empty() {
                     value.quoting_error("lesson-bad-setting")
                 } else {
                     let args = [("text", value.text.into()), ("words", allowed.as_str().into())];

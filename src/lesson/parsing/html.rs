@@ -1,5 +1,6 @@
 //! Recognizes the few HTML tags that notes use for folds, pictures and layout. No tag is ever passed on to the page.
 
+use html5gum::{DefaultEmitter, Token, Tokenizer};
 use std::ops::Range;
 
 /// Tags that only arrange their content.
@@ -9,76 +10,82 @@ const LAYOUT: [&str; 7] = ["p", "div", "center", "figure", "figcaption", "pictur
 const KNOWN: &str = "audio b blockquote code del details em embed font h1 h2 h3 h4 i iframe kbd mark object ol pre script span \
     strong style svg table u ul video";
 
-pub(super) struct Tag<'a> {
+pub(super) struct Tag {
     pub range: Range<usize>,
-    /// The text between the angle brackets.
-    text: &'a str,
+    /// The name, in lower case.
+    pub name: String,
+    pub is_closing: bool,
+    attributes: Vec<(String, String)>,
+    /// Whether a value is in quotes, which distinguishes HTML from notation such as `<prepare n=5>`.
+    has_quotes: bool,
 }
 
-pub(super) fn tags(source: &str) -> impl Iterator<Item = Tag<'_>> {
-    const LENGTH_MAX: usize = 1_000;
-    source.match_indices('<').filter_map(|(start, _)| {
-        let rest = &source[start + 1..source.floor_char_boundary(start + LENGTH_MAX)];
-        let mut is_quoted = false;
-        let length = rest.find(|c| {
-            is_quoted ^= c == '"';
-            !is_quoted && "<>".contains(c)
-        })?;
-        let is_tag = rest.trim_start_matches('/').starts_with(|c: char| c.is_ascii_alphabetic());
-        (is_tag && rest[length..].starts_with('>'))
-            .then(|| Tag { range: start..start + length + 2, text: &rest[..length] })
-    })
+/// Finds the tags in Markdown. Each `<` is tried separately, because most are comparisons or notation.
+pub(super) fn tags(source: &str) -> impl Iterator<Item = Tag> {
+    source.match_indices('<').filter_map(|(start, _)| Tag::at(source, start))
 }
 
-impl<'a> Tag<'a> {
-    pub fn name(&self) -> &'a str {
-        self.text.trim_matches('/').split_whitespace().next().unwrap_or_default()
+impl Tag {
+    fn at(source: &str, start: usize) -> Option<Self> {
+        const LENGTH_MAX: usize = 1_000;
+        /// The limit on `<` within values. It keeps the time linear.
+        const BRACKETS_MAX: usize = 4;
+        let rest = &source[start..source.floor_char_boundary(start + LENGTH_MAX)];
+        let rest = rest.match_indices('<').nth(BRACKETS_MAX + 1).map_or(rest, |(end, _)| &rest[..end]);
+        let token = Tokenizer::new_with_emitter(rest, DefaultEmitter::<usize>::new_with_span())
+            .flatten()
+            .find(|token| !matches!(token, Token::Error(_)))?;
+        let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        let (name, span, attributes) = match &token {
+            Token::StartTag(tag) => (
+                &tag.name,
+                tag.span,
+                tag.attributes.iter().map(|(name, it)| (text(name), text(it))).collect(),
+            ),
+            Token::EndTag(tag) => (&tag.name, tag.span, Vec::new()),
+            _ => return None,
+        };
+        let written = rest.get(..span.end).filter(|_| span.start == 0)?;
+        let tag = Tag {
+            range: start..start + written.len(),
+            name: text(name),
+            is_closing: matches!(token, Token::EndTag(_)),
+            attributes,
+            has_quotes: written.contains("=\"") || written.contains("='"),
+        };
+        // In `a<b <details>`, a browser would see one tag.
+        let is_stray = tag.name.contains('<') || tag.attributes.iter().any(|(name, _)| name.contains('<'));
+        (!is_stray).then_some(tag)
     }
 
     pub fn is(&self, name: &str) -> bool {
-        self.name().eq_ignore_ascii_case(name)
-    }
-
-    pub fn is_closing(&self) -> bool {
-        self.text.starts_with('/')
+        self.name == name
     }
 
     /// Whether dropping the tag loses nothing but layout.
     pub fn is_layout(&self) -> bool {
-        LAYOUT.iter().any(|name| self.is(name)) && !self.hides_content()
+        LAYOUT.contains(&&*self.name) && !self.hides_content()
     }
 
     fn hides_content(&self) -> bool {
-        self.text.contains("hidden") || self.text.replace(' ', "").contains("display:none")
+        self.attributes.iter().any(|(name, value)| {
+            name == "hidden" || value.contains("hidden") || value.replace(' ', "").contains("display:none")
+        })
     }
 
     /// Whether the author expects this tag to be rendered.
     pub fn is_markup(&self) -> bool {
-        !self.is_closing()
-            && (KNOWN.split(' ').any(|name| self.is(name))
-                || self.text.contains("=\"")
-                || self.hides_content())
+        let is_known = KNOWN.split(' ').any(|name| self.is(name)) || self.attribute("href").is_some();
+        !self.is_closing && (is_known || self.has_quotes || self.hides_content())
     }
 
     /// The file of an `<img>` tag.
-    pub fn picture(&self) -> Option<&'a str> {
+    pub fn picture(&self) -> Option<&str> {
         self.is("img").then(|| self.attribute("src"))?.filter(|path| path.contains('.'))
     }
 
-    pub fn attribute(&self, name: &str) -> Option<&'a str> {
-        let mut rest = self.text;
-        loop {
-            let (before, after) = rest.split_once('=')?;
-            let after = after.trim_start();
-            let value;
-            (value, rest) = match after.chars().next()? {
-                quote @ ('"' | '\'') => after[1..].split_once(quote)?,
-                _ => after.split_once(char::is_whitespace).unwrap_or((after.trim_end_matches('/'), "")),
-            };
-            if before.split_whitespace().last()?.eq_ignore_ascii_case(name) {
-                return Some(value);
-            }
-        }
+    pub fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(other, _)| other == name).map(|(_, value)| &**value)
     }
 }
 
@@ -87,7 +94,7 @@ pub(super) fn summary_and_content(element: &str) -> (String, String) {
     let all: Vec<_> = tags(element).collect();
     let start = all.first().map_or(0, |tag| tag.range.end);
     let closing =
-        all.last().filter(|tag| tag.is("details") && tag.is_closing() && tag.range.end == element.len());
+        all.last().filter(|tag| tag.is("details") && tag.is_closing && tag.range.end == element.len());
     let end = closing.map_or(element.len(), |tag| tag.range.start).max(start);
     let mut own = all
         .iter()
@@ -99,13 +106,13 @@ pub(super) fn summary_and_content(element: &str) -> (String, String) {
     let label = &element[summary.clone()];
     let content = [&element[start..summary.start], &line_breaks(label), &element[summary.end..end]].concat();
     let label = without_tags(label, label, |tag| {
-        tag.is("summary") || tag.is_closing() || tag.is_markup() || tag.is_layout()
+        tag.is("summary") || tag.is_closing || tag.is_markup() || tag.is_layout()
     });
     (label.split_whitespace().collect::<Vec<_>>().join(" "), unindented(&content))
 }
 
 /// Removes some of the tags that `masked` shows from the same places in `source`.
-pub(super) fn without_tags(source: &str, masked: &str, is_dropped: impl Fn(&Tag<'_>) -> bool) -> String {
+pub(super) fn without_tags(source: &str, masked: &str, is_dropped: impl Fn(&Tag) -> bool) -> String {
     let (mut text, mut end) = (String::new(), 0);
     for Tag { range, .. } in tags(masked).filter(is_dropped) {
         if let Some(before) = source.get(end..range.start) {

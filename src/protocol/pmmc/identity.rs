@@ -8,11 +8,18 @@ use super::{Command, Config, Context, Replica};
 use crate::protocol::Value;
 use crate::protocol::store::Operation;
 
+/// Only an operation that is spelt as in `Put k v` is not a name. Stored runs depend on that.
+fn is_name(text: &str) -> bool {
+    let mut verb = text.trim_start().chars().take_while(char::is_ascii_alphabetic);
+    let is_capitalized = verb.next().is_some_and(char::is_uppercase) && verb.all(char::is_lowercase);
+    !is_capitalized || Operation::parse(text) == Operation::Plain
+}
+
 impl Replica {
     /// The command for a request that is given to this replica directly.
     pub(super) fn identify(&mut self, ctx: Context<'_>, value: Value) -> Command {
         let mut command = Command::by_hand(value);
-        let is_name = Operation::parse(command.value.as_str()) == Operation::Plain;
+        let is_name = is_name(command.value.as_str());
         if ctx.config.merges_commands
             || command.is_nothing()
             || (is_name && !self.knows(ctx.config, &command))
@@ -87,4 +94,17 @@ impl Replica {
     }
 
     pub(super) fn set_numbered(&mut self, _: u32) {}
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_name;
+
+    #[test]
+    fn operation_in_another_letter_case_remains_a_name() {
+        assert_eq!(
+            ["A", "put a 1", "PUT a 1", "Put a 1", "Deposit $5"].map(is_name),
+            [true, true, true, false, false]
+        );
+    }
 }

@@ -27,7 +27,7 @@ use yew::prelude::*;
 #[component]
 pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
-    let has_details = state.layout().preferences.details && !state.is_writing();
+    let has_details = state.layout().preferences.details && !state.is_writing() && state.shows_cluster();
     let shows_knowledge = state.session().is_some_and(|session| session.knower.is_some());
     html! {
         <>
@@ -35,8 +35,13 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                 data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}
                 data-editing={state.is_writing().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
-                if state.is_writing() { <Editor /> } else { <Panel state={deferred.clone()} /> }
-                if has_details {
+                if state.is_writing() { <Editor /> } else if state.shows_cluster() { <Panel state={deferred.clone()} /> }
+                if !state.shows_cluster() {
+                    <div class="without-stage" tabindex="0">
+                        <Narration state={deferred.clone()} />
+                        { for figure(deferred) }
+                    </div>
+                } else if has_details {
                     <div class="middle" data-time={flag(state.time.is_open)}>
                         <Network state={state.clone()} />
                         <Companion state={deferred.clone()} />

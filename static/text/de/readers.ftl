@@ -13,6 +13,7 @@ lesson-bad-proposer = Ungültiger Proposer „{ $text }“: Erwartet wird „NAM
 lesson-proposers = Ein Cluster hat 1 bis { $max } Proposer
 lesson-acceptors = Ein Cluster hat 1 bis { $max } Acceptoren
 lesson-bad-setting = „{ $text }“ ist kein gültiger Wert für diese Einstellung
+lesson-bad-form = „{ $text }“ ist kein gültiger Wert für diese Einstellung. Gültig wäre etwa „{ $usual }“
 lesson-members = Ein solcher Cluster hat 2 bis { $max } Knoten, jeder mit eigenem Namen
 lesson-learners = Ein Cluster hat höchstens { $max } Learner
 lesson-quorum = Die Quorumgröße muss zwischen 1 und der Zahl der Acceptoren liegen

@@ -12,6 +12,7 @@ lesson-bad-proposer = Invalid proposer "{ $text }": expected "NAME", "NAME wants
 lesson-proposers = A cluster must have 1 to { $max } proposers
 lesson-acceptors = A cluster must have 1 to { $max } acceptors
 lesson-bad-setting = "{ $text }" is not a valid value for this setting
+lesson-bad-form = "{ $text }" is not a valid value for this setting. A valid one is "{ $usual }"
 lesson-members = This cluster must have 2 to { $max } nodes with unique names
 lesson-learners = A cluster can have at most { $max } learners
 lesson-quorum = The quorum size must be between 1 and the number of acceptors

@@ -68,10 +68,10 @@ impl Reader<'_, '_> {
     fn tag(&mut self, range: &Range<usize>, content: &mut [Inline]) -> Option<Inline> {
         self.warn_about_tags(range);
         let tag = html::tags(&self.body[range.clone()]).next()?;
-        let (opening, style) = match tag.name() {
+        let (opening, style) = match &*tag.name {
             _ if tag.is("br") => return Some(Inline::Break),
-            "sub" if tag.is_closing() => ("<sub>", TextStyle::Subscript),
-            "sup" if tag.is_closing() => ("<sup>", TextStyle::Superscript),
+            "sub" if tag.is_closing => ("<sub>", TextStyle::Subscript),
+            "sup" if tag.is_closing => ("<sup>", TextStyle::Superscript),
             _ => return None,
         };
         let Some(Inline::Text(before)) = content.last_mut() else { return None };
@@ -87,8 +87,8 @@ impl Reader<'_, '_> {
             let (tex, style) = formula(&source);
             return Inline::Math(tex, style);
         }
-        let Some((to, alt)) =
-            html::tags(&source).next().and_then(|tag| Some((tag.picture()?, tag.attribute("alt"))))
+        let tag = html::tags(&source).next();
+        let Some((to, alt)) = tag.as_ref().and_then(|tag| Some((tag.picture()?, tag.attribute("alt"))))
         else {
             self.details(&source, range, depth);
             return Inline::Text(String::new());

@@ -42,7 +42,7 @@ impl Reader<'_, '_> {
     pub(super) fn html_block(&mut self, range: &Range<usize>, depth: usize) -> Vec<Block> {
         self.warn_about_tags(range);
         let (source, masked) = (&self.body[range.clone()], &self.masked[range.clone()]);
-        let is_dropped = |tag: &html::Tag<'_>| tag.is_layout() || tag.is("br");
+        let is_dropped = |tag: &html::Tag| tag.is_layout() || tag.is("br");
         if has_lesson_block(source)
             || !(masked.contains(HIDDEN) || html::tags(masked).any(|tag| is_dropped(&tag)))
         {
@@ -67,7 +67,7 @@ impl Reader<'_, '_> {
     pub(super) fn warn_about_tags(&mut self, range: &Range<usize>) {
         const KINDS_MAX: usize = 20;
         for tag in html::tags(&self.masked[range.clone()]).filter(|tag| tag.is_markup() && !tag.is_layout()) {
-            let name = tag.name().to_lowercase();
+            let name = tag.name;
             if self.found.tags.len() < KINDS_MAX && !self.found.tags.contains(&name) {
                 let place = self.at(&(range.start + tag.range.start..range.end));
                 self.found.warnings.push(place.error("lesson-html", &[("tag", name.as_str().into())]));

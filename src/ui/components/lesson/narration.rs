@@ -66,7 +66,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                         }
                         { crate::ui::components::lesson::terms_switch(dispatch, page) }
-                        { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
+                        if state.shows_cluster() {
+                            { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
+                        }
                     </header>
                     <div class="told" {lang}>{ story }</div>
                     if !page.follows_script() {

@@ -29,7 +29,11 @@ impl BannerProps {
     pub fn of(state: &AppState) -> Self {
         BannerProps {
             trail: trail(state),
-            page: if state.shows_article() { "note" } else { page_key(state) },
+            page: if state.page.lesson().is_some() && !state.shows_cluster() {
+                "note"
+            } else {
+                page_key(state)
+            },
             theme: state.progress.theme,
             layout: state.layout(),
             is_checker_open: state.checker.is_open,

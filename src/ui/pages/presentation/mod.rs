@@ -63,7 +63,7 @@ fn head(state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html 
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     let safety = state
         .view()
-        .filter(|_| backdrop != Backdrop::Nothing)
+        .filter(|_| backdrop != Backdrop::Nothing && state.shows_cluster())
         .map(|view| scene::safety(&view))
         .unwrap_or_default();
     let knowledge = state.session().and_then(Session::knowledge);

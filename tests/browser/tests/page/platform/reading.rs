@@ -11,7 +11,7 @@ use tempfile::TempDir;
 
 use crate::support::DESKTOP;
 
-/// A site with one note, whose module starts only when the test calls `release()` in the page.
+/// A site with two notes, whose module starts only when the test calls `release()` in the page.
 struct HeldSite {
     server: PageServer,
     session: Session,
@@ -24,11 +24,14 @@ impl HeldSite {
         let page =
             std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
         let (mut course, text) = (Syllabus::default(), "Text.\n\n".repeat(40));
-        (course.title, course.order) = ("Systems".to_owned(), vec!["note".to_owned(), "duel".to_owned()]);
+        (course.title, course.order) =
+            ("Systems".to_owned(), ["note", "duel", "quiz"].map(str::to_owned).into());
         let note = format!(
             "# Note\n\n[Down](#/lesson/note/1?at=deep)\n\n<details>$n > m$</details>\n\n## Course\n\n{text}## B\n\n{text}### Deep\n\n{text}"
         );
         course.sources.insert("note".to_owned(), note);
+        let quiz = "# Quiz\n\n## A\n\n```ask\nWhich?\n+ this\n- that\n= Because.\n```\n\n## Empty\n";
+        course.sources.insert("quiz".to_owned(), quiz.to_owned());
         let mut edition = Edition::new(Some(course.clone()));
         edition.slugs = vec!["note", "duel"];
         let files = edition.articles("note")?.into_iter().chain(edition.articles("duel")?);
@@ -116,6 +119,23 @@ async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
     }
     session.press("Home").await?;
     session.wait_until("scrollY === 0").await
+}
+
+#[tokio::test]
+async fn note_with_a_question_shows_no_cluster() -> Result<()> {
+    let site = HeldSite::start().await?;
+    for (address, selector) in [
+        ("/#/lesson/quiz", ".without-stage .quiz"),
+        ("/#/lesson/quiz?present", ".hall .quiz"),
+        ("/#/lesson/quiz/1?present", ".hall-band"),
+    ] {
+        site.open(address, "h1").await?;
+        site.release(selector).await?;
+        let cluster =
+            site.session.evaluate("document.querySelectorAll('.card, .chips > *, .badge').length").await?;
+        assert_eq!(cluster, 0, "{address}");
+    }
+    Ok(())
 }
 
 #[tokio::test]
