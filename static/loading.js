@@ -31,7 +31,7 @@ function stored(read) {
 const scoped = (key) => `${key}@${new URL(".", location.href).pathname}`;
 
 const homes = [...placeholder.querySelectorAll("div")];
-const languages = [parameters().get("lang"), stored(() => localStorage.getItem("paxoscope.language.1")), ...navigator.languages];
+const languages = [/[?&;]lang=([\w-]+)/.exec(location.hash)?.[1], stored(() => localStorage.getItem("paxoscope.language.1")), ...navigator.languages];
 const home = languages.map((tag) => homes.find((it) => it.lang === tag?.toLowerCase().split("-")[0])).find(Boolean) ?? homes.at(0);
 const showsOnlyTitle = isOn("embed") || isOn("present") || Boolean(stored(() => sessionStorage.getItem(scoped("paxoscope.hall"))));
 
@@ -44,6 +44,8 @@ const LESSON = /^(#\/lesson\/[^/?]+)(?:\/(\d+))?/;
 let placedAt = 0;
 /** The article's distance from the top of the window, once the reader has scrolled. @type {number | undefined} */
 let articleTop;
+/** The first link in view, once the reader has scrolled the home page's text. @type {HTMLAnchorElement | undefined} */
+let topLink;
 
 /**
  * Gives links and pictures the addresses that they have in the page, so that following a link does not restart the download.
@@ -53,7 +55,7 @@ function show(text) {
   for (const it of text.querySelectorAll("[data-live]")) it.setAttribute(it.hasAttribute("src") ? "src" : "href", it.getAttribute("data-live") ?? "");
   placeholder.replaceChildren(text);
   scrollTo(0, 0);
-  [placedAt, articleTop] = [0, undefined];
+  [placedAt, articleTop, topLink] = [0, undefined, undefined];
 }
 
 async function showAddress() {
@@ -80,6 +82,7 @@ const stopOf = (passage) => Number(passage.closest("[data-stop]")?.getAttribute(
 
 /** Keeps the address at the passage that is being read, so that the page goes live there. */
 function followReader() {
+  if (home?.isConnected) topLink = [...home.querySelectorAll("a")].find((it) => scrollY > 100 && it.getBoundingClientRect().top > 0);
   const article = placeholder.querySelector(".article");
   if (!article?.isConnected || (articleTop === undefined && scrollY === placedAt)) return;
   articleTop = article.getBoundingClientRect().top;
@@ -98,6 +101,14 @@ function handOver() {
   if (articleTop !== undefined) scrollBy(0, article.getBoundingClientRect().top - articleTop);
 }
 
+/** Scrolls the live home page to the lesson that the reader had reached, or else to its deck. */
+function findTopLink() {
+  const links = [...document.querySelectorAll("main a")];
+  const deck = topLink?.closest("section")?.querySelector("h2")?.textContent;
+  const isLesson = (/** @type {Element} */ link) => link.closest("li") && link.getAttribute("href") === topLink?.dataset.live;
+  (links.find(isLesson) ?? links.find((it) => deck && it.textContent?.startsWith(deck)))?.scrollIntoView({ block: "center" });
+}
+
 /** The live page scrolls a note to its address some frames after rendering it, and then sends `articleshown`. */
 function goLive() {
   live.abort();
@@ -105,6 +116,7 @@ function goLive() {
   addEventListener("articleshown", handOver, { once: true, signal: later.signal });
   addEventListener("hashchange", () => later.abort(), { once: true });
   if (placeholder.querySelector(".article") && !document.querySelector("main .article")) scrollTo(0, 0);
+  if (topLink) requestAnimationFrame(findTopLink);
   handOver();
 }
 

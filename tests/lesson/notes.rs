@@ -62,6 +62,8 @@ fn solutions_are_folded() {
         "<table><tr><td><details><summary>Hint</summary>SECRET</details></td></tr></table>\n\nopen",
         "| a |\n|-|\n| <details><summary>Hint</summary>SECRET</details> |\n\nopen",
         "<details><summary>Hint</summary>\n\n```\n</details>\n```\nSECRET\n</details>\n\nopen",
+        "<details><summary>Hint</summary>a[^1]</details>\n\nopen\n\n[^1]: SECRET",
+        "- > [!tip]- Hint\n  > a[^1]\n\nopen\n\n[^1]: SECRET",
         "> [!tip]- Hint\n> %%a\n> b%%\n> SECRET\n\nopen",
     ] {
         let html = html(source);

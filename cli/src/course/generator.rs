@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::time::SystemTime;
 use yaml_rust2::{Yaml, YamlLoader};
 
 /// What that tool would publish. Paths are relative to the course folder.
@@ -19,6 +20,10 @@ pub struct Generator {
     pub hidden_lines: BTreeMap<String, String>,
     /// Patterns of the files and folders that are not published, each with the file that says so.
     excluded: Vec<(glob::Pattern, &'static str)>,
+    /// Jekyll's defaults for `published`, with the files and folders that each applies to.
+    published: Vec<(glob::Pattern, bool)>,
+    /// Posts with a later date than this are not published yet.
+    now: Option<SystemTime>,
 }
 
 const JEKYLL: &str = "_config.yml";
@@ -61,6 +66,7 @@ impl Generator {
         }
     }
 
+    #[expect(clippy::disallowed_methods, reason = "Jekyll holds back posts by the date of the build")]
     fn jekyll(config: &Yaml) -> Self {
         let text = |key: &str| config[key].as_str().map(str::to_owned);
         let collections = config["collections"].as_hash().into_iter().flatten();
@@ -72,6 +78,13 @@ impl Generator {
             description: text("description"),
             base_url: text("baseurl").unwrap_or_default().trim_end_matches('/').to_owned(),
             collections: published.chain(["posts"]).map(|name| format!("_{name}")).collect(),
+            published: config["defaults"]
+                .as_vec()
+                .into_iter()
+                .flatten()
+                .filter_map(published_default)
+                .collect(),
+            now: (config["future"].as_bool() != Some(true)).then(SystemTime::now),
             ..Generator::default()
         };
         let listed = config["exclude"].as_vec().into_iter().flatten().filter_map(Yaml::as_str);
@@ -80,13 +93,42 @@ impl Generator {
     }
 
     fn exclude<'a>(&mut self, patterns: impl IntoIterator<Item = &'a str>, file: &'static str) {
-        let pattern = |text: &str| glob::Pattern::new(text.trim_start_matches("./").trim_matches('/')).ok();
         self.excluded.extend(patterns.into_iter().filter_map(pattern).map(|it| (it, file)));
     }
 
     /// Returns the configuration file that excludes a path or one of its folders.
     pub fn excluded_by(&self, path: &str) -> Option<&'static str> {
-        let ancestors = || path.match_indices('/').map(|(at, _)| &path[..at]).chain([path]);
-        self.excluded.iter().find(|(pattern, _)| ancestors().any(|it| pattern.matches(it))).map(|it| it.1)
+        self.excluded.iter().find(|(pattern, _)| covers(pattern, path)).map(|it| it.1)
     }
+
+    /// Says why Jekyll would hold back a file with this front matter, if it would.
+    pub fn withholds(&self, path: &str, metadata: &BTreeMap<String, String>) -> Option<String> {
+        let scopes = self.published.iter().filter(|(pattern, _)| covers(pattern, path));
+        let default = scopes.max_by_key(|(pattern, _)| pattern.as_str().len());
+        if default.is_some_and(|(_, is_published)| !is_published) && !metadata.contains_key("published") {
+            return Some(format!("the defaults in {JEKYLL} say published: false"));
+        }
+        let name = path.strip_prefix("_posts/")?.rsplit('/').next()?;
+        let date = metadata.get("date").map_or(name, String::as_str).get(.."2024-01-31".len())?;
+        let time = humantime::parse_rfc3339(&format!("{date}T00:00:00Z")).ok()?;
+        (time > self.now?).then(|| format!("its date, {date}, is in the future"))
+    }
+}
+
+/// Reads an entry of Jekyll's `defaults`, if it sets `published`.
+fn published_default(entry: &Yaml) -> Option<(glob::Pattern, bool)> {
+    let scope = |key: &str| entry["scope"][key].as_str().filter(|it| !it.is_empty());
+    let collection =
+        scope("type").map(|name| if name == "pages" { "[!_]*".to_owned() } else { format!("_{name}") });
+    let path = scope("path").or(collection.as_deref()).unwrap_or("*");
+    Some((pattern(path)?, entry["values"]["published"].as_bool()?))
+}
+
+fn pattern(text: &str) -> Option<glob::Pattern> {
+    glob::Pattern::new(text.trim_start_matches("./").trim_matches('/')).ok()
+}
+
+/// Whether a pattern matches a path or one of its folders.
+fn covers(pattern: &glob::Pattern, path: &str) -> bool {
+    path.match_indices('/').map(|(at, _)| &path[..at]).chain([path]).any(|it| pattern.matches(it))
 }

@@ -159,6 +159,12 @@ impl Reader<'_> {
         if let Some(flag) = file.privacy_flag().filter(|_| is_note || self.settings.has_subfolders()) {
             return Err(left_out(Severity::Note, &format!("its front matter says {flag}")));
         }
+        let is_drawing = file.manuscript.metadata.contains_key("excalidraw-plugin");
+        let drawing =
+            is_drawing.then(|| "it is a drawing. Export it as SVG, and show that in a note".to_owned());
+        if let Some(why) = self.generator.withholds(path, &file.manuscript.metadata).or(drawing) {
+            return Err(left_out(Severity::Note, &why));
+        }
         if !is_listed
             && is_note
             && stem(path).eq_ignore_ascii_case("readme")

@@ -220,3 +220,20 @@ fn lines_that_mdbook_hides_are_not_published() {
     assert_starts(&found, &["src/a.md:12:1: warning:"]);
     assert_article(&course, "a", &[">#[test]\nfn a() {}\n</pre>", "># b\n</pre>"]);
 }
+
+#[test]
+fn pages_that_jekyll_holds_back_are_left_out_and_named() {
+    let config = "defaults:\n  - scope: {path: answers}\n    values: {published: false}\n  - scope: {path: ''}\n    values: {published: true}";
+    let (course, found) = publish(&[
+        ("_config.yml", config),
+        ("answers/1.md", "---\npublished: true\n---\nOpen. {% # SECRET %}"),
+        ("answers/2.md", "SECRET"),
+        ("_posts/2999-01-01-exam.md", "SECRET"),
+        ("_posts/2001-01-01-moved.md", "---\ndate: 2999-01-01 10:00\n---\nSECRET"),
+    ]);
+    assert_eq!(course.order, ["answers-1"]);
+    assert_starts(
+        &found,
+        &["_posts/2001-01-01-moved.md: note:", "_posts/2999-01-01-exam.md: note:", "answers/2.md: note:"],
+    );
+}

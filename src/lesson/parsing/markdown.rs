@@ -1,6 +1,7 @@
 //! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: most HTML and unsafe links become text,
 //! and images become links unless the course supplies them.
 
+mod footnotes;
 mod inline;
 mod nested;
 
@@ -28,6 +29,8 @@ pub(in crate::lesson) struct Findings {
     /// The labels of footnotes, in the order of their first reference.
     cited: Vec<String>,
     footnotes: BTreeMap<String, Vec<Block>>,
+    /// The indices in `cited` of the footnotes that belong to a fold.
+    folded: Vec<usize>,
 }
 
 /// A top-level piece of a lesson.
@@ -64,10 +67,17 @@ pub(in crate::lesson) fn parse<'a>(
         pieces.push((piece, cited..reader.found.cited.len()));
     }
     // A lesson is read step by step, so a footnote follows the block that first refers to it.
-    let pieces = pieces
-        .into_iter()
-        .flat_map(|(piece, cited)| piece.into_iter().chain(cited.map(|it| reader.footnote(it))));
-    reader.error.clone().map_or_else(|| Ok(pieces.collect()), Err)
+    let mut placed = Vec::new();
+    for (mut piece, cited) in pieces {
+        for piece in &mut piece {
+            if let Piece::Prose(block) = piece {
+                reader.fill_footnotes(block);
+            }
+        }
+        let open = cited.filter(|index| !reader.found.folded.contains(index));
+        placed.extend(piece.into_iter().chain(open.map(|index| Piece::Prose(reader.footnote(index)))));
+    }
+    reader.error.map_or(Ok(placed), Err)
 }
 
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
@@ -295,28 +305,6 @@ impl<'a, 'm> Reader<'a, 'm> {
             blocks.extend(self.block(event, &range, depth));
         }
         blocks
-    }
-
-    fn cite(&mut self, label: String) -> Inline {
-        let index =
-            self.found.cited.iter().position(|other| *other == label).unwrap_or(self.found.cited.len());
-        if index == self.found.cited.len() {
-            self.found.cited.push(label);
-        }
-        Inline::FootnoteMark(index + 1)
-    }
-
-    fn footnote(&self, index: usize) -> Piece<'a> {
-        let mut content = vec![Inline::FootnoteMark(index + 1)];
-        for block in self.found.footnotes.get(&self.found.cited[index]).into_iter().flatten() {
-            content.push(Inline::Text(" ".to_owned()));
-            content.extend(if let Block::Paragraph(text) = block {
-                text.clone()
-            } else {
-                vec![Inline::Text(lesson::Block::from(block).plain())]
-            });
-        }
-        Piece::Prose(Block::Footnote(content))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::ui::components::lesson::author::LessonEditor;
 use crate::ui::components::lesson::narration::Narration;
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::lesson::task::Standing;
-use crate::ui::components::lesson::{LessonPanel, figure};
+use crate::ui::components::lesson::{LessonPanel, figure, new_figure};
 use crate::ui::components::panels::in_flight::in_flight_region;
 use crate::ui::components::panels::inspector::Inspector;
 use crate::ui::components::panels::safety::{SafetyBadge, SafetyPanel};
@@ -39,7 +39,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                 if !state.shows_cluster() {
                     <div class="without-stage" tabindex="0">
                         <Narration state={deferred.clone()} />
-                        { for figure(deferred) }
+                        { for deferred.page.lesson().and_then(new_figure) }
                     </div>
                 } else if has_details {
                     <div class="middle" data-time={flag(state.time.is_open)}>

@@ -14,7 +14,10 @@ impl Reader<'_, '_> {
             self.found.warnings.push(self.at(range).error("lesson-open-details", &[]));
         }
         let (summary, content) = html::summary_and_content(source);
-        let fold = Block::Fold(self.label(&summary, range, depth), self.nested(&content, range, depth));
+        let fold = Block::Fold(
+            self.label(&summary, range, depth),
+            self.fold_content(|reader| reader.nested(&content, range, depth)),
+        );
         self.folds.push(fold);
     }
 
@@ -30,10 +33,11 @@ impl Reader<'_, '_> {
             title => title.to_owned(),
         };
         let title = self.label(&title, range, depth);
-        let mut content = self.nested(&self.unquoted(range)[first.len()..], range, depth);
+        let text = &self.unquoted(range)[first.len()..];
         if rest.starts_with('-') {
-            return Some(Block::Fold(title, content));
+            return Some(Block::Fold(title, self.fold_content(|reader| reader.nested(text, range, depth))));
         }
+        let mut content = self.nested(text, range, depth);
         content.insert(0, Block::Paragraph(vec![Inline::Strong(title)]));
         Some(Block::Quote(content))
     }

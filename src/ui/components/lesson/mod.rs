@@ -164,19 +164,14 @@ fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
     }
 }
 
-/// Returns the narration of the current stop, without the pictures, which [`figure`] shows.
+/// Returns the narration of the current stop. Beside a cluster it has no pictures, because [`figure`] shows them.
 pub fn text_of(state: &AppState) -> impl Iterator<Item = &Block> {
-    state.narration().into_iter().filter(|block| !prose::is_picture(block))
+    state.narration().into_iter().filter(|block| !prose::is_picture(block) || !state.shows_cluster())
 }
 
 /// Renders the figure or the pictures that the lesson has just shown. They replace a view until the next step.
 pub fn figure(state: &AppState) -> Option<Html> {
     let Page::Lesson(page) = &state.page else { return None };
-    let is_shown = |(index, item): (usize, &Item)| match item {
-        Item::Figure(figure) if page.is_news(index) => Some(*figure),
-        _ => None,
-    };
-    let figure = page.visible().iter().enumerate().find_map(is_shown).map(|it| figure_html(page, it));
     let news = page.readable().iter().enumerate().filter_map(|(index, item)| match item {
         Item::Prose(block) if page.is_news(index) => Some(block),
         _ => None,
@@ -184,9 +179,17 @@ pub fn figure(state: &AppState) -> Option<Html> {
     let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0);
     let pictures = intro.chain(news).filter(|block| prose::is_picture(block));
     let content: Vec<Html> =
-        figure.into_iter().chain(pictures.map(|it| prose::block(it, &Met::all()))).collect();
+        new_figure(page).into_iter().chain(pictures.map(|it| prose::block(it, &Met::all()))).collect();
     (page.is_on_path() && !content.is_empty())
         .then(|| html! { <div class="hall-figure">{ for content }</div> })
+}
+
+/// Renders the `figure` block that the lesson has just shown.
+pub fn new_figure(page: &LessonPage) -> Option<Html> {
+    page.visible().iter().enumerate().find_map(|(index, item)| match item {
+        Item::Figure(figure) if page.is_news(index) => Some(figure_html(page, *figure)),
+        _ => None,
+    })
 }
 
 /// Renders the button that switches a deck's lesson to the standard terms.

@@ -122,6 +122,16 @@ async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
 }
 
 #[tokio::test]
+async fn language_is_the_same_before_and_after_going_live() -> Result<()> {
+    let site = HeldSite::start().await?;
+    for (address, language) in [("/?lang=de#/lesson/duel", "en"), ("/#/lesson/duel?lang=de", "de")] {
+        site.open(address, &format!(".article[lang={language}]")).await?;
+        site.release(&format!("html[lang={language}] .card")).await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
 async fn note_with_a_question_shows_no_cluster() -> Result<()> {
     let site = HeldSite::start().await?;
     for (address, selector) in [
