@@ -106,18 +106,18 @@ function findTopLink() {
   const links = [...document.querySelectorAll("main a")];
   const deck = topLink?.closest("section")?.querySelector("h2")?.textContent;
   const isLesson = (/** @type {Element} */ link) => link.closest("li") && link.getAttribute("href") === topLink?.dataset.live;
-  (links.find(isLesson) ?? links.find((it) => deck && it.textContent?.startsWith(deck)))?.scrollIntoView({ block: "center" });
+  (links.find(isLesson) ?? links.find((it) => deck && it.textContent?.includes(deck)))?.scrollIntoView({ block: "center" });
 }
 
-/** The live page scrolls a note to its address some frames after rendering it, and then sends `articleshown`. */
+/** The live page sets its scroll position some frames after rendering, and then sends `initialscroll`. */
 function goLive() {
   live.abort();
   const later = new AbortController();
-  addEventListener("articleshown", handOver, { once: true, signal: later.signal });
+  const restore = topLink ? findTopLink : handOver;
+  addEventListener("initialscroll", restore, { once: true, signal: later.signal });
   addEventListener("hashchange", () => later.abort(), { once: true });
   if (placeholder.querySelector(".article") && !document.querySelector("main .article")) scrollTo(0, 0);
-  if (topLink) requestAnimationFrame(findTopLink);
-  handOver();
+  restore();
 }
 
 /**

@@ -22,8 +22,7 @@ pub fn NotePage(StateProps { state }: &StateProps) -> Html {
     let stop = page.stop;
     use_effect_with(identity, move |_| {
         scroll_to(stop);
-        // `static/loading.js` restores the place that the reader had while the page loaded.
-        Event::new("articleshown").and_then(|event| window().dispatch_event(&event)).ok();
+        dom::report_initial_scroll();
         let listener = EventListener::new(&window(), "hashchange", |_| follow_address());
         move || {
             drop(listener);

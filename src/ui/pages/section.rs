@@ -23,6 +23,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         for scroller in dom::all("html, main") {
             scroller.set_scroll_top(0);
         }
+        dom::report_initial_scroll();
     });
     let (dispatch, record) = (use_dispatch(), learn::Record::of(state));
     let content = match section {

@@ -81,3 +81,8 @@ pub fn reset_selects(selector: &str) {
         select.unchecked_into::<web_sys::HtmlSelectElement>().set_value(&value);
     }
 }
+
+/// Tells `static/loading.js` that a new page has set its scroll position. The script then restores the reader's.
+pub fn report_initial_scroll() {
+    web_sys::Event::new("initialscroll").and_then(|event| super::window().dispatch_event(&event)).ok();
+}

@@ -122,6 +122,19 @@ async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
 }
 
 #[tokio::test]
+async fn home_page_goes_live_at_the_deck_that_is_in_view() -> Result<()> {
+    let site = HeldSite::start().await?;
+    let session = &site.session;
+    site.open("/", ".contents").await?;
+    // The list of this site is too short to scroll.
+    session.evaluate("void (document.querySelector('.contents').style.paddingBottom = '200vh')").await?;
+    let scroll = "new Promise((done) => (addEventListener('scroll', () => done(null)), document.querySelector('.contents section:last-child').scrollIntoView()))";
+    session.evaluate(scroll).await?;
+    site.release("main .tile").await?;
+    session.wait_until("document.querySelector('main').scrollTop > 0").await
+}
+
+#[tokio::test]
 async fn language_is_the_same_before_and_after_going_live() -> Result<()> {
     let site = HeldSite::start().await?;
     for (address, language) in [("/?lang=de#/lesson/duel", "en"), ("/#/lesson/duel?lang=de", "de")] {
