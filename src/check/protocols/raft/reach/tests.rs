@@ -1,6 +1,7 @@
 //! Compares the search with an enumeration of all runs, term by term.
 
 use super::{TermTable, raft_problems, witness};
+use crate::check::VoteTable;
 use crate::protocol::raft::{Config, Term};
 use std::collections::BTreeSet;
 
@@ -63,25 +64,31 @@ fn all_tables(servers: usize, last_term: Term, length_max: usize) -> Vec<Logs> {
     )
 }
 
-/// The number of tables of one size that are searched, evenly spaced. Searching all of the larger ones takes hours.
+/// The number of tables of one size that are searched, evenly spaced.
 const TABLES_MAX: usize = 5_000;
 
-/// The enumeration has three more terms than the tables.
+/// The enumeration has three more terms than the tables. The search has the page's limit, which 1% of the tables
+/// with seven servers reach. Without a limit, some of those take many minutes.
 fn assert_same_verdicts(servers: u8, last_term: Term, length: usize) {
     let reachable = after_terms(vec![Vec::new(); servers.into()], 1..=last_term + 3, length);
     let mut config = Config::default();
     (config.servers, config.clients, config.batch) = (servers, 0, 1);
-    let mut counts = [0; 2];
+    let (mut counts, mut undecided) = ([0; 2], Vec::new());
     let tables = all_tables(servers.into(), last_term, length);
     let stride = tables.len().div_ceil(TABLES_MAX);
     for logs in tables.into_iter().step_by(stride) {
         let (expected, table) = (reachable.contains(&logs), TermTable { logs });
-        let plan = table.plan(&mut { u32::MAX }).expect("no limit").ok();
+        let Ok(plan) = table.plan(&mut { VoteTable::STATES_MAX }).map(Result::ok) else {
+            undecided.push(table.to_string());
+            continue;
+        };
         assert_eq!(plan.is_some(), expected, "{table}");
         assert!(plan.is_none_or(|plan| witness(&config, &plan).is_some()), "{table}");
         counts[usize::from(expected)] += 1;
     }
     assert!(counts.iter().all(|&count| count > 0));
+    let allowed = if servers < 7 { 0 } else { counts.iter().sum::<usize>() / 100 };
+    assert!(undecided.len() <= allowed, "{undecided:?}");
 }
 
 #[test]
