@@ -20,13 +20,17 @@ const WATCH_MISSING_TEXT: &str = r"window.missing = new Set();
 
 /// Dispatches keys in turn, each after the page has handled the previous one. The page is hidden meanwhile, because
 /// painting thousands of frames would take minutes. Other tests step through lessons with real key presses and check
-/// the rendering.
+/// the rendering. An answer may start playback, so the key after it follows at once, before a timer can add a step.
 const PRESS: &str = "const [keys, done] = arguments;
     const { port1, port2 } = new MessageChannel();
     document.body.hidden = true;
     port1.onmessage = () => {
         if (!keys.length) return done(document.body.hidden = false);
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: keys.shift(), bubbles: true, cancelable: true }));
+        let key;
+        do {
+            key = keys.shift();
+            document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+        } while (key === '1' && keys.length);
         port2.postMessage(null);
     };
     port2.postMessage(null)";

@@ -33,7 +33,7 @@ impl HeldSite {
         let quiz = "# Quiz\n\n## A\n\n```ask\nWhich?\n+ this\n- that\n= Because.\n```\n\n## Empty\n";
         course.sources.insert("quiz".to_owned(), quiz.to_owned());
         let mut edition = Edition::new(Some(course.clone()));
-        edition.slugs = vec!["note", "duel"];
+        edition.slugs = vec!["note", "duel", "pmmc-store"];
         let files = edition.articles("note")?.into_iter().chain(edition.articles("duel")?);
         let site = Site::read(&page)?.with_course(&serde_json::to_value(course)?, [])?;
         let site = site
