@@ -38,10 +38,19 @@ const showsOnlyTitle = isOn("embed") || isOn("present") || Boolean(stored(() => 
 /** The file and title of each article, by the route of its lesson. */
 const articles = new Map(Array.from(home?.querySelectorAll("a") ?? [], (it) => [it.dataset.live, { file: it.href, title: it.text }]));
 
+/** Firefox may run this script before the style sheet has arrived, which would move every passage. */
+const isStyled = new Promise((resolve) => {
+  const link = /** @type {HTMLLinkElement | null} */ (document.querySelector("link[rel=stylesheet]"));
+  if (!link || link.sheet) resolve(true);
+  for (const event of ["load", "error"]) link?.addEventListener(event, resolve);
+});
+
 const LESSON = /^(#\/lesson\/[^/?]+)(?:\/(\d+))?/;
 
-/** The scroll position that this script last set. Any other is the reader's. */
+/** The scroll position that this script last set. */
 let placedAt = 0;
+/** The stop of the passage that was then in view, and the address that led there. It may name a step within that passage. */
+let placed = { stop: 0, hash: "" };
 /** The article's distance from the top of the window, once the reader has scrolled. @type {number | undefined} */
 let articleTop;
 /** The first link in view, once the reader has scrolled the home page's text. @type {HTMLAnchorElement | undefined} */
@@ -67,6 +76,7 @@ async function showAddress() {
   // An offline copy starts at once, and has no articles.
   if (!entry || showsOnlyTitle || stored(() => navigator.serviceWorker.controller)) return;
   const html = await fetch(entry.file, { priority: "high" }).then((response) => response.text()).catch(() => "");
+  await isStyled;
   const article = new DOMParser().parseFromString(html, "text/html").querySelector(".article");
   if (!article || !placeholder.isConnected || location.hash !== hash) return;
   show(article);
@@ -74,11 +84,18 @@ async function showAddress() {
   const reached = Math.max(...passages.map(stopOf).filter((it) => it <= Number(stop)));
   const heading = [...article.querySelectorAll("[id]")].find((it) => it.id === parameters().get("at"));
   (heading ?? passages.find((it) => stop !== "0" && stopOf(it) === reached))?.scrollIntoView();
-  placedAt = scrollY;
+  [placedAt, placed] = [scrollY, { stop: stopInView(article), hash }];
 }
 
 /** @param {Element} passage */
 const stopOf = (passage) => Number(passage.closest("[data-stop]")?.getAttribute("data-stop"));
+
+/** @param {Element} article */
+function stopInView(article) {
+  const part = [...article.querySelectorAll("section")].filter((it) => it.getBoundingClientRect().top < innerHeight / 3).at(-1);
+  const passage = [...(part?.children ?? [])].find((it) => it.getBoundingClientRect().bottom > 20) ?? part;
+  return passage ? stopOf(passage) : 0;
+}
 
 /** Keeps the address at the passage that is being read, so that the page goes live there. */
 function followReader() {
@@ -86,9 +103,9 @@ function followReader() {
   const article = placeholder.querySelector(".article");
   if (!article?.isConnected || (articleTop === undefined && scrollY === placedAt)) return;
   articleTop = article.getBoundingClientRect().top;
-  const part = [...article.querySelectorAll("section")].filter((it) => it.getBoundingClientRect().top < innerHeight / 3).at(-1);
-  const passage = [...(part?.children ?? [])].find((it) => it.getBoundingClientRect().bottom > 20) ?? part;
-  const hash = location.hash.replace(LESSON, `$1/${passage ? stopOf(passage) : 0}`).replace(/\?at=[^&]*$|(?<=\?)at=[^&]*&/, "");
+  // The browser also scrolls, when the window's size changes or a picture arrives.
+  const stop = stopInView(article);
+  const hash = stop === placed.stop ? placed.hash : placed.hash.replace(LESSON, `$1/${stop}`).replace(/\?at=[^&]*$|(?<=\?)at=[^&]*&/, "");
   if (hash !== location.hash) history.replaceState(null, "", hash);
 }
 

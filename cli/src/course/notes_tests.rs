@@ -144,7 +144,7 @@ fn mdbook_follows_its_summary() {
         ("src/p.gif", GIF),
     ]);
     let listed: Vec<_> = course.order.iter().map(|slug| (&**slug, &*course.files[slug].chapter)).collect();
-    assert_eq!(listed, [("README", ""), ("z", "Z"), ("z-one", "Z"), ("a", "Logs")]);
+    assert_eq!(listed, [("readme", ""), ("z", "Z"), ("z-one", "Z"), ("a", "Logs")]);
     assert_starts(&found, &["src/SUMMARY.md:12:3: warning:", "src/unlisted.md: warning:"]);
     assert_article(&course, "z-one", &["<h1>One</h1>", "<math", "href=\"a.html\"", "<img"]);
 }

@@ -52,7 +52,7 @@ fn listed_lessons_come_first_and_the_rest_in_natural_order() {
     let mut files = names.map(|name| (name, LESSON)).to_vec();
     files.extend([("README.md", "# About"), ("course.toml", "order = ['intro.md', 'duel', 'Übung 1']")]);
     let course = CourseFolder::read(folder(&files).path()).unwrap();
-    assert_eq!(course.syllabus.order, ["intro", "duel", "ubung-1", "Week2", "week10"]);
+    assert_eq!(course.syllabus.order, ["intro", "duel", "ubung-1", "week2", "week10"]);
     let left_out: Vec<String> = course.diagnostics.iter().map(ToString::to_string).collect();
     assert!(
         matches!(&left_out[..], [a, b] if a.contains("README.md: note:") && b.contains("_draft.md: note:")),

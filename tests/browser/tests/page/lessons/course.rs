@@ -10,7 +10,8 @@ use crate::views::overview::{LAPTOP, press, wait_for_text};
 async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
     first_visit("#/", async |page| {
         page.resize(LAPTOP).await?;
-        ensure!(page.holds("document.querySelector('main').scrollHeight <= 2 * innerHeight").await?);
+        let sizes = page.evaluate("[document.querySelector('main').scrollHeight, innerHeight]").await?;
+        ensure!(sizes[0].as_u64() <= sizes[1].as_u64().map(|screen| 2 * screen), "{sizes}");
         press(page, ".duel > p > .solid").await?;
         wait_for_text(page, ".duel > p", "Ballot 3").await?;
         press(page, ".duel > p > .line").await?;

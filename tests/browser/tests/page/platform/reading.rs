@@ -86,6 +86,7 @@ async fn lesson_goes_live_at_the_part_that_is_being_read() -> Result<()> {
     let session = &site.session;
     site.open("/#/lesson/duel/9", ".article").await?;
     session.wait_until("scrollY > 0").await?;
+    session.evaluate("void (scrollBy(0, 5), dispatchEvent(new Event('scroll')))").await?;
     site.release(".card").await?;
     assert_eq!(session.evaluate("location.hash").await?, "#/lesson/duel/9");
 
