@@ -14,12 +14,12 @@ const KEYS: &str = "ArrowRight ArrowRight ArrowRight ArrowLeft ArrowUp ArrowDown
     0 1 2 3 4 5 6 7 8 9 ? , . - / [ ]";
 
 /// Picks a control by number and clicks it, types into it or selects an option. While a modal dialog is open, only its
-/// controls are candidates.
+/// controls are candidates. A link to a new tab would hide the page.
 const PRESS: &str = "(number => {
     const all = [...(document.querySelector(':modal') ?? document)
         .querySelectorAll('button, a[href], input, select, textarea, summary, [data-target], .lane-name')]
         .filter(one => one.getClientRects().length && !one.disabled && !/speaker|vortrag/i.test(one.textContent + one.ariaLabel)
-            && one.type !== 'file' && (one.origin ?? location.origin) === location.origin);
+            && one.type !== 'file' && one.target !== '_blank' && (one.origin ?? location.origin) === location.origin);
     const one = all[number % all.length];
     if (!one) return 'nothing';
     const words = ['7', '-1', '<b>', 'promise', '0.5', '99999999999', ''];
