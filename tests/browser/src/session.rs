@@ -107,6 +107,13 @@ impl Session {
         self.settle().await
     }
 
+    /// Reloads the page and waits until it is live. The driver returns before the module has started.
+    pub async fn reload(&self) -> Result<()> {
+        self.client.refresh().await?;
+        self.wait_until("document.querySelector('main')").await?;
+        self.settle().await
+    }
+
     /// Makes the server's page open with the full workbench.
     pub async fn prefer_details(&self, server: &crate::PageServer) -> Result<()> {
         self.client.goto(&server.url("/speaker.html")).await?;

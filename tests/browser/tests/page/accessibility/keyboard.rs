@@ -255,7 +255,7 @@ async fn single_key_shortcuts_can_be_turned_off() -> Result<()> {
         page.key("?").await?;
         page.click("checkbox", SINGLE_KEYS).await?;
         page.key("Escape").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for_status("to send the first messages").await?;
         page.keys(&["1", "n", "x", "c", "?", "l", "a", "o"]).await?;
         page.wait_for_status("to send the first messages").await?;

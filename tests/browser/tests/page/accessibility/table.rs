@@ -43,7 +43,7 @@ async fn table_offers_the_stage_actions_and_keeps_focus() -> Result<()> {
         );
         // The table view also opens the log, which describes the steps in text.
         ensure!(page.holds("document.querySelector('.log [aria-current=step]')").await?, "the log is open");
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for(".tables").await?;
         page.click("button", "Table").await?;
         page.wait_for(".canvas").await?;

@@ -95,7 +95,7 @@ async fn hints_solve_a_challenge_and_the_score_is_saved() -> Result<()> {
         wait_for_text(page, TILE, "Two truths").await?;
         press(page, TILE).await?;
         page.wait_until("location.hash.startsWith('#/sandbox?')").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         wait_for_text(page, ".challenge", "Two truths").await?;
         page.settle().await?;
         let left = ["5 steps are left", "4 steps are left", "3 steps are left", "2 steps are left"];

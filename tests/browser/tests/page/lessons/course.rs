@@ -64,7 +64,7 @@ async fn task_is_solved_on_the_stage_and_its_score_survives_a_reload() -> Result
         wait_for_text(page, ".task-card", "Solved.").await?;
         page.goto_route("#/learn").await?;
         page.wait_until("localStorage.getItem('paxoscope.scores.1@/')?.includes('passed')").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         wait_for_text(page, ".path", "Score: 1 of").await
     })
     .await

@@ -28,7 +28,7 @@ async fn comparison_steps_both_protocols_and_takes_a_students_move() -> Result<(
         wait_for_text(page, ".compare-step", "13/13").await?;
         page.hides("Raft", "not committed").await?;
         page.wait_until("location.hash.endsWith('/13')").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         wait_for_text(page, ".compare-step", "13/13").await
     })
     .await

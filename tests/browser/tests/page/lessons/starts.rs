@@ -19,7 +19,7 @@ async fn check_scenario(page: &Visit, slug: &str, last: &str, before: &str) -> R
     page.wait_for_status(before).await?;
     page.click_in("Lesson", "button", "Back to the starting point").await?;
     page.wait_for_status(last).await?;
-    page.client.refresh().await?;
+    page.reload().await?;
     page.wait_for_hash(&format!("#/start/{slug}")).await?;
     page.wait_for_status(last).await?;
     page.client.back().await?;
@@ -68,7 +68,7 @@ async fn continued_scenario_survives_a_reload() -> Result<()> {
     visit("#/start/duel-begins", async |page| {
         page.key("ArrowRight").await?;
         let status = page.status().await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for_hash("#/start/duel-begins").await?;
         page.wait_for_status(&status).await?;
         page.key("o").await?;

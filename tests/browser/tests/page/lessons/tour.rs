@@ -39,7 +39,7 @@ async fn follow(page: &Visit, pointer: Pointer) -> Result<usize> {
 async fn check_tour_ended(page: &Visit) -> Result<()> {
     page.wait_until("!document.querySelector('.hint')").await?;
     page.goto_route("#/lesson/first-minute/0").await?;
-    page.client.refresh().await?;
+    page.reload().await?;
     page.wait_for_status("Nothing has happened yet").await?;
     ensure!(page.holds("!document.querySelector('.hint')").await?, "the tour should not start again");
     Ok(())

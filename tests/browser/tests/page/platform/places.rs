@@ -10,7 +10,7 @@ async fn reload_keeps_the_lesson_and_its_step() -> Result<()> {
         page.keys(&["ArrowRight", "ArrowRight", "ArrowRight"]).await?;
         page.wait_for_hash("#/lesson/two-proposers/3").await?;
         let status = page.status().await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for_status(&status).await?;
         page.wait_for_hash("#/lesson/two-proposers/3").await?;
         page.key("ArrowLeft").await?;

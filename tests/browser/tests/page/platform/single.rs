@@ -142,7 +142,7 @@ async fn single_file_has_a_speakers_window_that_stays_in_sync() -> Result<()> {
     wait_for_position("3 / 63").await?;
     session.client.switch_to_window(main_window.clone()).await?;
     session.wait_until("location.hash === '#/lesson/duel/3'").await?;
-    session.client.refresh().await?;
+    session.reload().await?;
     session.wait_until("document.querySelectorAll('.card').length > 2").await?;
     session.press("PageDown").await?;
     session.client.switch_to_window(speaker).await?;

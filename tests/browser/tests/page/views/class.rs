@@ -78,7 +78,7 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
     .await?;
     shows(&screen, ".class-warning", "No connection").await?;
     while_serving(&server, async {
-        screen.client.refresh().await?;
+        screen.reload().await?;
         screen.wait_for(".class-panel .qr").await?;
         shows(&screen, ".class-count", "1 of 1").await?;
         screen.press("PageDown").await?;

@@ -100,7 +100,7 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
         page.click("button", "Details").await?;
         page.wait_for(".workbench").await?;
         page.settle().await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for(".workbench").await?;
         page.settle().await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;

@@ -258,7 +258,7 @@ async fn show_of_hands_survives_a_reload_and_a_key_answers() -> Result<()> {
         page.click("button", "Add a hand for answer 2").await?;
         page.click("button", "Add a hand for answer 1").await?;
         page.wait_until("location.hash.endsWith('/17')").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for(".quiz").await?;
         page.settle().await?;
         page.key("f").await?;
@@ -319,11 +319,11 @@ async fn both_windows_stay_in_sync_across_reloads() -> Result<()> {
         page.wait_until("document.getElementById('next').textContent.includes('deliver')").await?;
         page.press("PageDown").await?;
         wait_for_position("3 / 63").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         wait_for_position("3 / 63").await?;
         page.client.switch_to_window(main_window.clone()).await?;
         page.wait_for_hash("#/lesson/duel/3").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for(".workbench").await?;
         page.settle().await?;
         page.key("PageDown").await?;
@@ -356,7 +356,7 @@ async fn presentation_survives_a_reload() -> Result<()> {
         page.client.switch_to_window(main_window).await?;
         page.key("Escape").await?;
         page.wait_for(".workbench").await?;
-        page.client.refresh().await?;
+        page.reload().await?;
         page.wait_for(".workbench").await.map(drop)
     })
     .await
