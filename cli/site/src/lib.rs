@@ -4,7 +4,7 @@ mod articles;
 #[cfg(feature = "build")]
 pub mod build;
 mod course;
-#[cfg(feature = "build")]
+#[cfg(any(feature = "build", test))]
 mod function_order;
 mod live_reload;
 mod offline;
