@@ -27,15 +27,21 @@ pub fn open_current_url(mut act: impl FnMut(Request)) {
 
 /// Navigates when the URL changes, and updates the URL when the state changes. Each new page gets its own entry in the
 /// browser's history.
+///
+/// The entry is made while rendering. On a slow device, Yew handles further input before it runs the effects, which
+/// would then miss a page.
 #[hook]
 pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Dispatch) {
     // The last URL fragment that the page has seen.
     let known = use_mut_ref(url::hash);
-    let (dispatch, latest) = (dispatch.clone(), Rc::clone(&known));
+    // Whether the URL has changed since the last render, so that the browser has made the entry.
+    let has_arrived = use_mut_ref(|| false);
+    let (dispatch, latest, arrival) = (dispatch.clone(), Rc::clone(&known), Rc::clone(&has_arrived));
     use_effect_with((), move |()| {
         let listener = EventListener::new(&window(), "hashchange", move |_| {
             leave_field();
             latest.replace(url::hash());
+            arrival.replace(true);
             open_current_url(|action| dispatch.dispatch(action));
         });
         move || drop(listener)
@@ -44,13 +50,14 @@ pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Di
     // The pending URL fragment, or an empty string if there is none.
     let next = use_mut_ref(String::new);
     let has_failed = state.problem.as_ref().is_some_and(Problem::is_about_address);
-    use_effect_with((state.address(), has_failed), move |(shown, has_failed): &(String, bool)| {
+    let has_entry = has_arrived.replace(false);
+    use_memo((state.address(), has_failed), move |(shown, has_failed): &(String, bool)| {
         let is_new_page = last.replace(page.clone()) != page;
         // An invalid address stays in the address bar, where it can be corrected.
         let hash = if *has_failed || is_new_page { String::new() } else { shown.clone() };
         let (is_late, is_waiting) = (!hash.is_empty(), !next.replace(hash).is_empty());
         if is_new_page {
-            update_url(&known, shown, true);
+            update_url(&known, shown, !has_entry);
         } else if is_late && !is_waiting {
             let late = move || {
                 let hash = next.take();

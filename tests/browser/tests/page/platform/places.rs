@@ -1,6 +1,7 @@
 //! URLs and browser history: reload, back and forward.
 
 use anyhow::Result;
+use serde_json::json;
 
 use crate::support::visit;
 
@@ -57,6 +58,42 @@ async fn deep_link_opens_a_lesson_step() -> Result<()> {
         Ok(())
     })
     .await
+}
+
+/// A slow device handles the second input before it has finished rendering the first.
+#[tokio::test]
+async fn hurried_input_gives_each_page_one_history_entry() -> Result<()> {
+    // An input is an address or a key. A clock that leaps makes Yew interrupt its rendering wherever it can.
+    const HURRY: &str = "const [inputs, done] = arguments, now = Date.now, entries = history.length;
+        let leaps = 0;
+        Date.now = () => now() + 20 * leaps++;
+        const give = input => new Promise(resolve => {
+            if (input.startsWith('#')) {
+                addEventListener('hashchange', resolve, { once: true });
+                location.hash = input;
+            } else {
+                document.body.dispatchEvent(new KeyboardEvent('keydown', { key: input, bubbles: true }));
+                queueMicrotask(() => queueMicrotask(resolve));
+            }
+        });
+        give(inputs[0]).then(() => give(inputs[1])).then(() => { Date.now = now; done(entries); });";
+    const LESSON: &str = "#/lesson/first-minute/0";
+    for (inputs, end, pages) in [
+        ([LESSON, "ArrowRight"], "#/lesson/first-minute/1", 1),
+        ([LESSON, "o"], "#/", 2),
+        (["#/nonsense", "o"], "#/", 2),
+        (["o", LESSON], LESSON, 2),
+        (["#/sandbox", "o"], "#/", 2),
+    ] {
+        visit("#/lesson/duel/2", async |page| {
+            let before = page.client.execute_async(HURRY, vec![json!(inputs)]).await?;
+            page.wait_for_hash(end).await?;
+            assert_eq!(page.evaluate(&format!("history.length - {before}")).await?, pages, "{inputs:?}");
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
 }
 
 /// The URL is updated shortly after a step. That update must not undo a navigation made in the meantime, while the page
