@@ -1,5 +1,7 @@
 //! The catalogue: opening lessons, playing them to the end, and searching.
 
+use std::collections::BTreeSet;
+
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::{Action, AppState, Page, Progress};
 use paxoscope::lesson::{decks, index};
@@ -35,9 +37,17 @@ const PRESS: &str = "const [keys, done] = arguments;
     };
     port2.postMessage(null)";
 
-/// Returns the keys that play a lesson to its end, picking the first answer to every question, and the final route. It
-/// runs the page's reducer natively to find the questions.
-fn keys_to_end(slug: &str) -> Result<(Vec<&'static str>, String)> {
+/// Playing a lesson to its end, with the first answer to every question.
+struct Playthrough {
+    keys: Vec<&'static str>,
+    /// The final route.
+    end: String,
+    /// Whether the lesson is scored, and those answers leave part of its score open.
+    lacks_points: bool,
+}
+
+/// Runs the page's reducer natively to find the questions.
+fn playthrough(slug: &str) -> Result<Playthrough> {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
     let mut keys = Vec::new();
@@ -50,7 +60,8 @@ fn keys_to_end(slug: &str) -> Result<(Vec<&'static str>, String)> {
         } else if page.stop < page.course.last_stop() {
             ("ArrowRight", Action::Step)
         } else {
-            return Ok((keys, write_route(&state.route())));
+            let lacks_points = state.lesson_score().is_some_and(|score| !score.is_complete());
+            return Ok(Playthrough { keys, end: write_route(&state.route()), lacks_points });
         };
         keys.push(key);
         state.reduce(action);
@@ -76,9 +87,13 @@ async fn list_in_all_decks(page: &Visit, expression: &str) -> Result<Vec<String>
     Ok(all)
 }
 
-/// Opens a lesson by its link in the catalogue and plays it to its end. Returns how many questions were answered.
-async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
-    let (keys, end) = keys_to_end(slug)?;
+/// Opens a lesson by its link in the catalogue and plays it to its end.
+async fn play(
+    page: &Visit,
+    deck: &str,
+    slug: &str,
+    Playthrough { keys, end, .. }: &Playthrough,
+) -> Result<()> {
     open_deck(page, deck).await?;
     let link = page.wait_for(&format!(".home a[href='#/lesson/{slug}/0']")).await?;
     link.click().await?;
@@ -86,7 +101,7 @@ async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
     // The URL changes before the lesson renders, and keys pressed in between would go to the catalogue.
     page.wait_for(".lesson .steps").await?;
     page.client.execute_async(PRESS, vec![serde_json::json!(keys)]).await?;
-    page.wait_for_hash(&end).await?;
+    page.wait_for_hash(end).await?;
     let parts = "[...document.querySelectorAll('.lesson .steps button')]";
     ensure!(
         page.holds(&format!("{parts}.at(-1).getAttribute('aria-current') === 'step'")).await?,
@@ -102,7 +117,7 @@ async fn play(page: &Visit, deck: &str, slug: &str) -> Result<usize> {
     ensure!(missing.is_empty(), "missing translations: {missing:?}");
     let errors = page.console_errors().await?;
     ensure!(errors.is_empty(), "{errors:?}");
-    Ok(keys.iter().filter(|key| **key == "1").count())
+    Ok(())
 }
 
 #[tokio::test]
@@ -113,17 +128,21 @@ async fn every_chapter_opens_and_plays_to_the_end() -> Result<()> {
         let listed = list_in_all_decks(page, links).await?;
         let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
         assert_eq!(listed.len(), index().count(), "{listed:?}");
-        let mut questions = 0;
         // The reducer tests play all lessons, so the first of each chapter is enough to test the rendering.
         let mut sample: Vec<_> = index().collect();
         sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
-        let sample: Vec<_> = sweep(sample, 0).collect();
-        for entry in &sample {
-            questions += play(page, entry.deck, entry.slug).await.context(entry.slug)?;
+        let (mut has_answered, mut finished) = (false, BTreeSet::new());
+        for entry in sweep(sample, 0) {
+            let playthrough = playthrough(entry.slug)?;
+            play(page, entry.deck, entry.slug, &playthrough).await.context(entry.slug)?;
+            has_answered |= playthrough.keys.contains(&"1");
+            if !playthrough.lacks_points {
+                finished.insert(entry.slug.to_owned());
+            }
         }
-        ensure!(questions > 0, "no question was asked");
-        let done = "[...document.querySelectorAll('.deck li[data-reading=done]')].map(it => it.textContent)";
-        assert_eq!(list_in_all_decks(page, done).await?.len(), sample.len());
+        ensure!(has_answered && !finished.is_empty(), "the sample needs a question and a finished lesson");
+        let done = "[...document.querySelectorAll('.deck li[data-reading=done] a')].map(link => link.hash.split('/')[2])";
+        assert_eq!(BTreeSet::from_iter(list_in_all_decks(page, done).await?), finished);
         Ok(())
     })
     .await
