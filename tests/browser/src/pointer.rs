@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
 
-use crate::Session;
+use crate::{Browser, Session};
 
 /// A pointing device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,14 +58,15 @@ impl Session {
     /// Scrolls an element into view, waits for its animations and returns its centre in whole pixels. If a bar at the
     /// window's edge covers the element, scrolls it to the middle of the window. Fails if it is still covered.
     async fn centre_of(&self, element: &Element) -> Result<(f64, f64)> {
-        const SCRIPT: &str = "const [element, done] = arguments;
+        const SCRIPT: &str = "const [element, margin, done] = arguments;
             const places = ['nearest', 'center'];
             const show = () => element.scrollIntoView({ block: places.shift(), behavior: 'instant' });
             const moving = () => element.getAnimations().some(animation => animation.playState === 'running');
             const look = () => {
                 if (moving()) return requestAnimationFrame(look);
                 const box = element.getClientRects()[0] ?? element.getBoundingClientRect();
-                const at = [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
+                const x = Math.min(box.x + box.width / 2, Math.max(box.x + 2, innerWidth - margin));
+                const at = [Math.round(x), Math.round(box.y + box.height / 2)];
                 const top = document.elementFromPoint(...at);
                 if (element.contains(top)) return done(at);
                 if (places.length === 0) return done(`it is covered by ${top?.outerHTML.slice(0, 200)}`);
@@ -74,7 +75,10 @@ impl Session {
             };
             show();
             look();";
-        let at = self.client.execute_async(SCRIPT, vec![serde_json::to_value(element)?]).await?;
+        // WebKit's scroll bar overlays the last 21 px of the window and takes the clicks there, even while it is hidden.
+        let margin = if self.browser == Browser::WebKit { 24 } else { 0 };
+        let at =
+            self.client.execute_async(SCRIPT, vec![serde_json::to_value(element)?, json!(margin)]).await?;
         let coordinate = |index: usize| at[index].as_f64();
         coordinate(0).zip(coordinate(1)).with_context(|| format!("cannot point at the element: {at}"))
     }

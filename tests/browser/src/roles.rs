@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use fantoccini::elements::{Element, ElementRef};
+use fantoccini::error::CmdError;
 use serde_json::{Value, json};
 
 use crate::{Browser, Session};
@@ -50,7 +51,8 @@ impl Session {
         // On a busy machine, the effect of the last key press or tap may be slightly delayed.
         const TRIES: usize = 60;
         // A candidate goes stale if the page changes during the search, which then starts again.
-        let is_stale = |error: &anyhow::Error| format!("{error:#}").contains("stale element");
+        let is_stale =
+            |error: &anyhow::Error| error.downcast_ref().is_some_and(CmdError::is_stale_element_reference);
         let search = async || match self.all_named(parent, role, name).await {
             Err(error) if is_stale(&error) => Ok(Vec::new()),
             result => result,

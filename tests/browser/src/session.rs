@@ -107,9 +107,15 @@ impl Session {
         self.settle().await
     }
 
-    /// Reloads the page and waits until it is live. The driver returns before the module has started.
+    /// Reloads any document and waits for its load event. The driver's own command bypasses the service worker in Firefox.
+    pub async fn reload_document(&self) -> Result<()> {
+        self.evaluate("void (window.isOld = true, setTimeout(() => location.reload()))").await?;
+        self.wait_until("!window.isOld && document.readyState === 'complete'").await
+    }
+
+    /// Reloads the page and waits until it is live.
     pub async fn reload(&self) -> Result<()> {
-        self.client.refresh().await?;
+        self.reload_document().await?;
         self.wait_until("document.querySelector('main')").await?;
         self.settle().await
     }
@@ -153,7 +159,8 @@ impl Session {
     /// motion is finished at once, as any key would do.
     ///
     /// The browser reports a new address in a task of its own, and the page draws its deferred regions from a timer, so
-    /// our timers queue behind both. A headless browser may stop producing frames, so each wait has its own deadline,
+    /// our timers queue behind both. Yew interrupts rendering after 16 ms and continues from a timer, so a timer that
+    /// takes that long is repeated. A headless browser may stop producing frames, so each wait has its own deadline,
     /// after which Chromium is made to draw one. The page uses system fonts, so there is no need to wait for any.
     pub async fn settle(&self) -> Result<()> {
         const SCRIPT: &str = "const done = arguments[0];
@@ -162,9 +169,12 @@ impl Session {
                 deadline = null;
                 done(isFetching()?.textContent ?? `no frame is drawn; the page is ${document.visibilityState}`);
             }, 3000);
-            const draw = () => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(() => setTimeout(check))));
+            const afterRender = (then, turns = 10, start = performance.now()) =>
+                setTimeout(() => turns && performance.now() - start >= 15 ? afterRender(then, turns - 1) : then());
+            const afterFrame = then => requestAnimationFrame(() => afterRender(then));
+            const draw = () => afterFrame(() => afterFrame(check));
             const check = () => deadline && isFetching() ? draw() : (clearTimeout(deadline), done(null));
-            setTimeout(() => {
+            afterRender(() => {
                 if (document.querySelector('.network[data-phase]')) dispatchEvent(new KeyboardEvent('keydown'));
                 draw();
             });";

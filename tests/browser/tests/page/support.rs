@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::elements::Element;
+use fantoccini::error::CmdError;
 use paxoscope_browser::{Browser, PageServer, Pointer, Session, Viewport};
 use serde_json::{Value, json};
 
@@ -76,7 +77,12 @@ async fn run_visit(
     if let Err(error) = outcome {
         let location =
             page.evaluate("[location.hash, document.querySelector('p[role=status]')?.textContent]").await;
-        bail!("{error:#}\nat {location:?}\nconsole: {:?}", page.console_errors().await);
+        // WebKit's errors have a code but no message.
+        let code = match error.downcast_ref() {
+            Some(CmdError::Standard(cause)) => format!(" ({})", cause.error()),
+            _ => String::new(),
+        };
+        bail!("{error:#}{code}\nat {location:?}\nconsole: {:?}", page.console_errors().await);
     }
     ensure!(
         !page.holds("[...document.querySelectorAll('.panic')].length > 0").await?,

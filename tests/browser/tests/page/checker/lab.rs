@@ -3,7 +3,6 @@
 use anyhow::{Result, ensure};
 use paxoscope::protocol::script::{Stage, limits};
 
-use crate::platform::offline::reload;
 use crate::sharing::share::drop_file;
 use crate::support::{Visit, first_visit};
 
@@ -30,7 +29,7 @@ async fn typed_mistake_is_found_shown_and_saved() -> Result<()> {
         page.wait_until(&format!("{EDITOR}.shadowRoot.querySelector('.current-line')")).await?;
         wait_for_text(page, ".network", "disk.promised").await?;
         page.check_accessibility("the lab's verdicts").await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_until(&format!("{EDITOR}?.value?.includes('\\nsend(from')")).await
     })
     .await

@@ -79,30 +79,33 @@ async fn search_falls_back_to_the_main_thread_with_a_notice() -> Result<()> {
     .await
 }
 
-/// On the main thread the module outlives a search, so it must stop on request and be reusable.
-/// Counts how often the clock is read in 300 ms. A running search reads it in every slice.
-async fn clock_readings(page: &Visit) -> Result<u64> {
-    const COUNT: &str = "const [done] = arguments, now = Date.now;
-        let readings = 0;
-        setTimeout(() => {
-            Date.now = () => (readings++, now());
-            setTimeout(() => { Date.now = now; done(readings); }, 300);
-        });";
-    Ok(page.client.execute_async(COUNT, Vec::new()).await?.as_u64().unwrap_or(u64::MAX))
+/// Whether the clock is read throughout three seconds. A running search reads it in every slice, and Yew only while it renders.
+async fn keeps_reading_the_clock(page: &Visit) -> Result<bool> {
+    const WATCH: &str = "const [done] = arguments, now = Date.now;
+        let isRead = false, periods = 10;
+        Date.now = () => (isRead = true, now());
+        const timer = setInterval(() => {
+            if (isRead && --periods) return void (isRead = false);
+            clearInterval(timer);
+            Date.now = now;
+            done(isRead);
+        }, 300);";
+    Ok(page.client.execute_async(WATCH, Vec::new()).await? == json!(true))
 }
 
+/// On the main thread the module outlives a search, so it must stop on request and be reusable.
 #[tokio::test]
 async fn main_thread_search_can_be_cancelled_and_restarted() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.client.execute(NO_WORKERS, Vec::new()).await?;
-        let idle = clock_readings(page).await?;
         start_search(page).await?;
+        ensure!(keeps_reading_the_clock(page).await?, "a running search should read the clock");
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
         set_bound(page, "maximum steps", "5").await?;
         page.click("button", "Check from the start").await?;
         wait_for_verdict(page, "Stopped at the step limit").await?;
-        ensure!(clock_readings(page).await? < idle + 3, "the cancelled search is still running");
+        ensure!(!keeps_reading_the_clock(page).await?, "the cancelled search is still running");
         // Once workers are available again, the next search uses one.
         page.client.execute("window.Worker = RealWorker", Vec::new()).await?;
         page.click("button", "Check from the start").await?;

@@ -3,7 +3,6 @@
 use anyhow::{Result, ensure};
 
 use super::author::{TEA, wait_for_own_lesson};
-use crate::platform::offline::reload;
 use crate::sharing::share::drop_file;
 use crate::support::{Visit, first_visit};
 
@@ -38,6 +37,7 @@ async fn recording_is_edited_reloaded_and_linked() -> Result<()> {
 
         // The letters are also shortcuts of the page, which the editor must keep to itself.
         page.click("button", "Add text here").await?;
+        page.wait_until(&format!("document.activeElement === {EDITOR}")).await?;
         type_text(page, "ask kindly").await?;
         page.wait_until("document.querySelector('.story .told').textContent === 'ask kindly'").await?;
         wait_for_own_lesson(page, 1).await?;
@@ -49,7 +49,7 @@ async fn recording_is_edited_reloaded_and_linked() -> Result<()> {
         let link = page.wait_for(".own-link").await?.prop("value").await?.unwrap_or_default();
         page.wait_until(&format!("{}.includes(location.hash.split('/')[2])", serde_json::json!(link)))
             .await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_until(&format!("{EDITOR}?.value?.includes('ask kindly')")).await?;
         page.open(&page.server.url("/#/")).await?;
         page.open(&link).await?;
@@ -90,7 +90,7 @@ async fn editor_takes_half_the_window_and_keeps_a_new_width() -> Result<()> {
         page.evaluate("document.querySelector('.splitter').focus()").await?;
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
         wait_for_own_lesson(page, 0).await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_until(&has_width(60)).await
     })
     .await

@@ -7,7 +7,7 @@ use paxoscope_site::{Site, picture_name};
 use std::path::PathBuf;
 use tempfile::TempDir;
 
-use super::offline::{reload, wait_for_offline_state};
+use super::offline::wait_for_offline_state;
 use crate::lessons::author::TEA;
 use crate::support::DESKTOP;
 
@@ -57,7 +57,7 @@ async fn two_sites_keep_their_own_progress_and_offline_copy() -> Result<()> {
     session.open(&server.url("/b/")).await?;
     wait_for_reading(&session, "B", "new").await?;
     session.goto_route("#/lesson/week1/0").await?;
-    reload(&session).await?;
+    session.reload().await?;
     session.wait_until(SHOWS_PICTURE).await
 }
 

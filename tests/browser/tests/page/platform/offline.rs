@@ -83,19 +83,13 @@ pub async fn wait_for_offline_state(session: &Session, state: &str) -> Result<()
 async fn open_twice(session: &Session, address: &str) -> Result<()> {
     session.open(address).await?;
     wait_for_offline_state(session, "offer").await?;
-    reload(session).await
+    session.reload_document().await
 }
 
 async fn wait_for_build(session: &Session, build: &str) -> Result<()> {
     session.wait_until(&format!("document.querySelector('meta[name=build]')?.content === '{build}'")).await?;
     session.wait_until("document.querySelector('main')").await?;
     session.settle().await
-}
-
-/// Reloads from within the page. The driver's refresh command bypasses the service worker in Firefox.
-pub async fn reload(session: &Session) -> Result<()> {
-    session.evaluate("void (window.isOld = true, setTimeout(() => location.reload()))").await?;
-    session.wait_until("!window.isOld && document.readyState === 'complete'").await
 }
 
 /// Fetches a URL from the open page. Returns the body, or `nothing` if the request fails.
@@ -122,7 +116,7 @@ async fn page_works_offline_after_a_second_visit() -> Result<()> {
     // The open page can navigate to a lesson that it has not shown before.
     session.goto_route("#/lesson/two-proposers/3").await?;
     session.wait_until("document.querySelectorAll('.card').length > 2").await?;
-    reload(&session).await?;
+    session.reload().await?;
     session.wait_until("document.querySelectorAll('.card').length > 2").await?;
     session.press("ArrowRight").await?;
     session.wait_until("location.hash === '#/lesson/two-proposers/4'").await?;
@@ -147,7 +141,7 @@ async fn new_build_waits_for_confirmation_and_keeps_the_run() -> Result<()> {
     let new = build.rebuild()?;
 
     // A returning visitor gets the complete old build and is offered the update.
-    reload(&session).await?;
+    session.reload().await?;
     wait_for_build(&session, old).await?;
     session.press("1").await?;
     session.press("ArrowRight").await?;
@@ -214,8 +208,7 @@ async fn mismatched_files_are_not_cached() -> Result<()> {
     wait_for_offline_state(&session, "filling").await?;
     wait_for_offline_state(&session, "failed").await?;
     session.wait_until("document.body.innerText.includes('could not be saved for offline use')").await?;
-    reload(&session).await?;
-    session.wait_until("document.querySelector('main')").await?;
+    session.reload().await?;
     assert_eq!(session.evaluate("navigator.serviceWorker.controller").await?, json!(null));
     Ok(())
 }
@@ -229,7 +222,7 @@ async fn worker_without_a_build_clears_caches_and_unregisters() -> Result<()> {
     wait_for_offline_state(&session, "ready").await?;
     fs::write(build.folder().join("offline.js"), include_str!("../../../../../static/offline.js"))?;
     fs::write(build.folder().join("index.html"), "<!doctype html><title>Something else</title>")?;
-    reload(&session).await?;
+    session.reload_document().await?;
     session.wait_until("document.title === 'Something else'").await?;
     let count_remaining = "const done = arguments[0];
         Promise.all([caches.keys(), navigator.serviceWorker.getRegistrations()]).then(all => done(all.flat().length))";

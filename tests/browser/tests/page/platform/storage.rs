@@ -3,7 +3,6 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::offline::reload;
 use crate::lessons::author::TEA;
 use crate::sharing::share::{CAPTURE_DOWNLOADS, drop_file, saved};
 use crate::support::{Visit, first_visit};
@@ -16,14 +15,14 @@ async fn wait_for_text(page: &Visit, text: &str) -> Result<()> {
 async fn draft_of_an_earlier_release_is_inherited_and_left_unchanged() -> Result<()> {
     first_visit("#/", async |page| {
         page.evaluate(&format!("localStorage.setItem('paxoscope.lesson.1', {})", json!(TEA))).await?;
-        reload(page).await?;
+        page.reload().await?;
         wait_for_text(page, "Continue editing: Tea").await?;
         page.click("button", "Continue editing: Tea").await?;
         page.wait_until("document.querySelector('source-editor')?.value").await?;
         page.evaluate("document.querySelector('source-editor').focus()").await?;
         page.keys(&["Control+Home", "ArrowDown", "End", "m"]).await?;
         page.goto_route("#/").await?;
-        reload(page).await?;
+        page.reload().await?;
         wait_for_text(page, "Continue editing: Team").await?;
         let stored = page
             .evaluate("['', '@/'].map(scope => localStorage.getItem('paxoscope.lesson.1' + scope))")
@@ -46,14 +45,14 @@ async fn unsaved_progress_is_reported_and_a_backup_restores_it() -> Result<()> {
         page.click("button", "Export a backup").await?;
         let (name, backup) = saved(page, 1).await?;
         page.goto_route("#/deck/marshall").await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_until(
             "document.querySelector('.chapters') && !document.querySelector('[data-reading=done]')",
         )
         .await?;
         drop_file(page, &name, backup).await?;
         wait_for_text(page, "Imported 0 drafts and your progress in 1 lesson.").await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_for("[data-reading=done]").await.map(drop)
     })
     .await

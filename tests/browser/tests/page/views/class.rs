@@ -68,7 +68,7 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
         let is_secret = format!("!document.querySelector('.vote-share') && !(location.href + document.body.innerHTML).includes('{key}')");
         ensure!(screen.evaluate(&is_secret).await? == true);
         screen.check_light_and_dark("an open vote").await?;
-        phone.client.refresh().await?;
+        phone.reload_document().await?;
         phone.wait_for("#options [aria-pressed=true]:first-child").await?;
         phone.check_light_and_dark("a phone").await?;
         let bytes = phone.evaluate("performance.getEntries().reduce((sum, it) => sum + (it.decodedBodySize ?? 0), 0)").await?;

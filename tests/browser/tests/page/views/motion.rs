@@ -5,16 +5,20 @@ use anyhow::{Result, ensure};
 use crate::support::{Visit, first_visit, visit};
 
 /// Records each change of the phase, with the number of acceptors that have promised, of promises in the ballot table, and of
-/// tokens that are animated.
+/// tokens that are animated. Yew may render a phase in several turns, so each number is the highest during the phase.
 const WATCH_PHASES: &str = "window.phases = [];
     const count = (selector, text) => [...document.querySelectorAll(selector)].filter(it => text.test(it.textContent)).length;
+    let current = { phase: 'rest' };
     new MutationObserver(() => {
-        const moving = document.getAnimations().filter(it => ['travel', 'leave'].includes(it.animationName)).length;
-        const promised = count('.card[data-role=acceptor] .card-line', /promised.*1/);
-        const phase = document.querySelector('.network').dataset.phase;
-        const table = phase === 'arrive' ? '' : ` table ${count('.grid td', /promised/)}`;
-        phases.push(`${phase ?? 'rest'}: cards ${promised}${table} moving ${moving}`);
-    }).observe(document.querySelector('.network'), { attributeFilter: ['data-phase'] });";
+        const phase = document.querySelector('.network').dataset.phase ?? 'rest';
+        if (phase !== current.phase) phases.push(current = { phase });
+        const counts = {
+            cards: count('.card[data-role=acceptor] .card-line', /promised.*1/),
+            table: count('.grid td', /promised/),
+            moving: document.getAnimations().filter(it => ['travel', 'leave'].includes(it.animationName)).length,
+        };
+        for (const name in counts) current[name] = Math.max(current[name] ?? 0, counts[name]);
+    }).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ['data-phase'] });";
 
 /// Stops the clock that times the phases, so that a step stays in its first phase.
 const FREEZE: &str = "const sheet = new CSSStyleSheet();
@@ -41,7 +45,9 @@ async fn round_travels_together_before_cards_and_table_change() -> Result<()> {
             "reply: cards 3 table 3 moving 3",
             "rest: cards 3 table 3 moving 0",
         ];
-        assert_eq!(page.list("phases").await?, expected);
+        page.settle().await?;
+        let lines = "phases.map(it => `${it.phase}: cards ${it.cards}${it.phase === 'arrive' ? '' : ` table ${it.table}`} moving ${it.moving}`)";
+        assert_eq!(page.list(lines).await?, expected);
         Ok(())
     })
     .await
@@ -90,7 +96,10 @@ async fn nothing_moves_with_reduced_motion() -> Result<()> {
         page.press("Shift+d").await?;
         page.wait_until("document.querySelector('.last-step').textContent.includes('receive prepare')")
             .await?;
-        assert_eq!(page.list("phases.concat(document.getAnimations().map(it => it.id))").await?, [""; 0]);
+        assert_eq!(
+            page.list("phases.map(it => it.phase).concat(document.getAnimations().map(it => it.id))").await?,
+            [""; 0]
+        );
         Ok(())
     })
     .await

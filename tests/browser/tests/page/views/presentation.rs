@@ -7,7 +7,6 @@ use paxoscope::lesson::index;
 use paxoscope::share::Route;
 use paxoscope_browser::{Session, Viewport};
 
-use crate::platform::offline::reload;
 use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 async fn position(page: &Visit) -> Result<String> {
@@ -347,7 +346,7 @@ async fn presentation_survives_a_reload() -> Result<()> {
         page.key("s").await?;
         let speaker = other_window(page, &main_window).await?;
         page.client.switch_to_window(main_window.clone()).await?;
-        reload(page).await?;
+        page.reload().await?;
         page.wait_for(".hall[data-view=both]").await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
