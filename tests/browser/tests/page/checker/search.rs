@@ -81,15 +81,15 @@ async fn search_falls_back_to_the_main_thread_with_a_notice() -> Result<()> {
 
 /// Whether the clock is read throughout three seconds. A running search reads it in every slice, and Yew only while it renders.
 async fn keeps_reading_the_clock(page: &Visit) -> Result<bool> {
-    const WATCH: &str = "const [done] = arguments, now = Date.now;
+    const WATCH: &str = "const [done] = arguments, { Date } = window, now = Date.now;
         let isRead = false, periods = 10;
         Date.now = () => (isRead = true, now());
-        const timer = setInterval(() => {
-            if (isRead && --periods) return void (isRead = false);
-            clearInterval(timer);
+        const watch = () => setTimeout(() => {
+            if (isRead && --periods) return (isRead = false, watch());
             Date.now = now;
             done(isRead);
-        }, 300);";
+        }, 300);
+        watch();";
     Ok(page.client.execute_async(WATCH, Vec::new()).await? == json!(true))
 }
 

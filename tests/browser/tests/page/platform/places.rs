@@ -64,7 +64,8 @@ async fn deep_link_opens_a_lesson_step() -> Result<()> {
 #[tokio::test]
 async fn hurried_input_gives_each_page_one_history_entry() -> Result<()> {
     // An input is an address or a key. A clock that leaps makes Yew interrupt its rendering wherever it can.
-    const HURRY: &str = "const [inputs, done] = arguments, now = Date.now, entries = history.length;
+    const HURRY: &str =
+        "const [inputs, done] = arguments, { Date } = window, now = Date.now, entries = history.length;
         let leaps = 0;
         Date.now = () => now() + 20 * leaps++;
         const give = input => new Promise(resolve => {

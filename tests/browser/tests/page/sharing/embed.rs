@@ -59,6 +59,11 @@ async fn drive_deck(path: &str) -> Result<()> {
     }
     // Leaving the slide unloads a lazy frame.
     session.press("ArrowRight").await?;
+    session
+        .wait_until(&format!(
+            "!document.querySelector('iframe[data-src]') || !{frame}.querySelector('.hall-dots')"
+        ))
+        .await?;
     session.press("ArrowLeft").await?;
     wait_for_step("18").await.context("after returning to the slide")?;
     session
