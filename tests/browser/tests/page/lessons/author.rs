@@ -76,7 +76,7 @@ async fn lesson_prints_one_section_per_part() -> Result<()> {
 #[tokio::test]
 async fn slow_computer_prints_every_step() -> Result<()> {
     const PRINT_WITH_SLOW_CLOCK: &str = "const done = arguments[0];
-        const now = Date.now;
+        const { Date } = window, now = Date.now;
         let late = 0;
         Date.now = () => now() + (late += 20);
         dispatchEvent(new Event('beforeprint'));

@@ -21,6 +21,26 @@ async fn lazy_frame_follows_the_fragment_indices() -> Result<()> {
     drive_deck("/cases/reveal-lazy.html").await
 }
 
+/// Clicks in the frame, and waits until the slides have taken the focus back.
+async fn click_in_frame(session: &Session) -> Result<()> {
+    session
+        .evaluate("void addEventListener('focus', () => { window.hasKeys = true; }, { once: true })")
+        .await?;
+    session.client.enter_frame(0).await?;
+    session.wait_for(".hall").await?.click().await?;
+    session.client.enter_parent_frame().await?;
+    if session.browser == Browser::Firefox {
+        // Firefox fires no focus event here.
+        tokio::time::sleep(std::time::Duration::from_millis(500)).await;
+    } else {
+        session
+            .wait_until("window.hasKeys && document.activeElement.tagName !== 'IFRAME'")
+            .await
+            .context("the slides should regain the focus after a click in the frame")?;
+    }
+    Ok(())
+}
+
 async fn drive_deck(path: &str) -> Result<()> {
     let folder =
         |name: &str| std::env::var_os(name).map(PathBuf::from).context("run with `cargo xtask test`");
@@ -66,21 +86,7 @@ async fn drive_deck(path: &str) -> Result<()> {
         .await?;
     session.press("ArrowLeft").await?;
     wait_for_step("18").await.context("after returning to the slide")?;
-    session
-        .evaluate("void addEventListener('focus', () => { window.hasKeys = true; }, { once: true })")
-        .await?;
-    session.client.enter_frame(0).await?;
-    session.wait_for(".hall").await?.click().await?;
-    session.client.enter_parent_frame().await?;
-    if session.browser == Browser::Firefox {
-        // Firefox fires no focus event here.
-        tokio::time::sleep(std::time::Duration::from_millis(500)).await;
-    } else {
-        session
-            .wait_until("window.hasKeys")
-            .await
-            .context("the slides should regain the focus after a click in the frame")?;
-    }
+    click_in_frame(&session).await?;
     session.press("ArrowLeft").await?;
     wait_for_step("14").await.context("after a click in the frame")?;
     ensure!(

@@ -219,7 +219,7 @@ async fn diagram_follows_a_long_run_until_the_user_scrolls() -> Result<()> {
 #[tokio::test]
 async fn diagram_follows_the_run_on_a_slow_machine() -> Result<()> {
     const SLOW: &str = "(() => {
-        const [now, later] = [Date.now, setTimeout];
+        const { Date } = window, [now, later] = [Date.now, setTimeout];
         let late = 0;
         Date.now = () => now() + (late += 20);
         window.setTimeout = (act, wait, ...rest) => later(act, wait || 80, ...rest);
