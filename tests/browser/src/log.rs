@@ -1,11 +1,13 @@
 //! The page's console errors and network requests.
 
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use crate::server::is_from_earlier_test;
+use crate::session::TIMEOUT;
 use crate::{Browser, Session};
 
 /// A script that records errors, which the server injects at the start of the page because `WebKit`'s driver gives no
@@ -78,14 +80,42 @@ impl Session {
                 .filter(message => message instanceof Ci.nsIScriptError && !(message.flags & Ci.nsIScriptError.warningFlag))
                 .filter(error => error.sourceName.startsWith('http'))
                 .map(error => `${error.sourceName}:${error.lineNumber} ${error.errorMessage}`);";
-        // Errors arrive asynchronously from the content process.
-        tokio::time::sleep(Duration::from_millis(300)).await;
+        let marker = self.flush_firefox_errors().await?;
         let thrown = self.execute_privileged(THROWN, Vec::new()).await?;
         let thrown = thrown.as_array().context("the errors are not a list")?.iter().map(text);
+        let thrown = thrown.filter(|error| !error.contains(&marker));
         let lines = self.driver.lines.lock().expect("the lock is not poisoned");
         let mut seen = self.lines_seen.lock().expect("the lock is not poisoned");
         let new = lines.iter().skip(std::mem::replace(&mut *seen, lines.len()));
         Ok(thrown.chain(new.filter(|line| is_console_error(line)).cloned()).collect())
+    }
+
+    /// Waits until the page's errors have arrived from the content process. Each source keeps its order, so this sends a
+    /// marker through both. Returns the marker.
+    async fn flush_firefox_errors(&self) -> Result<String> {
+        // A message for the wrong origin is logged as an error, without an event that the page could react to.
+        const SEND: &str = "const [marker] = arguments;
+            console.info(marker);
+            window.postMessage('', `http://${marker}`);";
+        const IS_LOGGED: &str = "const [marker] = arguments;
+            return Services.console.getMessageArray().some(entry => entry.message.includes(marker));";
+        static FLUSHES: AtomicU32 = AtomicU32::new(0);
+        let marker = format!("flush-{}.invalid", FLUSHES.fetch_add(1, Ordering::Relaxed));
+        self.client.execute(SEND, vec![json!(marker)]).await?;
+        let is_printed = || {
+            let lines = self.driver.lines.lock().expect("the lock is not poisoned");
+            lines.iter().any(|line| line.starts_with("console.info") && line.contains(&marker))
+        };
+        let arrival = async {
+            while !is_printed() || self.execute_privileged(IS_LOGGED, vec![json!(marker)]).await? != true {
+                tokio::time::sleep(Duration::from_millis(20)).await;
+            }
+            anyhow::Ok(())
+        };
+        tokio::time::timeout(TIMEOUT, arrival)
+            .await
+            .context("Firefox does not report the page's errors")??;
+        Ok(marker)
     }
 
     /// Runs a script in Firefox's privileged (chrome) context.

@@ -15,7 +15,7 @@ use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
 
 /// The timeout when waiting for an element or a condition. A standard check can take most of it on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(90);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {

@@ -1,12 +1,12 @@
 //! Running the search in a worker, which stops immediately on cancel, or on the main thread if no worker can start.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 use crate::support::{Visit, visit};
 
 /// A cluster whose search takes longer than any test.
-const ENDLESS: &str = "#/sandbox?proposers=foo:1,bar:2,baz:3&acceptors=5&learners=3";
+pub const ENDLESS: &str = "#/sandbox?proposers=foo:1,bar:2,baz:3&acceptors=5&learners=3";
 
 const NO_WORKERS: &str = "window.RealWorker = Worker;
     window.Worker = class { constructor() { throw new Error('no workers'); } };";
@@ -25,7 +25,7 @@ async fn start_search(page: &Visit) -> Result<()> {
 }
 
 /// Sets a bound, so that the next search ends soon.
-async fn set_bound(page: &Visit, name: &str, limit: &str) -> Result<()> {
+pub async fn set_bound(page: &Visit, name: &str, limit: &str) -> Result<()> {
     page.fill(name, limit).await?;
     page.key("Tab").await
 }
@@ -79,19 +79,23 @@ async fn search_falls_back_to_the_main_thread_with_a_notice() -> Result<()> {
     .await
 }
 
-/// Whether the clock is read throughout three seconds. A running search reads it in every slice, and Yew only while it renders.
-async fn keeps_reading_the_clock(page: &Visit) -> Result<bool> {
-    const WATCH: &str = "const [done] = arguments, { Date } = window, now = Date.now;
-        let isRead = false, periods = 10;
-        Date.now = () => (isRead = true, now());
-        const watch = () => setTimeout(() => {
-            if (isRead && --periods) return (isRead = false, watch());
-            Date.now = now;
-            done(isRead);
-        }, 300);
-        watch();";
-    Ok(page.client.execute_async(WATCH, Vec::new()).await? == json!(true))
-}
+/// Counts the turns of a timer in which the page reads the clock, until it has an idle one.
+///
+/// A running search reads the clock in every slice, and always has a timer pending for the next. Browsers fire that timer
+/// before a later, longer one, so no turn is idle during a search, however slow the machine is.
+const WATCH_CLOCK: &str = "const { Date } = window, now = Date.now;
+    let isRead = false;
+    Date.now = () => (isRead = true, now());
+    window.busyTurns = 0;
+    window.isIdle = false;
+    const watch = () => window.setTimeout(() => {
+        window.isIdle = !isRead;
+        if (window.isIdle) return void (Date.now = now);
+        window.busyTurns += 1;
+        isRead = false;
+        watch();
+    }, 10);
+    watch();";
 
 /// On the main thread the module outlives a search, so it must stop on request and be reusable.
 #[tokio::test]
@@ -99,13 +103,17 @@ async fn main_thread_search_can_be_cancelled_and_restarted() -> Result<()> {
     visit(ENDLESS, async |page| {
         page.client.execute(NO_WORKERS, Vec::new()).await?;
         start_search(page).await?;
-        ensure!(keeps_reading_the_clock(page).await?, "a running search should read the clock");
+        page.client.execute(WATCH_CLOCK, Vec::new()).await?;
+        page.wait_until("window.isIdle || window.busyTurns >= 20").await?;
+        ensure!(page.holds("!window.isIdle").await?, "a running search should read the clock");
         page.click("button", "Cancel").await?;
         page.wait_until("document.querySelector('.verdict').textContent === ''").await?;
+        page.wait_until("window.isIdle").await.context("the cancelled search is still running")?;
         set_bound(page, "maximum steps", "5").await?;
         page.click("button", "Check from the start").await?;
         wait_for_verdict(page, "Stopped at the step limit").await?;
-        ensure!(!keeps_reading_the_clock(page).await?, "the cancelled search is still running");
+        page.client.execute(WATCH_CLOCK, Vec::new()).await?;
+        page.wait_until("window.isIdle").await.context("the cancelled search has resumed")?;
         // Once workers are available again, the next search uses one.
         page.client.execute("window.Worker = RealWorker", Vec::new()).await?;
         page.click("button", "Check from the start").await?;

@@ -23,22 +23,20 @@ async fn lazy_frame_follows_the_fragment_indices() -> Result<()> {
 
 /// Clicks in the frame, and waits until the slides have taken the focus back.
 async fn click_in_frame(session: &Session) -> Result<()> {
-    session
-        .evaluate("void addEventListener('focus', () => { window.hasKeys = true; }, { once: true })")
-        .await?;
+    // The slides set their timer when the button goes down, so it fires before this one.
+    const WATCH: &str = "window.addEventListener('focus', () => { window.hasKeys = true; }, { once: true });
+        const afterClick = () => window.setTimeout(() => { window.isClickHandled = true; });
+        document.querySelector('iframe').contentWindow.addEventListener('click', afterClick, true);";
+    session.client.execute(WATCH, Vec::new()).await?;
     session.client.enter_frame(0).await?;
     session.wait_for(".hall").await?.click().await?;
     session.client.enter_parent_frame().await?;
-    if session.browser == Browser::Firefox {
-        // Firefox fires no focus event here.
-        tokio::time::sleep(std::time::Duration::from_millis(500)).await;
-    } else {
-        session
-            .wait_until("window.hasKeys && document.activeElement.tagName !== 'IFRAME'")
-            .await
-            .context("the slides should regain the focus after a click in the frame")?;
-    }
-    Ok(())
+    // Firefox fires no focus event here.
+    let signal = if session.browser == Browser::Firefox { "isClickHandled" } else { "hasKeys" };
+    session
+        .wait_until(&format!("window.{signal} && document.activeElement.tagName !== 'IFRAME'"))
+        .await
+        .context("the slides should regain the focus after a click in the frame")
 }
 
 async fn drive_deck(path: &str) -> Result<()> {
