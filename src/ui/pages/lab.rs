@@ -5,6 +5,7 @@ use crate::app::{LabAction, LabTab};
 use crate::protocol::script::Stage;
 use crate::scene::Target;
 use crate::text::Met;
+use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::components::lab::pane::LabPane;
 use crate::ui::components::lab::reference::reference;
@@ -70,7 +71,12 @@ fn Below(StateProps { state }: &StateProps) -> Html {
             </header>
             { match (tab, &results) {
                 (LabTab::Run, _) => html! { <Beside state={state.clone()} /> },
-                (LabTab::Verdicts, Some(results)) => html! { <div key="verdicts" class="lab-sheet" tabindex="0">{ verdicts(dispatch, results, view.stage) }</div> },
+                (LabTab::Verdicts, Some(results)) => html! {
+                    <div key="verdicts" class="lab-sheet" tabindex="0">
+                        if results.percent.is_some() { <SlowCheckNotice key={state.lab_worker_generation()} /> }
+                        { verdicts(dispatch, results, view.stage) }
+                    </div>
+                },
                 _ => html! { <div key={view.stage.key()} class="lab-sheet" tabindex="0">{ reference(view.stage == Stage::Whole) }</div> },
             } }
         </section>

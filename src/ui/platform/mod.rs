@@ -7,6 +7,7 @@ pub mod dom;
 pub mod files;
 pub mod geometry;
 pub mod network;
+pub mod optimized_build;
 pub mod saved;
 pub mod storage;
 pub mod system;

@@ -4,6 +4,7 @@
 //! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
 //! the page reports it and keeps the run.
 
+use super::optimized_build;
 use crate::tools::{Reply, parse_reply, write_locale};
 use crate::worker::Runner;
 use gloo_events::EventListener;
@@ -66,8 +67,16 @@ struct State {
 }
 
 enum Backend {
-    Worker { worker: Worker, _listeners: [EventListener; 2] },
+    Worker { worker: Worker, runs_own_module: bool, _listeners: [EventListener; 2] },
     MainThread(Rc<Runner>),
+}
+
+impl Backend {
+    /// Whether an optimized module has arrived since the worker started.
+    fn has_faster_successor(&self) -> bool {
+        matches!(self, Backend::Worker { runs_own_module: true, .. })
+            && optimized_build::worker_start().is_some()
+    }
 }
 
 impl Drop for Backend {
@@ -81,6 +90,10 @@ impl Drop for Backend {
 impl Handle {
     fn submit(self: &Rc<Self>, requests: Requests) {
         let mut state = self.state.borrow_mut();
+        let is_busy = requests.pending.iter().any(|(id, _)| *id <= state.last_id);
+        if !is_busy && state.backend.as_ref().is_some_and(Backend::has_faster_successor) {
+            *state = State { last_id: state.last_id, ..State::default() };
+        }
         for (id, request) in requests.pending {
             if id > state.last_id {
                 state.queue.push(request);
@@ -100,8 +113,9 @@ impl Handle {
 
     fn spawn(self: &Rc<Self>) -> Option<Backend> {
         let worker = Worker::new("worker.js").ok()?;
-        let start = BINDINGS_URL.with(|url| js_sys::Array::of2(url, &wasm_bindgen::module()));
-        worker.post_message(&start).ok()?;
+        let own = BINDINGS_URL.with(|url| js_sys::Array::of2(url, &wasm_bindgen::module()));
+        let optimized = optimized_build::worker_start();
+        worker.post_message(optimized.as_ref().unwrap_or(&own)).ok()?;
         let on_message = self.callback(|handle, event: &Event| {
             handle.receive(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
         });
@@ -110,7 +124,7 @@ impl Handle {
             EventListener::new(&worker, "message", on_message),
             EventListener::new(&worker, "error", on_error),
         ];
-        Some(Backend::Worker { worker, _listeners: listeners })
+        Some(Backend::Worker { worker, runs_own_module: optimized.is_none(), _listeners: listeners })
     }
 
     fn main_thread(self: &Rc<Self>) -> Backend {
@@ -142,7 +156,7 @@ impl Handle {
     }
 
     fn receive(&self, text: &str) {
-        match parse_reply(text).expect("the worker is from the same build") {
+        match parse_reply(text).expect("the worker is from the same sources") {
             Reply::Ready(_) => {
                 self.state.borrow_mut().is_ready = true;
                 self.flush();

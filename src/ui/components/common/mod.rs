@@ -7,6 +7,7 @@ pub mod moves;
 pub mod offers;
 pub mod prose;
 pub mod qr;
+pub mod slow_check;
 pub mod source_editor;
 pub mod split_pane;
 pub mod words;

@@ -6,6 +6,7 @@ use crate::app::{LabAction, LabView, Location, Navigation, VerdictsView, stage_t
 use crate::protocol::script::Stage;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
 use crate::ui::components::common::split_pane::SplitPane;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
@@ -71,6 +72,7 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
                     { leaf("p", "lab-error", with_code(text)) }
                 } else if let Some(verdicts) = verdicts.as_ref().filter(|it| !it.is_outdated) {
                     <p data-passed={flag(verdicts.has_passed)} data-failed={flag(!verdicts.failures.is_empty())}>{ with_code(&verdicts.summary()) }</p>
+                    if verdicts.percent.is_some() { <SlowCheckNotice /> }
                 } else if view.warnings.is_empty() && (view.is_own || view.stage != Stage::Whole) {
                     { leaf("p", "quiet", with_code(&say(&format!("lab-stage-{}.supplied", view.stage.key()), &[]))) }
                 }

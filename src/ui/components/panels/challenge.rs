@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Location, Section};
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
@@ -48,6 +49,7 @@ pub fn challenge_panel(dispatch: &Dispatch, state: &AppState, view: &ChallengeVi
                 { act("challenge-restart", CheckAction::TakeUp(view.key)) }
                 <a class="button line small" href={Section::Challenges.address()}>{ Section::Challenges.title() }</a>
             </p>
+            if state.checker.is_searching() { <SlowCheckNotice /> }
         </section>
     }
 }

@@ -9,6 +9,7 @@ use crate::protocol::Setup;
 use crate::text::say;
 use crate::tools::SearchState;
 use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized, nothing};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -69,6 +70,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
             if checker.is_here() {
                 { leaf("p", "quiet", localized("verdict-here")) }
             }
+            if checker.is_searching() && !checker.is_preset() { <SlowCheckNotice /> }
             // The live region is always present, so that screen readers announce the verdict when it arrives.
             <div class="verdict" role="status">
                 if !checker.is_preset() { { status(dispatch, state) } }
@@ -101,6 +103,7 @@ fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                     { button("solid", localized("preset-run"), send(dispatch, Request::StandardCheck)) }
                 }
             </p>
+            if checker.is_searching() && checker.is_preset() { <SlowCheckNotice /> }
             <div class="preset-verdict" role="status">if checker.is_preset() { { status(dispatch, state) } }</div>
         </div>
     }
