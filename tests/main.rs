@@ -1,6 +1,6 @@
 //! The host tests, as one binary. Its folders mirror `src/`.
 
-mod common;
+use paxoscope_test_support as common;
 
 mod protocol;
 mod sim;

@@ -1,4 +1,4 @@
-# Runs the README's test command, and tests the library without the `full` feature.
+# Runs the README's test command, the lints and the browser suite, and tests the library without the `full` feature.
 name: Test
 
 on:

@@ -6,6 +6,9 @@
 //! `lab/` combines the searches to judge a student's code.
 
 mod ballots;
+#[cfg(feature = "cross-checks")]
+#[doc(hidden)]
+pub mod cross_checks;
 mod experiments;
 pub mod lab;
 pub(crate) mod logs;

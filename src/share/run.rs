@@ -81,7 +81,7 @@ impl Run {
                     let Some(parent) = number[parent.index()] else { continue };
                     events.push((parent, step.event.clone()));
                 }
-                _ => debug_assert!(events.is_empty(), "only the initial moment has no parent"),
+                _ => assert!(events.is_empty(), "only the initial moment has no parent"),
             }
             let count = u32::try_from(events.len()).expect("fewer than four billion moments");
             number[id.index()] = Some(MomentId(count));

@@ -13,12 +13,12 @@ fn check(source: &str, stage: Stage) -> LabReport {
 }
 
 /// Checks the cases with this grade. Without all seeds, it checks one in every `step`, because most take seconds.
-fn assert_cases_are(grade: Grade, step: usize) {
+fn assert_cases_are(grade: Grade, step: u8) {
     let cases = files(&["tests/cases/lab"], &[".rhai"]);
     let cases: Vec<_> =
         cases.iter().filter(|file| file.path.contains(&format!("/{}-", grade.key()))).collect();
     assert!(cases.len() >= 2);
-    for file in cases.into_iter().step_by(step.min(seeds::stride().into())) {
+    for file in seeds::one_in(step, cases) {
         assert_eq!(check(&file.text, Stage::Whole).grade(), Some(grade), "{}", file.path);
     }
 }

@@ -113,7 +113,7 @@ fn notice_is_absent_for_safe_settings() {
 #[test]
 fn every_unlisted_setting_is_found_flawed() {
     let listed = listed();
-    let unlisted = matrix().into_iter().filter(|pair| !listed.contains(pair)).step_by(seeds::stride().into());
+    let unlisted = seeds::cases(matrix().into_iter().filter(|pair| !listed.contains(pair)));
     let verdicts = unlisted.map(|(protocol, setting)| (is_flawed(&protocol, &setting), protocol, setting));
     let missed: Vec<_> = verdicts.filter(|(verdict, ..)| *verdict != Some(true)).collect();
     assert_eq!(missed, []);
@@ -131,7 +131,7 @@ fn listed_settings_pass_the_standard_check() {
 fn listed_settings_pass_a_random_sample() {
     for (protocol, setting) in listed() {
         let runs = seeds::count(if setting == USUAL { 100_000 } else { 10_000 });
-        assert_no_violation(&with(&protocol, &[&setting]).expect("a cluster"), 2, runs);
+        assert_no_violation(&with(&protocol, &[&setting]).expect("a cluster"), seeds::generator(2), runs);
     }
 }
 
@@ -145,10 +145,15 @@ fn combinations_of_safe_settings_pass_a_random_sample() {
             |setting: &&str| with(protocol, &[setting]).is_some_and(|it| erratum_notice(&it).is_none());
         let safe: Vec<&str> =
             listed.iter().filter(|it| it.0 == *protocol).map(|it| &*it.1).filter(is_correct).collect();
-        for _ in seeds::of(0..100) {
+        let sample = seeds::of(0..100);
+        // Every sample draws all combinations, so that they are the same ones as in the whole test.
+        for combination in 0..100 {
             let chosen: Vec<&str> = safe.iter().copied().filter(|_| rng.random_bool(0.4)).collect();
             if let Some(setup) = with(protocol, &chosen) {
-                assert_no_violation(&setup, rng.random_range(0..1_000), 1_500);
+                let seed = rng.random_range(0..1_000);
+                if sample.contains(&combination) {
+                    assert_no_violation(&setup, seed, 1_500);
+                }
             }
         }
     }
@@ -158,7 +163,11 @@ fn combinations_of_safe_settings_pass_a_random_sample() {
 /// timeouts.
 #[test]
 fn three_phase_commit_with_termination_passes_a_random_sample() {
-    assert_no_violation(&setup("three-phase-commit&termination=yes"), 2, seeds::count(400_000));
+    assert_no_violation(
+        &setup("three-phase-commit&termination=yes"),
+        seeds::generator(2),
+        seeds::count(400_000),
+    );
 }
 
 #[test]

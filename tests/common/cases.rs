@@ -10,6 +10,6 @@ pub fn setup(query: &str) -> Setup {
 
 /// Reads a file in `tests/cases`.
 pub fn case(name: &str) -> String {
-    let path = format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../cases/{name}", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }

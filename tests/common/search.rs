@@ -55,6 +55,24 @@ struct Path {
 /// The maximum number of states that a test may visit.
 const STATES_MAX: usize = 1_500_000;
 
+/// The length of the shortest known run to each state, by fingerprint.
+struct Costs(BTreeMap<u128, usize>);
+
+impl Costs {
+    fn of(&self, key: u128) -> usize {
+        self.0[&key]
+    }
+
+    /// Records a run to a state, and returns whether it is shorter than all earlier ones.
+    fn lower(&mut self, key: u128, cost: usize) -> bool {
+        let known = self.0.entry(key).or_insert(usize::MAX);
+        let is_shorter = cost < *known;
+        *known = cost.min(*known);
+        assert!(self.0.len() <= STATES_MAX, "too many states");
+        is_shorter
+    }
+}
+
 /// Searches for a state that satisfies `goal`. `moves` lists the transitions from a state, given the remaining budget.
 ///
 /// States that no goal can distinguish, now or later, are merged. See [`fingerprint`].
@@ -69,23 +87,21 @@ pub fn search<B: Clone + Hash>(
     goal: impl Fn(&World) -> bool,
 ) -> Found {
     let key = fingerprint(&start, &budget);
-    let mut costs = BTreeMap::from([(key, 0)]);
+    let mut costs = Costs(BTreeMap::from([(key, 0)]));
     let mut queue = VecDeque::from([Reached { world: start, budget, key, cost: 0, path: None }]);
     while let Some(Reached { world, budget, key, cost, path }) = queue.pop_front() {
-        if costs[&key] < cost {
+        if costs.of(key) < cost {
             continue;
         }
         if goal(&world) {
-            return Found { run: Some((cost, events_of(path.as_ref()))), states: costs.len() };
+            return Found { run: Some((cost, events_of(path.as_ref()))), states: costs.0.len() };
         }
         for Move { event, counts, left } in moves(&world, &budget) {
             let (next, _) = world.step(&event).unwrap_or_else(|error| panic!("{event:?}: {error:?}"));
             let (key, cost) = (fingerprint(&next, &left), cost + usize::from(counts));
-            if costs.get(&key).is_some_and(|&known| known <= cost) {
+            if !costs.lower(key, cost) {
                 continue;
             }
-            costs.insert(key, cost);
-            assert!(costs.len() <= STATES_MAX, "too many states");
             let path = Some(Rc::new(Path { event, before: path.clone() }));
             let reached = Reached { world: next, budget: left, key, cost, path };
             if counts {
@@ -95,7 +111,7 @@ pub fn search<B: Clone + Hash>(
             }
         }
     }
-    Found { run: None, states: costs.len() }
+    Found { run: None, states: costs.0.len() }
 }
 
 /// Like [`search`], without a budget. `moves` pairs each event with whether it counts as a step.
@@ -139,6 +155,12 @@ impl Hasher for ByteSink {
 /// below 10⁻²⁶.
 fn fingerprint<B: Hash>(world: &World, budget: &B) -> u128 {
     let mut sink = ByteSink(Vec::with_capacity(2_000));
+    budget.hash(&mut sink);
+    finish_fingerprint(sink, world)
+}
+
+/// This part is not generic, so it is compiled here, with optimization, and not in the calling test.
+fn finish_fingerprint(mut sink: ByteSink, world: &World) -> u128 {
     for id in world.setup().nodes() {
         match world.node(id) {
             // The replies that a client has received do not affect its behaviour, and the ledger records their effect.
@@ -162,7 +184,7 @@ fn fingerprint<B: Hash>(world: &World, budget: &B) -> u128 {
     let learned: Vec<_> =
         ledger.learned.iter().map(|learning| (learning.node, &learning.value, learning.was_chosen)).collect();
     let seen = ledger.seen.as_ref().map(|sight| &sight.state);
-    (&ledger.acceptances, chosen, learned, seen, ledger.contradiction.is_some(), budget).hash(&mut sink);
+    (&ledger.acceptances, chosen, learned, seen, ledger.contradiction.is_some()).hash(&mut sink);
     let half = |seed| u128::from(FixedState::with_seed(seed).hash_one(&sink.0));
     half(0) << 64 | half(1)
 }

@@ -3,6 +3,11 @@
 use std::fs;
 use std::path::Path;
 
+/// Returns the repository's root.
+pub fn repository() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this package is in tests/common")
+}
+
 /// A file in the repository.
 pub struct File {
     /// The path from the repository's root, separated by `/`.
@@ -23,7 +28,7 @@ pub fn files(paths: &[&str], suffixes: &[&str]) -> Vec<File> {
 }
 
 fn collect(relative: &str, suffixes: &[&str], files: &mut Vec<File>) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(relative);
+    let path = repository().join(relative);
     if let Ok(entries) = fs::read_dir(&path)
         && !relative.ends_with("node_modules")
     {

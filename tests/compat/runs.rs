@@ -42,7 +42,7 @@ fn load(arguments: &[String]) -> History {
         Some(("lesson", address)) => return lesson_at(address),
         Some(("sandbox", query)) => return sandbox(query, option("--seed"), option("--steps").unwrap_or(40)),
         _ if source.starts_with('#') => source.clone(),
-        _ => std::fs::read_to_string(Path::new("tests/compat").join(source)).expect(source),
+        _ => std::fs::read_to_string(Path::new("compat").join(source)).expect(source),
     };
     read_run(&text).expect(source).history().expect(source)
 }

@@ -303,7 +303,7 @@ fn parse_and_play(source: &str) {
 fn lesson_with_a_missing_line_does_not_panic() {
     for (_, source) in BUILT_IN {
         let lines: Vec<&str> = source.lines().collect();
-        for skipped in (0..lines.len()).step_by(seeds::stride().into()) {
+        for skipped in seeds::cases(0..lines.len()) {
             parse_and_play(&[&lines[..skipped], &lines[skipped + 1..]].concat().join("\n"));
         }
     }
@@ -313,7 +313,7 @@ fn lesson_with_a_missing_line_does_not_panic() {
 fn truncated_lesson_does_not_panic() {
     for (_, source) in BUILT_IN {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
-        ends.step_by(seeds::stride().into()).for_each(|end| parse_and_play(&source[..end]));
+        seeds::cases(ends).for_each(|end| parse_and_play(&source[..end]));
         parse_and_play(&source.replace('\n', "\r\n"));
         parse_and_play(&source.replace(' ', "\t"));
     }

@@ -306,7 +306,7 @@ fn pictures_match_golden_files() {
         ("diagram.tex", whole(&history), Form::Tikz, Theme::Light),
         ("diagram.mmd", whole(&history), Form::Mermaid, Theme::Light),
     ] {
-        let path = format!("{}/tests/picture/golden/{file}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/picture/golden/{file}", env!("CARGO_MANIFEST_DIR"));
         // The golden files omit the embedded fonts, which never vary.
         let found = picture(&history, motif, form, theme).replace(FONTS, "");
         if std::env::var_os("UPDATE_GOLDENS").is_some() {

@@ -1,8 +1,7 @@
 //! Tidiness rules for the source tree. Clippy checks the length of functions.
 
-use crate::common::source::{File, code_and_literals, files, literals};
+use crate::common::source::{File, code_and_literals, files, literals, repository};
 use pulldown_cmark::{Event, Parser, Tag};
-use std::path::Path;
 
 fn rust() -> Vec<File> {
     files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
@@ -56,7 +55,7 @@ fn no_todo_or_debug_markers_remain() {
 fn links_in_the_manual_lead_to_files() {
     let mut violations = Vec::new();
     for file in files(&["README.md", "ARCHITECTURE.md", "docs"], &[".md"]) {
-        let page = Path::new(env!("CARGO_MANIFEST_DIR")).join(&file.path);
+        let page = repository().join(&file.path);
         for event in Parser::new(&file.text) {
             if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event
                 && let Some(target) =

@@ -15,13 +15,13 @@ use paxoscope::text::{
 use paxoscope::tools::{Reply, WorkerRequest, begin, parse_reply, write_locale, write_request};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// The messages of a language by file, key and deck variant, each with the names of its arguments.
 type Messages = BTreeMap<String, BTreeSet<String>>;
 
 fn folder(tag: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("static").join("text").join(tag)
+    crate::common::source::repository().join("static").join("text").join(tag)
 }
 
 fn messages(tag: &str) -> Messages {

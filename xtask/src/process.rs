@@ -2,10 +2,9 @@
 
 use std::env;
 use std::ffi::OsStr;
-use std::fs::File;
-use std::io::{BufRead, BufReader, Read, Seek as _};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, ExitCode, ExitStatus, Stdio};
 
 use anyhow::{Context, Result, bail};
 
@@ -35,27 +34,40 @@ fn show(output: impl Read, mut on_line: impl FnMut(&str)) {
     }
 }
 
-/// A running command whose output is kept for later.
-pub struct Background {
-    shown: String,
-    program: Child,
-    output: File,
+/// How a build shares the machine and the terminal.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Priority {
+    Foreground,
+    /// It uses only idle cores, and shows no progress.
+    Background,
 }
 
-impl Background {
-    pub fn start(command: &mut Command) -> Result<Self> {
-        let (shown, output) = (shown(command), tempfile::tempfile()?);
-        let program = command.stdout(output.try_clone()?).stderr(output.try_clone()?).spawn();
-        Ok(Background { program: program.with_context(|| format!("cannot start `{shown}`"))?, shown, output })
-    }
+/// Makes a command yield the processor to other programs, on systems that have `nice`.
+pub fn with_low_priority(command: Command) -> Command {
+    let Some(nice) = on_path("nice").filter(|_| cfg!(unix)) else { return command };
+    let mut wrapper = Command::new(nice);
+    wrapper.args(["-n", "19"]).arg(command.get_program()).args(command.get_args());
+    wrapper.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    wrapper.current_dir(command.get_current_dir().unwrap_or(Path::new(".")));
+    wrapper
+}
 
-    /// Waits for the command, and then behaves like [`run_with_lines`].
-    pub fn finish(mut self, on_line: impl FnMut(&str)) -> Result<()> {
-        let status = self.program.wait()?;
-        self.output.rewind()?;
-        show(&self.output, on_line);
-        succeeded(&self.shown, status)
-    }
+/// Lets a command take this program's place. On Unix it replaces the process, so that signals reach it.
+pub fn hand_over(command: &mut Command) -> Result<ExitCode> {
+    #[cfg(unix)]
+    let status: io::Result<ExitStatus> = Err(std::os::unix::process::CommandExt::exec(command));
+    #[cfg(not(unix))]
+    let status: io::Result<ExitStatus> = command.status();
+    let status = status.with_context(|| format!("cannot start `{}`", shown(command)))?;
+    Ok(status.code().and_then(|code| u8::try_from(code).ok()).map_or(ExitCode::FAILURE, ExitCode::from))
+}
+
+/// Prints a program's error, if it has one, and returns its exit code.
+pub fn report(result: Result<ExitCode>) -> ExitCode {
+    result.unwrap_or_else(|error| {
+        eprintln!("\nerror: {error:#}");
+        ExitCode::FAILURE
+    })
 }
 
 fn succeeded(shown: &str, status: ExitStatus) -> Result<()> {

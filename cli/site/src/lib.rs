@@ -7,13 +7,16 @@ mod course;
 #[cfg(any(feature = "build", test))]
 mod function_order;
 mod live_reload;
+#[cfg(feature = "build")]
+mod module;
 mod offline;
+mod optimized_build;
 #[cfg(feature = "serve")]
 mod relay;
-#[cfg(feature = "serve")]
+#[cfg(feature = "preview")]
 pub mod serve;
 mod single_file;
-#[cfg(feature = "serve")]
+#[cfg(feature = "preview")]
 mod watch;
 
 use anyhow::{Context, Result, ensure};
@@ -26,6 +29,8 @@ use std::path::Path;
 
 pub use articles::is_article;
 pub use course::picture_name;
+#[doc(hidden)]
+pub use optimized_build::OptimizedBuild;
 pub use single_file::has_single_file;
 
 /// The name of the page as a single file.

@@ -5,16 +5,29 @@ use anyhow::Result;
 
 const SCRIPT: &str = include_str!("../../../static/reload.js");
 
+/// The file that names the server's current build.
+pub(super) const BUILD_FILE: &str = "build.txt";
+
 impl Site {
     /// Adds a script that polls the server for the build's digest, and reloads the page when it changes.
-    pub fn with_live_reload(mut self) -> Result<Self> {
+    pub fn with_live_reload(self) -> Result<Self> {
         let build = digest(self.digests().to_string().as_bytes());
-        let tag = format!("<script type=\"module\" src=\"reload.js?build={build}\"></script>\n</head>");
+        self.reloading_after(&build)
+    }
+
+    /// Makes the page reload once the server has a build with another name.
+    pub(super) fn reloading_after(mut self, build: &str) -> Result<Self> {
+        self.link_script(&format!("reload.js?build={build}"))?;
+        self.insert("reload.js", SCRIPT);
+        self.insert(BUILD_FILE, build);
+        Ok(self)
+    }
+
+    pub(super) fn link_script(&mut self, address: &str) -> Result<()> {
+        let tag = format!("<script type=\"module\" src=\"{address}\"></script>\n</head>");
         let index = self.text(INDEX)?.replacen("</head>", &tag, 1);
         self.insert(INDEX, index);
-        self.insert("reload.js", SCRIPT);
-        self.insert("build.txt", build);
-        Ok(self)
+        Ok(())
     }
 }
 

@@ -3,6 +3,8 @@
 //! The verdict is that of the general protocol, in which leaders are separate from the acceptors and may propose any
 //! command for a slot without a report. Servers that lead are more restricted, so a run for them is a bonus.
 
+#[cfg(feature = "cross-checks")]
+pub(crate) mod cross_checks;
 mod parse;
 pub(crate) mod player;
 mod problems;

@@ -4,6 +4,8 @@
 //! allow. It recognises visited states by 64-bit fingerprints ([`world_fingerprint`](crate::sim::world_fingerprint)). A
 //! fingerprint is a sum over a state's parts; it omits message ids, times and ledger details that no property uses.
 
+#[cfg(feature = "cross-checks")]
+pub(crate) mod cross_checks;
 pub(crate) mod abstraction;
 mod bounds;
 pub(crate) mod canonical;

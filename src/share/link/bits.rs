@@ -35,7 +35,7 @@ impl BitWriter {
 
     /// Writes a number below `bound`, in the fewest bits that fit every such number. A bound of 1 takes no bits.
     pub fn below(&mut self, number: usize, bound: usize) {
-        debug_assert!(number < bound, "{number} is below {bound}");
+        assert!(number < bound, "{number} is below {bound}");
         self.bits(number as u64, width(bound));
     }
 

@@ -50,7 +50,7 @@ impl Session {
     /// Checks that the page has no accessibility violations. Waits for animations first, because contrast cannot be
     /// measured while colours fade.
     pub async fn check_accessibility(&self, label: &str) -> Result<()> {
-        // `cargo xtask test` sets this if npm is missing, and reports the checks as skipped.
+        // The main journeys of `cargo xtask test` need no npm. CI repeats them with these checks.
         if std::env::var_os("PAXOSCOPE_AXE").is_some_and(|path| path == "none") {
             return Ok(());
         }

@@ -29,7 +29,7 @@ fn faulty_schedule(seed: u64) -> RandomSchedule {
 fn play(settings: &str, seeds: u64, steps: u32) -> usize {
     let start = cluster(settings);
     let mut decided = 0;
-    for seed in 0..seeds {
+    for seed in seeds::of(0..seeds) {
         let mut world = start.clone();
         let schedule = faulty_schedule(seed);
         for step in 0..steps {
@@ -56,8 +56,8 @@ fn force_election(world: &World, salt: u64) -> Option<Event> {
 
 #[track_caller]
 fn assert_safe(settings: &str, seeds: u64, steps: u32) {
-    let seeds = seeds::count(seeds);
     let decided = play(settings, seeds, steps);
+    let seeds = seeds::count(seeds);
     let least = usize::try_from(seeds).expect("the value fits") / 2;
     assert!(decided >= least, "{settings}: only {decided} slots in {seeds} runs");
 }

@@ -101,7 +101,7 @@ fn play(common: &str, storage: &[&str], seeds: u64, steps: u32) -> (usize, usize
     let (mut decided, mut answered, mut runs) = (0, 0, 0);
     // Derive the seeds from the settings, so that each test uses different ones.
     let first: u64 = common.bytes().map(u64::from).sum::<u64>() * 1_000_000;
-    for seed in first..first + seeds {
+    for seed in seeds::of(first..first + seeds) {
         let mut rng = Rng::new(seed);
         let settings = random_settings(common, storage, &mut rng);
         let schedule = random_schedule(seed, &mut rng);
@@ -132,8 +132,8 @@ fn play(common: &str, storage: &[&str], seeds: u64, steps: u32) -> (usize, usize
 /// Asserts that no run violates safety, and that enough runs make progress.
 #[track_caller]
 fn assert_safe(common: &str, storage: &[&str], seeds: u64, steps: u32) {
-    let seeds = seeds::count(seeds);
     let (decided, answered, runs) = play(common, storage, seeds, steps);
+    let seeds = seeds::count(seeds);
     assert!(runs * 2 > seeds, "{common}: only {runs} of {seeds} runs decided a slot");
     assert!(decided as u64 > seeds && answered as u64 > seeds / 2, "{common}: {decided}, {answered}");
 }

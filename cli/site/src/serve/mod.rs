@@ -1,46 +1,24 @@
 //! Serves a page from memory: on the loopback interface, or with `--class` to a whole hall.
 
-mod addresses;
+#[cfg(feature = "serve")]
+mod class;
 mod connections;
 mod files;
+mod options;
 
 use super::Site;
-use crate::relay::{self, Secret};
 use crate::watch::{Method, watch};
-use addresses::{Addresses, PublicUrl};
-use anyhow::{Context, Result};
+use anyhow::Result;
 use axum::Router;
 use axum::http::{HeaderMap, Uri};
 use axum::routing::get;
 use files::Files;
 use std::io::{Write as _, stdout};
-use std::net::{IpAddr, Ipv4Addr, TcpListener};
+use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
-/// The options of `serve`.
-#[derive(Debug, clap::Args)]
-#[group(skip)]
-pub struct Options {
-    /// The port; 0 picks a free one
-    #[arg(long, default_value_t = 8080)]
-    port: u16,
-    /// Do not open the browser
-    #[arg(long)]
-    no_open: bool,
-    /// Look for changed files twice a second; use this in a network folder
-    #[arg(long)]
-    poll: bool,
-    /// Let students vote from their phones; this opens the server to the network
-    #[arg(long)]
-    class: bool,
-    /// With --class: the IP address to listen on [default: 0.0.0.0]
-    #[arg(long, value_name = "IP", requires = "class", value_parser = addresses::parse_host)]
-    host: Option<IpAddr>,
-    /// With --class: the address of a proxy that forwards to this server
-    #[arg(long, value_name = "URL", requires = "class")]
-    public_url: Option<PublicUrl>,
-}
+pub use options::Options;
 
 /// A server whose page can be replaced while it runs.
 pub struct Server {
@@ -51,9 +29,14 @@ pub struct Server {
     class: Option<Class>,
 }
 
+/// What `--class` adds to a server.
 struct Class {
-    key: Secret,
-    addresses: Addresses,
+    /// The page's address on this computer.
+    local: String,
+    lecturer_link: String,
+    instructions: String,
+    /// Makes a relay that has no rooms yet.
+    new_relay: Box<dyn Fn() -> Router + Send + Sync>,
 }
 
 impl Server {
@@ -62,10 +45,10 @@ impl Server {
         let default_host = if options.class { Ipv4Addr::UNSPECIFIED } else { Ipv4Addr::LOCALHOST };
         let listener = connections::listen(options.host.unwrap_or(default_host.into()), options.port)?;
         let class = if options.class {
-            let addresses = Addresses::new(listener.local_addr()?, options.public_url.as_ref(), || {
-                local_ip_address::local_ip().ok()
-            });
-            Some(Class { key: Secret::random().context("cannot make the lecturer's key")?, addresses })
+            cfg_select! {
+                feature = "serve" => Some(class::start(listener.local_addr()?, options.public_url.as_ref())?),
+                _ => anyhow::bail!("this build has no relay for --class"),
+            }
         } else {
             None
         };
@@ -101,14 +84,14 @@ impl Server {
     /// Serves until the process ends.
     pub fn run(&self) -> Result<()> {
         let url = match &self.class {
-            Some(class) => class.addresses.local.clone(),
+            Some(class) => class.local.clone(),
             None => format!("http://{}/", self.listener.local_addr()?),
         };
         writeln!(stdout(), "Paxoscope is at {url} (press Ctrl+C to stop)").ok();
         if let Some(class) = &self.class {
-            write!(stdout(), "{}", class.addresses.instructions(&class.key)).ok();
+            write!(stdout(), "{}", class.instructions).ok();
         }
-        let url = self.class.as_ref().map_or(url, |class| class.addresses.lecturer(&class.key));
+        let url = self.class.as_ref().map_or(url, |class| class.lecturer_link.clone());
         if self.opens_browser && open::that_detached(&url).is_err() {
             writeln!(stdout(), "Open that address in your browser.").ok();
         }
@@ -122,10 +105,7 @@ impl Server {
         let handler = move |uri: Uri, headers: HeaderMap| {
             std::future::ready(files.lock().expect("no holder panics").respond(&uri, &headers))
         };
-        let routes = self
-            .class
-            .as_ref()
-            .map_or_else(Router::new, |class| relay::routes(class.key.clone(), &class.addresses.join()));
+        let routes = self.class.as_ref().map_or_else(Router::new, |class| (class.new_relay)());
         let listener = tokio::net::TcpListener::from_std(self.listener.try_clone()?)?;
         connections::serve(listener, routes.fallback(get(handler))).await
     }
@@ -133,6 +113,6 @@ impl Server {
     /// The lecturer's link, with `--class`.
     #[doc(hidden)]
     pub fn lecturer_link(&self) -> Option<String> {
-        self.class.as_ref().map(|class| class.addresses.lecturer(&class.key))
+        self.class.as_ref().map(|class| class.lecturer_link.clone())
     }
 }

@@ -18,8 +18,8 @@
 //! A transaction costs as many steps as it contains, and states are expanded in order of that distance (Dijkstra's
 //! algorithm with a bucket queue). Goals about progress depend on the messages in flight and are not supported.
 
-#[cfg(test)]
-mod tests;
+#[cfg(feature = "cross-checks")]
+pub(crate) mod cross_checks;
 mod transactions;
 
 use super::bounds::{Bounds, Spent};

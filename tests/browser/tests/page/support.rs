@@ -1,6 +1,7 @@
 //! Helpers for driving the page, and the checks that run after every test.
 
 use std::ops::Deref;
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -60,6 +61,15 @@ pub async fn visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> 
 /// another origin.
 pub async fn first_visit(route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
     run_visit(PageServer::start().await?, Session::start().await?, route, act).await
+}
+
+/// Like [`first_visit`], for the page in another folder.
+pub async fn visit_folder(
+    folder: &Path,
+    route: &str,
+    act: impl AsyncFnOnce(&Visit) -> Result<()>,
+) -> Result<()> {
+    run_visit(PageServer::serve(folder).await?, Session::start().await?, route, act).await
 }
 
 async fn run_visit(

@@ -2,6 +2,8 @@
 //!
 //! A leader appends no no-op, an `AppendEntries` call carries any number of entries, and later terms may have passed.
 
+#[cfg(feature = "cross-checks")]
+pub(crate) mod cross_checks;
 #[cfg(any(test, feature = "ui"))]
 mod problems;
 mod reasons;

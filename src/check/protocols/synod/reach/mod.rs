@@ -1,5 +1,7 @@
 //! "Can this state happen?": whether single-decree Paxos can leave the acceptors with given last votes.
 
+#[cfg(feature = "cross-checks")]
+pub(crate) mod cross_checks;
 mod problems;
 pub(crate) mod parse;
 pub(crate) mod search;

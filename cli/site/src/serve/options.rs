@@ -1,0 +1,71 @@
+//! The server's command-line options.
+
+use axum::http::Uri;
+use std::fmt;
+use std::net::{AddrParseError, IpAddr, Ipv4Addr};
+use std::str::FromStr;
+
+/// The options of `serve`.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub struct Options {
+    /// The port; 0 picks a free one
+    #[arg(long, default_value_t = 8080)]
+    pub(super) port: u16,
+    /// Do not open the browser
+    #[arg(long)]
+    pub(super) no_open: bool,
+    /// Look for changed files twice a second; use this in a network folder
+    #[arg(long)]
+    pub(super) poll: bool,
+    /// Let students vote from their phones; this opens the server to the network
+    #[arg(long)]
+    pub(super) class: bool,
+    /// With --class: the IP address to listen on [default: 0.0.0.0]
+    #[arg(long, value_name = "IP", requires = "class", value_parser = parse_host)]
+    pub(super) host: Option<IpAddr>,
+    /// With --class: the address of a proxy that forwards to this server
+    #[arg(long, value_name = "URL", requires = "class")]
+    pub(super) public_url: Option<PublicUrl>,
+}
+
+/// The value of `--public-url`. It ends with a slash.
+#[derive(Clone, Debug)]
+pub struct PublicUrl(String);
+
+impl FromStr for PublicUrl {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let uri = text.parse::<Uri>().ok().filter(|uri| uri.host().is_some_and(|host| !host.is_empty()));
+        match uri.as_ref().and_then(Uri::scheme_str) {
+            _ if text.contains(['?', '#']) => Err("the address cannot contain ? or #"),
+            Some("http" | "https") => Ok(PublicUrl(format!("{}/", text.trim_end_matches('/')))),
+            _ => Err("expected an address such as https://example.edu/paxos/"),
+        }
+    }
+}
+
+impl fmt::Display for PublicUrl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+fn parse_host(text: &str) -> Result<IpAddr, AddrParseError> {
+    if text == "localhost" { Ok(Ipv4Addr::LOCALHOST.into()) } else { text.parse() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn public_url_must_be_a_plain_web_address() {
+        for text in
+            ["example.edu/paxos", "example.edu", "ftp://example.edu", "https://", "https://example.edu/#/"]
+        {
+            assert!(text.parse::<PublicUrl>().is_err(), "{text}");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Keeps the served page up to date. The quick build is served at once, and the optimized one follows in the background.
+
+use anyhow::Result;
+use paxoscope_site::OptimizedBuild;
+use paxoscope_site::build::{Module, Profile};
+use paxoscope_site::serve::Server;
+use std::sync::Arc;
+use std::sync::mpsc::{self, Sender};
+use std::thread;
+use xtask::compile;
+use xtask::process::Priority;
+use xtask::workspace::Workspace;
+
+/// The builds that are made of each version of the sources.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Builds {
+    Quick,
+    QuickThenOptimized,
+    Optimized,
+}
+
+enum Event {
+    SourcesChanged,
+    /// The background build has ended. It was started for the sources of the module `quick`.
+    Optimized {
+        quick: Arc<Module>,
+        result: Result<Module>,
+    },
+}
+
+pub struct Preview {
+    workspace: Workspace,
+    server: Arc<Server>,
+    builds: Builds,
+    events: Sender<Event>,
+    /// The module that is served first.
+    module: Arc<Module>,
+    optimized: OptimizedBuild<Module>,
+    is_optimizing: bool,
+}
+
+impl Preview {
+    /// Builds and shows the page. Returns the function to call when a source file changes.
+    pub fn start(workspace: Workspace, server: Arc<Server>, builds: Builds) -> Result<impl Fn()> {
+        println!("Preparing the page. That takes seconds, or a few minutes if much of it must be compiled.");
+        let module = Arc::new(builds.first_module(&workspace)?);
+        let (events, inbox) = mpsc::channel();
+        let mut preview = Preview {
+            workspace,
+            server,
+            builds,
+            events: events.clone(),
+            module,
+            optimized: builds.initial_status(),
+            is_optimizing: false,
+        };
+        preview.show()?;
+        preview.optimize_if_needed();
+        thread::spawn(move || inbox.into_iter().for_each(|event| preview.handle(event)));
+        Ok(move || drop(events.send(Event::SourcesChanged)))
+    }
+
+    fn handle(&mut self, event: Event) {
+        let result = match event {
+            Event::SourcesChanged => self.rebuild(),
+            Event::Optimized { quick, result } => self.finish_optimizing(&quick, result),
+        };
+        match result {
+            Ok(()) => self.optimize_if_needed(),
+            Err(error) => eprintln!("error: {error:#}; still serving the previous build"),
+        }
+    }
+
+    fn rebuild(&mut self) -> Result<()> {
+        let module = self.builds.first_module(&self.workspace)?;
+        // Editing a style sheet or a script leaves both modules valid.
+        if module != *self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
+            self.module = Arc::new(module);
+            self.optimized = self.builds.initial_status();
+        }
+        self.show()?;
+        println!("Rebuilt.");
+        Ok(())
+    }
+
+    fn optimize_if_needed(&mut self) {
+        if self.is_optimizing || !matches!(self.optimized, OptimizedBuild::Pending) {
+            return;
+        }
+        println!(
+            "Optimizing the page in the background, which takes up to 10 minutes on two cores.\n\
+             Everything works meanwhile, but the model checker and the lab are slower."
+        );
+        self.is_optimizing = true;
+        let workspace = self.workspace.clone();
+        let quick = Arc::clone(&self.module);
+        let events = self.events.clone();
+        thread::spawn(move || {
+            let result = build_module(&workspace, Profile::Web, Priority::Background);
+            events.send(Event::Optimized { quick, result }).ok();
+        });
+    }
+
+    fn finish_optimizing(&mut self, quick: &Arc<Module>, result: Result<Module>) -> Result<()> {
+        self.is_optimizing = false;
+        // A page and its workers must come from the same sources.
+        if !Arc::ptr_eq(quick, &self.module) {
+            return Ok(());
+        }
+        self.optimized = match result {
+            Ok(module) => {
+                println!("The optimized page is ready. New checks use it, without a reload.");
+                OptimizedBuild::Ready(module)
+            }
+            Err(error) => {
+                eprintln!("warning: the optimized build failed, so checks stay slow: {error:#}");
+                OptimizedBuild::Unavailable
+            }
+        };
+        self.show()
+    }
+
+    fn show(&self) -> Result<()> {
+        let root = &self.workspace.root;
+        let page = self.module.site(root)?;
+        if self.builds == Builds::Optimized {
+            return self.server.show(page.with_live_reload()?);
+        }
+        let optimized = match &self.optimized {
+            OptimizedBuild::Pending => OptimizedBuild::Pending,
+            OptimizedBuild::Ready(module) => OptimizedBuild::Ready(module.site(root)?),
+            OptimizedBuild::Unavailable => OptimizedBuild::Unavailable,
+        };
+        self.server.show(page.with_optimized_build(optimized)?)
+    }
+}
+
+impl Builds {
+    fn first_module(self, workspace: &Workspace) -> Result<Module> {
+        let profile = if self == Builds::Optimized { Profile::Web } else { Profile::Quick };
+        build_module(workspace, profile, Priority::Foreground)
+    }
+
+    fn initial_status(self) -> OptimizedBuild<Module> {
+        if self == Builds::QuickThenOptimized { OptimizedBuild::Pending } else { OptimizedBuild::Unavailable }
+    }
+}
+
+fn build_module(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<Module> {
+    Module::bind(&compile::page(workspace, profile, priority)?, profile)
+}

@@ -1,0 +1,110 @@
+//! `cargo xtask bench [NAME]`: the measurements behind docs/performance.md.
+
+mod chromium;
+mod class;
+mod contest;
+mod grade;
+
+use std::io::Write as _;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::Result;
+use clap::ValueEnum;
+
+use crate::arguments::Bench;
+use crate::browsers::Browser;
+use crate::page;
+use crate::process;
+use crate::release::build_command;
+use crate::workspace::Workspace;
+
+/// A measurement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Subject {
+    /// The page's download size
+    Size,
+    /// Events per second with five acceptors and two proposers
+    Simulator,
+    /// Steps per second for 3,000 requests from three clients
+    MultiPaxos,
+    /// Time and memory for 10,000 and 100,000 steps
+    LongRuns,
+    /// Every protocol's preset, with and without reduction
+    Presets,
+    /// The random search: runs per second, and the time to find each known bug
+    Random,
+    /// The page in Chromium
+    Page,
+    /// The relay of `serve --class`, with 1,000 simulated phones
+    Class,
+    /// `paxoscope grade` on 200 submissions with code
+    Grade,
+    /// The search against Stateright and TLC; updates docs/performance.md
+    Check,
+}
+
+/// Runs the named measurement, or all except `check`.
+pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
+    let page = || page::given_or_built(workspace, options.page.as_deref());
+    let is_wanted =
+        |subject: &&Subject| options.subject.map_or(**subject != Subject::Check, |it| it == **subject);
+    for subject in Subject::value_variants().iter().filter(is_wanted) {
+        println!("\n── {subject:?}");
+        match subject {
+            Subject::Size => page_size(&page()?),
+            Subject::Simulator => simulator(workspace),
+            Subject::MultiPaxos => multi_paxos(workspace),
+            Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
+            Subject::Presets => process::run(&mut example(workspace, "presets")),
+            Subject::Random => process::run(&mut example(workspace, "random_search")),
+            Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
+            Subject::Class => class::measure(&build_command(workspace, &page()?)?),
+            Subject::Grade => grade::measure(workspace, &build_command(workspace, &page()?)?),
+            Subject::Check => contest::measure(workspace),
+        }?;
+    }
+    Ok(())
+}
+
+fn page_size(page: &Path) -> Result<()> {
+    let site = paxoscope_site::Site::read(page)?;
+    println!("{} bytes gzipped", site.gzipped_size());
+    Ok(())
+}
+
+/// Runs three times per fault profile, so that background load shows as an outlier.
+fn simulator(workspace: &Workspace) -> Result<()> {
+    for fault_profile in ["stormy", "calm"] {
+        for _ in 0..3 {
+            let mut command = example(workspace, "events_per_second");
+            command.arg(fault_profile);
+            print!("{fault_profile}: ");
+            std::io::stdout().flush()?;
+            process::run(&mut command)?;
+        }
+    }
+    Ok(())
+}
+
+/// Runs three times, as for the simulator.
+fn multi_paxos(workspace: &Workspace) -> Result<()> {
+    for _ in 0..3 {
+        process::run(&mut example(workspace, "multi_paxos"))?;
+    }
+    Ok(())
+}
+
+/// Returns the command that runs an example in the release profile, without the page's features.
+fn example(workspace: &Workspace, name: &str) -> Command {
+    let mut command =
+        workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope", "--no-default-features"]);
+    command.args(["--example", name, "--"]);
+    command
+}
+
+fn page_in_chromium(workspace: &Workspace, page: &Path, row: Option<&str>) -> Result<()> {
+    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser-tools", "--bin", "bench", "--"]);
+    command.args(row);
+    process::run(command.envs(Browser::Chromium.environment(workspace)?).env("PAXOSCOPE_DIST", page))
+}

@@ -1,0 +1,92 @@
+//! Builds the page and takes pictures of it.
+
+use crate::arguments::{Animation, Dist, Shots};
+use crate::browsers::Browser;
+use crate::compile;
+use crate::process::{Priority, run};
+use crate::workspace::Workspace;
+use anyhow::{Result, bail};
+use paxoscope_site::Site;
+use paxoscope_site::build::{Module, Profile};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+/// `cargo xtask dist`.
+pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
+    let folder = options.page.clone().unwrap_or_else(|| workspace.root.join("dist"));
+    if options.page.is_none() {
+        let page = tempfile::tempdir()?;
+        build(workspace, options.build.profile(), Priority::Foreground)?.write(page.path())?;
+        add_articles(workspace.cli("dev"), page.path(), &folder)?;
+    }
+    let site = Site::read(&given_or_built(workspace, Some(&folder))?)?;
+    if options.single_file {
+        site.write_single_file(&folder)?;
+    }
+    println!("The page is in {} ({} KB gzipped).", folder.display(), site.gzipped_size() / 1000);
+    Ok(())
+}
+
+pub fn build(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<Site> {
+    let compiled = compile::page(workspace, profile, priority)?;
+    Module::bind(&compiled, profile)?.site(&workspace.root)
+}
+
+/// Builds the page for tests, screenshots and benchmarks, and returns its folder.
+pub fn build_for_browsers(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
+    let (site, folder) = (build(workspace, profile, Priority::Foreground)?, browsers_folder(workspace));
+    std::fs::remove_dir_all(&folder).ok();
+    site.write(&folder)?;
+    site.write_single_file(&folder)?;
+    Ok(folder)
+}
+
+/// Writes a page with its reading edition to `out`. That takes the `paxoscope` command, which can play lessons.
+pub fn add_articles(mut paxoscope: Command, page: &Path, out: &Path) -> Result<()> {
+    run(paxoscope.arg("dist").arg(out).arg("--page").arg(page).stdout(Stdio::null()))
+}
+
+/// The output folder of [`build_for_browsers`].
+pub fn browsers_folder(workspace: &Workspace) -> PathBuf {
+    workspace.target.join("page")
+}
+
+/// The folder in which the tests keep the page that `cargo xtask serve` starts with.
+pub fn quick_folder(workspace: &Workspace) -> PathBuf {
+    workspace.target.join("quick-page")
+}
+
+/// `cargo xtask shots`.
+pub fn shots(workspace: &Workspace, options: &Shots) -> Result<()> {
+    let mut command = camera(workspace, "shots", options.page.as_deref(), &options.out)?;
+    run(command.args(&options.screens).args(&options.more_screens))
+}
+
+/// `cargo xtask animation`.
+pub fn animation(workspace: &Workspace, options: &Animation) -> Result<()> {
+    run(&mut camera(workspace, "animation", options.page.as_deref(), &options.out)?)
+}
+
+/// Returns the command for a program that opens the page in Chromium and writes pictures to `out`.
+fn camera(workspace: &Workspace, program: &str, page: Option<&Path>, out: &Path) -> Result<Command> {
+    let page = given_or_built(workspace, page)?;
+    let mut command = workspace.cargo(&["run", "-p", "paxoscope-browser-tools", "--bin", program, "--"]);
+    command
+        .arg(std::path::absolute(out)?)
+        .envs(Browser::Chromium.environment(workspace)?)
+        .env("PAXOSCOPE_DIST", page);
+    Ok(command)
+}
+
+/// Returns the given page folder, or else builds the page and returns its folder.
+pub fn given_or_built(workspace: &Workspace, given: Option<&Path>) -> Result<PathBuf> {
+    match given {
+        None => {
+            let folder = build_for_browsers(workspace, Profile::Web)?;
+            add_articles(workspace.cli("dev"), &folder, &folder)?;
+            Ok(folder)
+        }
+        Some(folder) if folder.join("index.html").is_file() => Ok(std::path::absolute(folder)?),
+        Some(folder) => bail!("{} contains no index.html", folder.display()),
+    }
+}

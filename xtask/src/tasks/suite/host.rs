@@ -1,0 +1,103 @@
+//! The tests that run natively, and how Cargo builds them.
+//!
+//! The library is compiled twice. Its inline tests are quick, so they are not optimized. All other tests share one
+//! optimized build, because they run complete searches.
+
+use super::Suite;
+use crate::process::{executable, run};
+use anyhow::Result;
+use std::num::NonZero;
+use std::process::Command;
+
+/// Cargo's arguments for everything that runs on the host. Leaving out the interface saves compiling Yew for the host.
+pub const WORKSPACE: &[&str] = &["--workspace", "--no-default-features"];
+
+/// The library's settings in Cargo.toml.
+const LIBRARY_PROFILE: &str = "profile.dev.package.paxoscope";
+
+/// These few tests take almost half of the host tests' time, and no result depends on the machine. They have a stage of
+/// their own in CI.
+const SLOW: &[&str] = &[
+    "check::cross_checks::reduction_preserves_distances_with_changed_rules",
+    "check::cross_checks::unsafe_experiments_yield_shortest_counterexamples",
+    "check::experiments::every_experiment_has_the_listed_counterexample_or_none",
+    "check::lab::pass_states_its_coverage_and_mostly_uses_the_cache",
+    "check::lab::safe_cases_pass",
+    "check::lab::stuck_cases_stall",
+    "check::lab::supplied_handler_does_not_depend_on_the_students_value",
+    "check::lab_mutants::acceptor_mutants_fail_unless_correct",
+    "check::lab_mutants::mistakes_that_need_a_large_run_are_found",
+    "check::lab_mutants::proposer_mutants_fail_unless_correct",
+    "check::matrix::combinations_of_safe_settings_pass_a_random_sample",
+    "check::matrix::every_unlisted_setting_is_found_flawed",
+    "check::matrix::listed_settings_pass_a_random_sample",
+    "check::random::finds_the_released_bugs",
+    "check::refinement::every_transition_refines_the_specification",
+    "lesson::ballots::stride_makes_the_ballots_of_an_exam_safe",
+    "picture::export::every_lesson_exports_valid_and_complete_svg",
+    "share::traces::every_lesson_trace_reopens_without_its_events",
+];
+
+/// Cargo derives the features of every dependency from the selected packages, and compiles it again if they differ.
+/// So every command selects the workspace, and may exclude only packages that the remaining ones depend on.
+fn cargo_test(suite: &Suite) -> Command {
+    let mut command = suite.workspace.cargo(&["test", "--no-fail-fast"]);
+    command.args(WORKSPACE).args(["--exclude=xtask", "--exclude=paxoscope-benches"]);
+    command.env("RUST_BACKTRACE", "0").envs([suite.seeds.variable()]);
+    // Incremental compilation makes the first build much slower.
+    if !suite.options.build.quick {
+        command.env("CARGO_INCREMENTAL", "0");
+    }
+    command
+}
+
+/// Returns `cargo test` for some targets, on the optimized library. Further arguments go to the tests.
+pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
+    let mut command = cargo_test(suite);
+    if !suite.options.build.quick {
+        // Every codegen unit optimizes its own copy of the functions that it inlines, so there is only one for each core.
+        let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
+        command.arg(format!("--config={LIBRARY_PROFILE}.codegen-units={cores}"));
+    }
+    command.args(targets).arg("--");
+    command
+}
+
+fn inline_tests(suite: &Suite) -> Command {
+    // These two depend on the library, so their tests run on its optimized build.
+    const TARGETS: &[&str] = &["--lib", "--exclude=paxoscope-browser", "--exclude=paxoscope-test-support"];
+    let mut command = cargo_test(suite);
+    command.arg(format!("--config={LIBRARY_PROFILE}.opt-level=0")).args(TARGETS).arg("--");
+    command
+}
+
+/// Returns the `paxoscope` command as its tests build it. `cargo run` would compile the library again.
+pub fn tested_command(suite: &Suite) -> Result<Command> {
+    run(&mut tests(suite, &["--test=command_line", "--no-run"]))?;
+    Ok(Command::new(suite.workspace.target.join("debug").join(executable("paxoscope"))))
+}
+
+pub fn unit(suite: &mut Suite) -> Result<()> {
+    const OTHER_LIBRARIES: &[&str] = &["--lib", "--exclude=paxoscope", "--exclude=paxoscope-site"];
+    const PROGRAMS: &[&str] = &["--bin=paxoscope", "--test=all", "--test=command_line"];
+    println!("{}", suite.seeds);
+    let soak_tests = suite.options.full.then_some("--include-ignored");
+    suite.count(&mut suite.workspace.cargo(&["test", "--package=xtask", "--features=tasks"]))?;
+    suite.count(inline_tests(suite).args(soak_tests))?;
+    println!("Compiling the optimized library. This is the longest step, and it prints nothing for minutes.");
+    let targets = [OTHER_LIBRARIES, PROGRAMS].concat();
+    // Compiling the browser tests beside the others keeps all cores busy.
+    run(&mut tests(suite, &[&targets[..], &["--test=page", "--no-run"]].concat()))?;
+    let mut others = tests(suite, &targets);
+    others.args(SLOW.iter().map(|name| format!("--skip={name}")));
+    suite.count(others.args(["--skip=external::", "--skip=lessons_command_accepts"]).args(soak_tests))?;
+    suite.count(&mut tests(suite, &["--doc"]))
+}
+
+pub fn slow(suite: &mut Suite) -> Result<()> {
+    suite.count_named(&mut tests(suite, &["--test=all"]), SLOW)
+}
+
+pub fn lessons(suite: &mut Suite) -> Result<()> {
+    suite.count(tests(suite, &["--test=command_line"]).arg("lessons_command_accepts"))
+}
