@@ -14,8 +14,8 @@ pub fn start_quick(suite: &mut Suite) {
     suite.build = Some(thread::spawn(move || {
         let folder = page::quick_folder(&workspace);
         std::fs::remove_dir_all(&folder).ok();
-        let site = page::build(&workspace, Profile::Quick, Priority::Background)?;
-        site.without_offline_cache()?.write(&folder)?;
+        let files = page::build(&workspace, Profile::Quick, Priority::Background)?;
+        files.without_offline_cache()?.write(&folder)?;
         Ok(folder)
     }));
 }
