@@ -17,5 +17,5 @@ pub fn SlowCheckNotice() -> Html {
         (_, Some(Status::Ready)) => "slow-check-ready",
         (_, Some(Status::Unavailable)) => "slow-check-unavailable",
     };
-    html! { <p class="quiet slow-check" role="note">{ localized(key) }</p> }
+    html! { <p class="slow-check" role="note">{ localized(key) }</p> }
 }
