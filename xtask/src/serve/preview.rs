@@ -5,8 +5,8 @@ use paxoscope_site::OptimizedBuild;
 use paxoscope_site::build::{Module, Profile};
 use paxoscope_site::serve::Server;
 use std::sync::Arc;
-use std::sync::mpsc::{self, Sender};
-use std::thread;
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::{iter, mem, thread};
 use xtask::compile;
 use xtask::process::Priority;
 use xtask::workspace::Workspace;
@@ -21,11 +21,16 @@ pub enum Builds {
 
 enum Event {
     SourcesChanged,
-    /// The background build has ended. It was started for the sources of the module `quick`.
-    Optimized {
-        quick: Arc<Module>,
-        result: Result<Module>,
-    },
+    /// The background build has ended.
+    Optimized(Result<Module>),
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum BackgroundBuild {
+    Idle,
+    Running,
+    /// It is running, but a source file has changed since it began.
+    Outdated,
 }
 
 pub struct Preview {
@@ -34,16 +39,16 @@ pub struct Preview {
     builds: Builds,
     events: Sender<Event>,
     /// The module that is served first.
-    module: Arc<Module>,
+    module: Module,
     optimized: OptimizedBuild<Module>,
-    is_optimizing: bool,
+    background: BackgroundBuild,
 }
 
 impl Preview {
     /// Builds and shows the page. Returns the function to call when a source file changes.
     pub fn start(workspace: Workspace, server: Arc<Server>, builds: Builds) -> Result<impl Fn()> {
         println!("Preparing the page. That takes seconds, or a few minutes if much of it must be compiled.");
-        let module = Arc::new(builds.first_module(&workspace)?);
+        let module = builds.first_module(&workspace)?;
         let (events, inbox) = mpsc::channel();
         let mut preview = Preview {
             workspace,
@@ -52,18 +57,29 @@ impl Preview {
             events: events.clone(),
             module,
             optimized: builds.initial_status(),
-            is_optimizing: false,
+            background: BackgroundBuild::Idle,
         };
         preview.show()?;
         preview.optimize_if_needed();
-        thread::spawn(move || inbox.into_iter().for_each(|event| preview.handle(event)));
+        thread::spawn(move || preview.run(&inbox));
         Ok(move || drop(events.send(Event::SourcesChanged)))
+    }
+
+    fn run(&mut self, inbox: &Receiver<Event>) {
+        for first in inbox {
+            let mut events: Vec<Event> = iter::once(first).chain(inbox.try_iter()).collect();
+            // One rebuild covers all files that were saved during the last one.
+            events.dedup_by(|a, b| matches!((a, b), (Event::SourcesChanged, Event::SourcesChanged)));
+            for event in events {
+                self.handle(event);
+            }
+        }
     }
 
     fn handle(&mut self, event: Event) {
         let result = match event {
             Event::SourcesChanged => self.rebuild(),
-            Event::Optimized { quick, result } => self.finish_optimizing(&quick, result),
+            Event::Optimized(result) => self.finish_optimizing(result),
         };
         match result {
             Ok(()) => self.optimize_if_needed(),
@@ -72,10 +88,13 @@ impl Preview {
     }
 
     fn rebuild(&mut self) -> Result<()> {
+        if self.background == BackgroundBuild::Running {
+            self.background = BackgroundBuild::Outdated;
+        }
         let module = self.builds.first_module(&self.workspace)?;
         // Editing a style sheet or a script leaves both modules valid.
-        if module != *self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
-            self.module = Arc::new(module);
+        if module != self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
+            self.module = module;
             self.optimized = self.builds.initial_status();
         }
         self.show()?;
@@ -84,27 +103,25 @@ impl Preview {
     }
 
     fn optimize_if_needed(&mut self) {
-        if self.is_optimizing || !matches!(self.optimized, OptimizedBuild::Pending) {
+        if self.background != BackgroundBuild::Idle || !matches!(self.optimized, OptimizedBuild::Pending) {
             return;
         }
         println!(
-            "Optimizing the page in the background, which takes up to 10 minutes on two cores.\n\
+            "Optimizing the page in the background, which takes about 8 minutes on two cores.\n\
              Everything works meanwhile, but the model checker and the lab are slower."
         );
-        self.is_optimizing = true;
+        self.background = BackgroundBuild::Running;
         let workspace = self.workspace.clone();
-        let quick = Arc::clone(&self.module);
         let events = self.events.clone();
         thread::spawn(move || {
             let result = build_module(&workspace, Profile::Web, Priority::Background);
-            events.send(Event::Optimized { quick, result }).ok();
+            events.send(Event::Optimized(result)).ok();
         });
     }
 
-    fn finish_optimizing(&mut self, quick: &Arc<Module>, result: Result<Module>) -> Result<()> {
-        self.is_optimizing = false;
-        // A page and its workers must come from the same sources.
-        if !Arc::ptr_eq(quick, &self.module) {
+    fn finish_optimizing(&mut self, result: Result<Module>) -> Result<()> {
+        // A page and its workers must come from the same sources. The next build is instant if the change did not matter.
+        if mem::replace(&mut self.background, BackgroundBuild::Idle) == BackgroundBuild::Outdated {
             return Ok(());
         }
         self.optimized = match result {
