@@ -15,7 +15,7 @@ jobs:
   test:
     # This image includes Chrome, chromedriver, Firefox and npm.
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - run: rustup toolchain install

@@ -41,8 +41,8 @@ impl Workspace {
 
     /// A cargo command in the repository.
     pub fn cargo(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        command.current_dir(&self.root).args(arguments);
+        let mut command = paxoscope_compile::cargo(&self.root);
+        command.args(arguments);
         command
     }
 }

@@ -48,9 +48,8 @@ impl Compilation {
         let folders = cargo_home.into_iter().chain([sysroot(root)?, root.to_owned(), target.to_owned()]);
         let flags: Vec<String> =
             folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
-        let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let mut cargo = cargo(root);
         cargo
-            .current_dir(root)
             .args(["build", "--package=paxoscope", "--bin", BINARY, "--features=full"])
             .args(["--target", TARGET, "--profile", profile, "--target-dir"])
             .arg(target)
@@ -65,6 +64,18 @@ impl Compilation {
         ensure!(status.success(), "the page does not compile");
         Ok(self.module)
     }
+}
+
+/// Returns a Cargo command that runs in `root`.
+#[doc(hidden)]
+pub fn cargo(root: &Path) -> Command {
+    let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    command.current_dir(root);
+    // Huge pages speed up the compiler, but many Linux systems provide them only if its allocator, jemalloc, asks.
+    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always,dirty_decay_ms:-1");
+    }
+    command
 }
 
 /// Whether the toolchain can compile for [`TARGET`].

@@ -36,7 +36,7 @@ impl Session {
         if self.evaluate("window.axe === undefined").await? == Value::Bool(true) {
             let path = std::env::var_os("PAXOSCOPE_AXE");
             let path =
-                path.context("PAXOSCOPE_AXE is not set; run the browser tests with `cargo xtask test`")?;
+                path.context("PAXOSCOPE_AXE is not set; run the browser tests with `cargo xtask ci`")?;
             let source =
                 fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
             self.client.execute(&source, Vec::new()).await?;

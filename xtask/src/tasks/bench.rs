@@ -99,7 +99,7 @@ fn multi_paxos(workspace: &Workspace) -> Result<()> {
 fn example(workspace: &Workspace, name: &str) -> Command {
     let mut command =
         workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope", "--no-default-features"]);
-    command.args(["--example", name, "--"]);
+    command.args(["--features=full", "--example", name, "--"]);
     command
 }
 

@@ -4,7 +4,17 @@ use super::Class;
 use super::options::PublicUrl;
 use crate::relay::{self, Secret};
 use anyhow::{Context, Result};
+use axum::Router;
+use axum::extract::Request;
+use axum::http::StatusCode;
+use axum::middleware::{self, Next};
+use hyper_util::service::TowerToHyperService;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// The time for a request's body and the reply's head. It exceeds the relay's hold.
+const REQUEST: Duration = Duration::from_secs(30);
 
 /// Starts a class on a server that listens at `bound`.
 pub(super) fn start(bound: SocketAddr, public: Option<&PublicUrl>) -> Result<Class> {
@@ -16,6 +26,13 @@ pub(super) fn start(bound: SocketAddr, public: Option<&PublicUrl>) -> Result<Cla
         local: addresses.local.clone(),
         new_relay: Box::new(move || relay::routes(key.clone(), &addresses.join())),
     })
+}
+
+/// Limits the time of each request to these routes.
+pub(super) fn service(routes: Router) -> TowerToHyperService<Router> {
+    TowerToHyperService::new(routes.layer(middleware::from_fn(async |request: Request, next: Next| {
+        timeout(REQUEST, next.run(request)).await.map_err(|_| StatusCode::REQUEST_TIMEOUT)
+    })))
 }
 
 /// The page's address for each audience. All end with a slash.

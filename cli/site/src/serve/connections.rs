@@ -1,14 +1,14 @@
 //! Accepts connections, within limits on their number and on how long they may idle. `axum::serve` has neither.
 
 use anyhow::{Result, anyhow};
-use axum::Router;
-use axum::extract::Request;
-use axum::http::StatusCode;
-use axum::middleware::{self, Next};
+use hyper::body::{Body, Bytes, Incoming};
 use hyper::server::conn::http1;
+use hyper::service::Service;
+use hyper::{Request, Response};
 use hyper_util::rt::{TokioIo, TokioTimer};
-use hyper_util::service::TowerToHyperService;
 use socket2::{Domain, Socket, Type};
+use std::convert::Infallible;
+use std::error::Error;
 use std::io::ErrorKind;
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
@@ -22,8 +22,6 @@ const CONNECTIONS_MAX: u16 = 4_096;
 const SPARE_FILES: u64 = 128;
 /// The time that a client has for its next request's head.
 const IDLE: Duration = Duration::from_secs(15);
-/// The time for a request's body and the reply's head. It exceeds the relay's hold.
-const REQUEST: Duration = Duration::from_secs(30);
 /// Ends the connection of a client that has stopped reading. Phones and the page reconnect by themselves.
 const LIFETIME: Duration = Duration::from_hours(1);
 const HEAD_BYTES_MAX: usize = 64 * 1024;
@@ -51,15 +49,16 @@ pub fn listen(host: IpAddr, port: u16) -> Result<std::net::TcpListener> {
     })
 }
 
-pub async fn serve(listener: TcpListener, routes: Router) -> Result<()> {
+pub async fn serve<S, B>(listener: TcpListener, service: S) -> Result<()>
+where
+    S: Service<Request<Incoming>, Response = Response<B>, Error = Infallible, Future: Send>,
+    S: Clone + Send + 'static,
+    B: Body<Data = Bytes, Error: Error + Send + Sync> + Send + 'static,
+{
     // Many systems allow a process only 256 or 1,024 open files unless it asks for more.
     let wanted = u64::from(CONNECTIONS_MAX) + SPARE_FILES;
     let files = rlimit::increase_nofile_limit(wanted).unwrap_or(wanted).min(wanted);
     let limit = usize::try_from(files.saturating_sub(SPARE_FILES).max(files / 2))?;
-    let service =
-        TowerToHyperService::new(routes.layer(middleware::from_fn(async |request: Request, next: Next| {
-            timeout(REQUEST, next.run(request)).await.map_err(|_| StatusCode::REQUEST_TIMEOUT)
-        })));
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(IDLE).max_buf_size(HEAD_BYTES_MAX);
     let mut connections = JoinSet::new();

@@ -1,10 +1,11 @@
 //! Responds with the page's files. All responses share one copy of each, because a hall may load the page at once.
 
 use crate::{INDEX, Site, gzip};
-use axum::body::Bytes;
-use axum::http::header::{ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, VARY};
-use axum::http::{HeaderMap, StatusCode, Uri};
-use axum::response::{IntoResponse, Response};
+use http_body_util::Full;
+use hyper::body::Bytes;
+use hyper::header::{ACCEPT_ENCODING, ALLOW, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, VARY};
+use hyper::http::request::Parts;
+use hyper::{Method, Response, StatusCode, http};
 use std::collections::BTreeMap;
 
 struct File {
@@ -23,16 +24,32 @@ impl Files {
         Files(site.0.into_iter().map(|(name, bytes)| (name, file(bytes))).collect())
     }
 
-    pub fn respond(&self, uri: &Uri, headers: &HeaderMap) -> Response {
-        let name = uri.path().strip_prefix('/').filter(|name| !name.is_empty()).unwrap_or(INDEX);
-        let Some(file) = self.0.get(name) else { return StatusCode::NOT_FOUND.into_response() };
+    pub fn respond(&self, request: &Parts) -> Response<Full<Bytes>> {
+        self.build_response(request).expect("the headers are valid").map(Full::new)
+    }
+
+    fn build_response(&self, request: &Parts) -> http::Result<Response<Bytes>> {
+        let response = Response::builder();
+        if !matches!(request.method, Method::GET | Method::HEAD) {
+            return response
+                .status(StatusCode::METHOD_NOT_ALLOWED)
+                .header(ALLOW, "GET,HEAD")
+                .body(Bytes::new());
+        }
+        let name = request.uri.path().strip_prefix('/').filter(|name| !name.is_empty()).unwrap_or(INDEX);
+        let Some(file) = self.0.get(name) else {
+            return response.status(StatusCode::NOT_FOUND).body(Bytes::new());
+        };
         let kind = mime_guess::from_path(name).first_raw().unwrap_or("application/octet-stream");
-        let common = [(CONTENT_TYPE, kind), (CACHE_CONTROL, "no-cache"), (VARY, "accept-encoding")];
+        let response = response
+            .header(CONTENT_TYPE, kind)
+            .header(CACHE_CONTROL, "no-cache")
+            .header(VARY, "accept-encoding");
         let encodings =
-            headers.get(ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or_default();
+            request.headers.get(ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or_default();
         match file.gzipped.clone().filter(|_| encodings.split(',').any(|it| it.trim() == "gzip")) {
-            Some(bytes) => (common, [(CONTENT_ENCODING, "gzip")], bytes).into_response(),
-            None => (common, file.plain.clone()).into_response(),
+            Some(bytes) => response.header(CONTENT_ENCODING, "gzip").body(bytes),
+            None => response.body(file.plain.clone()),
         }
     }
 }

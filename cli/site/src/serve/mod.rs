@@ -9,10 +9,11 @@ mod options;
 use super::Site;
 use crate::watch::{Method, watch};
 use anyhow::Result;
-use axum::Router;
-use axum::http::{HeaderMap, Uri};
-use axum::routing::get;
 use files::Files;
+use hyper::Request;
+use hyper::http::request::Parts;
+use hyper::service::service_fn;
+use std::future::ready;
 use std::io::{Write as _, stdout};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
@@ -36,7 +37,8 @@ struct Class {
     lecturer_link: String,
     instructions: String,
     /// Makes a relay that has no rooms yet.
-    new_relay: Box<dyn Fn() -> Router + Send + Sync>,
+    #[cfg(feature = "serve")]
+    new_relay: Box<dyn Fn() -> axum::Router + Send + Sync>,
 }
 
 impl Server {
@@ -102,12 +104,15 @@ impl Server {
     #[doc(hidden)]
     pub async fn serve(&self) -> Result<()> {
         let files = Arc::clone(&self.files);
-        let handler = move |uri: Uri, headers: HeaderMap| {
-            std::future::ready(files.lock().expect("no holder panics").respond(&uri, &headers))
-        };
-        let routes = self.class.as_ref().map_or_else(Router::new, |class| (class.new_relay)());
+        let file = move |request: Parts| files.lock().expect("no holder panics").respond(&request);
         let listener = tokio::net::TcpListener::from_std(self.listener.try_clone()?)?;
-        connections::serve(listener, routes.fallback(get(handler))).await
+        #[cfg(feature = "serve")]
+        if let Some(class) = &self.class {
+            let routes = (class.new_relay)().fallback(move |request| ready(file(request)));
+            return connections::serve(listener, class::service(routes)).await;
+        }
+        let service = service_fn(move |request: Request<_>| ready(Ok(file(request.into_parts().0))));
+        connections::serve(listener, service).await
     }
 
     /// The lecturer's link, with `--class`.

@@ -1,6 +1,6 @@
 //! The server's command-line options.
 
-use axum::http::Uri;
+use hyper::Uri;
 use std::fmt;
 use std::net::{AddrParseError, IpAddr, Ipv4Addr};
 use std::str::FromStr;

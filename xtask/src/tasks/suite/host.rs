@@ -82,15 +82,16 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
     const PROGRAMS: &[&str] = &["--bin=paxoscope", "--test=all", "--test=command_line"];
     println!("{}", suite.seeds);
     let soak_tests = suite.options.full.then_some("--include-ignored");
-    suite.count(&mut suite.workspace.cargo(&["test", "--package=xtask", "--features=tasks"]))?;
-    suite.count(inline_tests(suite).args(soak_tests))?;
+    suite.count_part(&mut suite.workspace.cargo(&["test", "--package=xtask", "--features=tasks"]))?;
+    suite.count_part(inline_tests(suite).args(soak_tests))?;
     println!("Compiling the optimized library. This is the longest step, and it prints nothing for minutes.");
     let targets = [OTHER_LIBRARIES, PROGRAMS].concat();
     // Compiling the browser tests beside the others keeps all cores busy.
     run(&mut tests(suite, &[&targets[..], &["--test=page", "--no-run"]].concat()))?;
     let mut others = tests(suite, &targets);
     others.args(SLOW.iter().map(|name| format!("--skip={name}")));
-    suite.count(others.args(["--skip=external::", "--skip=lessons_command_accepts"]).args(soak_tests))?;
+    suite
+        .count_part(others.args(["--skip=external::", "--skip=lessons_command_accepts"]).args(soak_tests))?;
     suite.count(&mut tests(suite, &["--doc"]))
 }
 

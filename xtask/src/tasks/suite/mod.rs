@@ -62,6 +62,13 @@ impl<'a> Suite<'a> {
         run_with_lines(tests, |line| self.read(line))
     }
 
+    /// Like [`Suite::count`], but with `--keep-going` the stage continues after failed tests.
+    fn count_part(&mut self, tests: &mut Command) -> Result<()> {
+        let failed_before = self.tally.failed;
+        let result = self.count(tests);
+        if self.options.keep_going && self.tally.failed > failed_before { Ok(()) } else { result }
+    }
+
     /// Runs the tests whose names contain one of `names`, and fails unless there is exactly one for each.
     fn count_named(&mut self, tests: &mut Command, names: &[&str]) -> Result<()> {
         self.count(tests.args(names))?;

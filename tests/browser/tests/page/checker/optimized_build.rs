@@ -18,8 +18,7 @@ const RECORD_STARTS: &str = "window.starts = [];
 async fn visit_quick_page(
     act: impl AsyncFnOnce(&Visit, &dyn Fn() -> Result<()>) -> Result<()>,
 ) -> Result<()> {
-    let built =
-        std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask test`")?;
+    let built = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask ci`")?;
     let site = Site::read(&built)?.without_offline_cache()?;
     let folder = tempfile::tempdir()?;
     let publish = |optimized| site.clone().with_optimized_build(optimized)?.write(folder.path());

@@ -40,8 +40,7 @@ async fn click_in_frame(session: &Session) -> Result<()> {
 }
 
 async fn drive_deck(path: &str) -> Result<()> {
-    let folder =
-        |name: &str| std::env::var_os(name).map(PathBuf::from).context("run with `cargo xtask test`");
+    let folder = |name: &str| std::env::var_os(name).map(PathBuf::from).context("run with `cargo xtask ci`");
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/reveal");
     let others = [
         ("/cases", examples.join("../../tests/cases")),
