@@ -15,9 +15,9 @@ use std::{env, fs, io};
 fn main() -> io::Result<()> {
     if env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32") {
         // The lab's interpreter recurses. The default stack of 1 MB would leave its deepest programs little margin.
-        println!("cargo::rustc-link-arg-bins=-zstack-size=4194304");
+        println!("cargo::rustc-link-arg=-zstack-size=4194304");
         // wasm-bindgen reads this section, which the `quick` profile would strip.
-        println!("cargo::rustc-link-arg-bins=--keep-section=target_features");
+        println!("cargo::rustc-link-arg=--keep-section=target_features");
     }
     let files =
         PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");

@@ -87,3 +87,14 @@ pub mod article;
 pub mod ui;
 
 mod compat;
+
+/// The entry point of the WebAssembly module, which runs both in the page and in its workers.
+#[cfg(feature = "ui")]
+#[doc(hidden)]
+pub fn main() {
+    if web_sys::window().is_some() {
+        ui::start();
+    } else {
+        worker::start();
+    }
+}

@@ -1,9 +1,3 @@
-//! The entry point of the WebAssembly module, which runs both in the page and in its workers.
+//! The page as a program, for Trunk. `cargo xtask` compiles the library itself as that program.
 
-fn main() {
-    if web_sys::window().is_some() {
-        paxoscope::ui::start();
-    } else {
-        paxoscope::worker::start();
-    }
-}
+use paxoscope::main;

@@ -3,4 +3,5 @@
 
 pub mod compile;
 pub mod process;
+pub mod serve_options;
 pub mod workspace;

@@ -1,6 +1,6 @@
 //! The launcher behind `cargo xtask`. It compiles in seconds, and then builds only the program that the task needs.
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use paxoscope_compile::Profile;
 use std::ffi::OsString;
 use std::net::{Ipv4Addr, TcpListener};
@@ -8,7 +8,12 @@ use std::process::{Command, ExitCode};
 use std::{env, thread};
 use xtask::compile;
 use xtask::process::{self, Priority};
+use xtask::serve_options::ServeOptions;
 use xtask::workspace::Workspace;
+
+/// Inlines small functions. wasm-bindgen then runs as fast as with `opt-level = 1`, and compiles sooner.
+const SERVER_PASSES: &str =
+    "-Cpasses=cgscc(inline,function(sroa,simplifycfg)) -Cllvm-args=-inline-threshold=40";
 
 /// A binary of this package, with the dependencies that it needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,15 +25,6 @@ enum Program {
 }
 
 impl Program {
-    fn of(arguments: &[OsString]) -> Self {
-        let is_serve = arguments.first().is_some_and(|task| task == "serve");
-        match (is_serve, has_flag(arguments, "--class")) {
-            (true, true) => Program::ClassServer,
-            (true, false) => Program::Server,
-            (false, _) => Program::OtherTasks,
-        }
-    }
-
     fn binary(self) -> &'static str {
         match self {
             Program::Server | Program::ClassServer => "xtask-serve",
@@ -50,59 +46,57 @@ impl Program {
         };
         let mut command = workspace.cargo(&[subcommand, "--package=xtask", "--bin", self.binary()]);
         command.args(settings);
+        if self == Program::Server {
+            command.env("RUSTFLAGS", SERVER_PASSES);
+        }
         command
     }
-}
 
-fn main() -> ExitCode {
-    process::report(launch(env::args_os().skip(1).collect()))
-}
-
-fn launch(mut arguments: Vec<OsString>) -> Result<ExitCode> {
-    if arguments == ["help", "serve"] {
-        arguments = vec!["serve".into(), "--help".into()];
-    }
-    let workspace = Workspace::find()?;
-    let program = Program::of(&arguments);
-    if !program.is_built(&workspace) {
-        if is_sure_to_serve(&arguments) {
-            build_page_and_server(&workspace, program, has_flag(&arguments, "--release"))?;
-        } else {
+    /// Builds the program if necessary, and lets it take over.
+    fn run(self, workspace: &Workspace, arguments: &[OsString]) -> Result<ExitCode> {
+        if !self.is_built(workspace) {
             eprintln!(
                 "Building the task runner. That takes up to two minutes on two cores, the first time only."
             );
         }
+        // Paths among the arguments are relative to the caller's folder.
+        process::hand_over(self.cargo(workspace, "run").current_dir(".").arg("--").args(arguments))
     }
-    // Paths among the arguments are relative to the caller's folder.
-    process::hand_over(program.cargo(&workspace, "run").current_dir(".").arg("--").args(arguments))
 }
 
-fn has_flag(arguments: &[OsString], flag: &str) -> bool {
-    arguments.iter().any(|argument| argument == flag)
+fn main() -> ExitCode {
+    let arguments: Vec<OsString> = env::args_os().skip(1).collect();
+    process::report(launch(&arguments))
 }
 
-/// Whether this is an everyday `serve` command with a free port. For any other, the server is built first, so that it
-/// can report a mistake before the page is compiled.
-fn is_sure_to_serve(arguments: &[OsString]) -> bool {
-    let line = arguments.join(" ".as_ref());
-    let line = line.to_string_lossy();
-    let mut words = line.split([' ', '=']);
-    let mut port = Some(8080);
-    while let Some(word) = words.next() {
-        match word {
-            "--port" => port = words.next().and_then(|number| number.parse().ok()),
-            "--quick" if has_flag(arguments, "--release") => return false,
-            "serve" | "--no-open" | "--poll" | "--class" | "--quick" | "--release" => {}
-            _ => return false,
-        }
+fn launch(arguments: &[OsString]) -> Result<ExitCode> {
+    let workspace = Workspace::find()?;
+    match arguments {
+        [task, flags @ ..] if task == "serve" => serve(&workspace, flags),
+        _ if arguments == ["help", "serve"] => serve(&workspace, &["--help".into()]),
+        _ => Program::OtherTasks.run(&workspace, arguments),
     }
-    line.starts_with("serve")
-        && port.is_some_and(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok())
+}
+
+fn serve(workspace: &Workspace, flags: &[OsString]) -> Result<ExitCode> {
+    let options = ServeOptions::parse_or_exit(flags);
+    let server = if options.class { Program::ClassServer } else { Program::Server };
+    // With an address to validate, the server starts first and then compiles the page.
+    if !server.is_built(workspace) && !options.has_address() {
+        ensure_port_is_free(options.port)?;
+        build_page_and_server(workspace, server, options.builds.first_profile())?;
+    }
+    server.run(workspace, flags)
+}
+
+fn ensure_port_is_free(port: u16) -> Result<()> {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    listener.map(drop).with_context(|| format!("cannot use port {port} (choose another with --port)"))
 }
 
 /// Compiling the library keeps only one core busy, so the server is built in the time that the page leaves.
-fn build_page_and_server(workspace: &Workspace, server: Program, is_release: bool) -> Result<()> {
-    let (profile, minutes) = if is_release { (Profile::Web, 12) } else { (Profile::Quick, 5) };
+fn build_page_and_server(workspace: &Workspace, server: Program, profile: Profile) -> Result<()> {
+    let minutes = if profile == Profile::Web { 10 } else { 4 };
     println!(
         "Building the page and its server. That takes about {minutes} minutes on two cores, the first time only."
     );
@@ -121,29 +115,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_class_needs_the_relay() {
-        for (line, program) in [
-            ("serve --port 0", Program::Server),
-            ("serve --no-open --class", Program::ClassServer),
-            ("test serve", Program::OtherTasks),
-            ("", Program::OtherTasks),
-        ] {
-            assert_eq!(Program::of(&arguments(line)), program, "{line}");
-        }
-    }
-
-    #[test]
-    fn page_is_not_compiled_before_a_mistake_is_reported() -> Result<()> {
+    fn busy_port_is_reported() -> Result<()> {
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
-        let busy_port = format!("--port {}", taken.local_addr()?.port());
-        for rest in ["--help", "--prot 1", "--quick --release", "--host ::1", "--port x", &busy_port] {
-            assert!(!is_sure_to_serve(&arguments(&format!("serve --port 0 {rest}"))), "{rest}");
-        }
-        assert!(is_sure_to_serve(&arguments("serve --port=0 --no-open --quick")));
-        Ok(())
-    }
-
-    fn arguments(line: &str) -> Vec<OsString> {
-        line.split_whitespace().map(OsString::from).collect()
+        let result = ensure_port_is_free(taken.local_addr()?.port());
+        assert!(result.is_err_and(|error| error.to_string().contains("--port")));
+        ensure_port_is_free(0)
     }
 }

@@ -26,7 +26,8 @@ pub fn run_with_lines(command: &mut Command, on_line: impl FnMut(&str)) -> Resul
     succeeded(&shown, program.wait()?)
 }
 
-fn show(output: impl Read, mut on_line: impl FnMut(&str)) {
+/// Prints a program's output, and passes each line to a callback.
+pub fn show(output: impl Read, mut on_line: impl FnMut(&str)) {
     for line in BufReader::new(output).split(b'\n').map_while(Result::ok) {
         let line = String::from_utf8_lossy(&line);
         println!("{line}");
@@ -38,7 +39,7 @@ fn show(output: impl Read, mut on_line: impl FnMut(&str)) {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Priority {
     Foreground,
-    /// It uses only idle cores, and shows no progress.
+    /// It yields to other programs, and shows no progress.
     Background,
 }
 
@@ -46,7 +47,7 @@ pub enum Priority {
 pub fn with_low_priority(command: Command) -> Command {
     let Some(nice) = on_path("nice").filter(|_| cfg!(unix)) else { return command };
     let mut wrapper = Command::new(nice);
-    wrapper.args(["-n", "19"]).arg(command.get_program()).args(command.get_args());
+    wrapper.arg(command.get_program()).args(command.get_args());
     wrapper.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
     wrapper.current_dir(command.get_current_dir().unwrap_or(Path::new(".")));
     wrapper
@@ -70,7 +71,8 @@ pub fn report(result: Result<ExitCode>) -> ExitCode {
     })
 }
 
-fn succeeded(shown: &str, status: ExitStatus) -> Result<()> {
+/// Turns the failure of the command `shown` into an error.
+pub fn succeeded(shown: &str, status: ExitStatus) -> Result<()> {
     if !status.success() {
         bail!("`{shown}` failed ({status})");
     }

@@ -3,14 +3,16 @@
 //! This is separate from `paxoscope-site`, so that `cargo xtask serve` can compile the page and its server side by side.
 
 use anyhow::{Context, Result, ensure};
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{env, fs};
 
 /// The compilation target of the page.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-const BINARY: &str = "paxoscope-page";
+/// LLVM passes that save more time than they take, because they leave less code to generate and to bind. They move
+/// variables out of memory, and merge the identical instances of generic functions.
+const QUICK_PASSES: &str = "-Cpasses=function(sroa,simplifycfg),mergefunc,globaldce";
 
 /// How the page is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +20,7 @@ const BINARY: &str = "paxoscope-page";
 pub enum Profile {
     /// Optimized, for publishing.
     Web,
-    /// Unoptimized and incremental, for development.
+    /// Unoptimized, for development.
     Quick,
 }
 
@@ -38,7 +40,7 @@ impl Compilation {
             has_target(root)?,
             "the WebAssembly target is missing; add it with: rustup target add {TARGET}{toolchain}"
         );
-        let profile = match profile {
+        let profile_name = match profile {
             Profile::Web => "web",
             Profile::Quick => "quick",
         };
@@ -46,15 +48,21 @@ impl Compilation {
         let cargo_home =
             env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
         let folders = cargo_home.into_iter().chain([sysroot(root)?, root.to_owned(), target.to_owned()]);
-        let flags: Vec<String> =
+        let mut flags: Vec<String> =
             folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
+        let module = target.join(TARGET).join(profile_name).join("paxoscope.wasm");
         let mut cargo = cargo(root);
+        // Compiled as a program, the library exports nothing, so the compiler skips whatever the page does not call.
         cargo
-            .args(["build", "--package=paxoscope", "--bin", BINARY, "--features=full"])
-            .args(["--target", TARGET, "--profile", profile, "--target-dir"])
+            .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin", "--features=full"])
+            .args(["--target", TARGET, "--profile", profile_name, "--target-dir"])
             .arg(target)
-            .env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
-        let module = target.join(TARGET).join(profile).join(BINARY).with_extension("wasm");
+            .env("CARGO_INCREMENTAL", "0");
+        if profile == Profile::Quick {
+            flags.push(QUICK_PASSES.into());
+            cargo.arg("--").arg(incremental_after_first_build(&module)?);
+        }
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
         Ok(Compilation { cargo, module })
     }
 
@@ -64,6 +72,22 @@ impl Compilation {
         ensure!(status.success(), "the page does not compile");
         Ok(self.module)
     }
+}
+
+/// Incremental compilation slows down the first build, so it begins with the first edit. Returns the compiler's
+/// argument for that. It names a file of flags, because Cargo would rebuild an unchanged page if it saw new flags.
+fn incremental_after_first_build(module: &Path) -> Result<String> {
+    let folder = std::path::absolute(module.with_file_name("incremental"))?;
+    let flags = if module.exists() {
+        format!("-Ccodegen-units=256\n-Cincremental={}", folder.display())
+    } else {
+        "-Ccodegen-units=1".to_owned()
+    };
+    let file = folder.join("flags.txt");
+    fs::create_dir_all(&folder)
+        .and_then(|()| fs::write(&file, flags))
+        .with_context(|| format!("cannot write {}", file.display()))?;
+    Ok(format!("@{}", file.display()))
 }
 
 /// Returns a Cargo command that runs in `root`.

@@ -1,15 +1,18 @@
 //! Runs wasm-bindgen on the compiled page.
 
+use super::digest;
 use super::function_order::sort_functions;
-use super::{digest, write};
 use anyhow::{Context, Result};
 use paxoscope_compile::Profile;
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 use wasm_bindgen_cli_support::Bindgen;
 
 /// The code that determines the result, apart from wasm-bindgen, whose version is part of the compiled page.
 const RECIPE: &str = concat!(include_str!("module.rs"), include_str!("function_order.rs"));
+
+const BINDINGS: &str = "bindings.js";
+const BINARY: &str = "module.wasm";
 
 /// A WebAssembly module that a browser can load.
 #[doc(hidden)]
@@ -26,18 +29,27 @@ impl Module {
         let compiled = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let cache = path.with_extension("bound");
         let key = digest(&compiled) + &digest(RECIPE.as_bytes());
-        let bindings_file = cache.join(format!("{key}.js"));
-        let binary_file = cache.join(format!("{key}.wasm"));
-        if let Ok(bindings) = fs::read(&bindings_file)
-            && let Ok(binary) = fs::read(&binary_file)
-        {
-            return Ok(Module { bindings, binary });
+        if let Ok(module) = Self::load(&cache.join(&key)) {
+            return Ok(module);
         }
         let module = Self::generate(compiled, profile)?;
-        fs::remove_dir_all(&cache).ok();
-        write(&bindings_file, &module.bindings)?;
-        write(&binary_file, &module.binary)?;
+        // The server and the tests may both get here. Either one's entry will do.
+        module.store(&cache, &key).ok();
         Ok(module)
+    }
+
+    fn load(entry: &Path) -> io::Result<Self> {
+        Ok(Module { bindings: fs::read(entry.join(BINDINGS))?, binary: fs::read(entry.join(BINARY))? })
+    }
+
+    /// Replaces the cache's one entry. It gets its name only once it is complete.
+    fn store(&self, cache: &Path, key: &str) -> io::Result<()> {
+        fs::remove_dir_all(cache).ok();
+        let draft = cache.join(std::process::id().to_string());
+        fs::create_dir_all(&draft)?;
+        fs::write(draft.join(BINDINGS), &self.bindings)?;
+        fs::write(draft.join(BINARY), &self.binary)?;
+        fs::rename(draft, cache.join(key))
     }
 
     fn generate(compiled: Vec<u8>, profile: Profile) -> Result<Self> {

@@ -2,9 +2,7 @@
 
 use super::{INDEX, Site, digest, is_article};
 use anyhow::Result;
-use serde_json::{Value, json};
-use std::fs;
-use std::path::{Component, Path};
+use serde_json::json;
 
 pub(super) const WORKER: &str = "offline.js";
 const WORKER_SOURCE: &str = include_str!("../../../static/offline.js");
@@ -33,17 +31,4 @@ impl Site {
         self.insert(WORKER, WORKER_SOURCE);
         Ok(self)
     }
-}
-
-/// The files of the build in a folder, according to its manifest.
-pub(super) fn listed_files(folder: &Path) -> Vec<String> {
-    let worker = fs::read_to_string(folder.join(WORKER)).unwrap_or_default();
-    let manifest =
-        worker.lines().next().unwrap_or_default().trim_start_matches("self.build=").trim_end_matches(';');
-    let manifest: Value = serde_json::from_str(manifest).unwrap_or_default();
-    let is_inside =
-        |name: &&str| Path::new(name).components().all(|part| matches!(part, Component::Normal(_)));
-    let files = manifest["files"].as_object().into_iter().flat_map(|files| files.keys()).map(String::as_str);
-    let articles = manifest["articles"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    files.chain(articles).filter(is_inside).map(str::to_owned).collect()
 }

@@ -2,47 +2,38 @@
 
 mod preview;
 
-use anyhow::Result;
-use clap::{Args, Parser};
+use anyhow::{Context, Result};
 use paxoscope_site::build::SOURCES;
 use paxoscope_site::serve::{self, Server};
-use preview::{Builds, Preview};
+use preview::Preview;
+use std::env;
 use std::process::ExitCode;
 use std::sync::Arc;
+use xtask::serve_options::{ServeOptions, exit_with_usage};
 use xtask::workspace::Workspace;
 
-#[derive(Parser)]
-#[command(bin_name = "cargo xtask", args_override_self = true)]
-enum Task {
-    /// Build and serve the page, and reload it when a source file changes
-    Serve(Options),
-}
-
-#[derive(Args)]
-struct Options {
-    #[command(flatten)]
-    server: serve::Options,
-    /// Build only the optimized page that `dist` publishes; each rebuild takes minutes
-    #[arg(long, conflicts_with = "quick")]
-    release: bool,
-    /// Build only the unoptimized page; checks stay slow
-    #[arg(long)]
-    quick: bool,
-}
-
 fn main() -> ExitCode {
-    let Task::Serve(options) = Task::parse();
+    let options = ServeOptions::parse_or_exit(env::args_os().skip(1));
     xtask::process::report(run(&options).map(|()| ExitCode::SUCCESS))
 }
 
-fn run(options: &Options) -> Result<()> {
+fn run(options: &ServeOptions) -> Result<()> {
     let workspace = Workspace::find()?;
-    let server = Arc::new(Server::bind(&options.server)?);
-    let builds = match options {
-        Options { release: true, .. } => Builds::Optimized,
-        Options { quick: true, .. } => Builds::Quick,
-        _ => Builds::QuickThenOptimized,
-    };
+    let settings = server_options(options).unwrap_or_else(|error| exit_with_usage(&format!("{error:#}")));
+    let server = Arc::new(Server::bind(&settings)?);
     let sources = SOURCES.map(|name| workspace.root.join(name));
-    server.run_watching(&sources, || Preview::start(workspace, Arc::clone(&server), builds))
+    server.run_watching(&sources, || Preview::start(workspace, Arc::clone(&server), options.builds))
+}
+
+fn server_options(options: &ServeOptions) -> Result<serve::Options> {
+    let host = options.host.as_deref().map(serve::parse_host).transpose();
+    let public_url = options.public_url.as_deref().map(str::parse).transpose();
+    let mut server = serve::Options::default();
+    server.port = options.port;
+    server.no_open = options.no_open;
+    server.poll = options.poll;
+    server.class = options.class;
+    server.host = host.context("--host")?;
+    server.public_url = public_url.map_err(anyhow::Error::msg).context("--public-url")?;
+    Ok(server)
 }

@@ -9,15 +9,8 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::{iter, mem, thread};
 use xtask::compile;
 use xtask::process::Priority;
+use xtask::serve_options::Builds;
 use xtask::workspace::Workspace;
-
-/// The builds that are made of each version of the sources.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Builds {
-    Quick,
-    QuickThenOptimized,
-    Optimized,
-}
 
 enum Event {
     SourcesChanged,
@@ -48,7 +41,7 @@ impl Preview {
     /// Builds and shows the page. Returns the function to call when a source file changes.
     pub fn start(workspace: Workspace, server: Arc<Server>, builds: Builds) -> Result<impl Fn()> {
         println!("Preparing the page. That takes seconds, or a few minutes if much of it must be compiled.");
-        let module = builds.first_module(&workspace)?;
+        let module = first_module(&workspace, builds)?;
         let (events, inbox) = mpsc::channel();
         let mut preview = Preview {
             workspace,
@@ -56,7 +49,7 @@ impl Preview {
             builds,
             events: events.clone(),
             module,
-            optimized: builds.initial_status(),
+            optimized: initial_status(builds),
             background: BackgroundBuild::Idle,
         };
         preview.show()?;
@@ -91,11 +84,11 @@ impl Preview {
         if self.background == BackgroundBuild::Running {
             self.background = BackgroundBuild::Outdated;
         }
-        let module = self.builds.first_module(&self.workspace)?;
+        let module = first_module(&self.workspace, self.builds)?;
         // Editing a style sheet or a script leaves both modules valid.
         if module != self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
             self.module = module;
-            self.optimized = self.builds.initial_status();
+            self.optimized = initial_status(self.builds);
         }
         self.show()?;
         println!("Rebuilt.");
@@ -152,15 +145,12 @@ impl Preview {
     }
 }
 
-impl Builds {
-    fn first_module(self, workspace: &Workspace) -> Result<Module> {
-        let profile = if self == Builds::Optimized { Profile::Web } else { Profile::Quick };
-        build_module(workspace, profile, Priority::Foreground)
-    }
+fn first_module(workspace: &Workspace, builds: Builds) -> Result<Module> {
+    build_module(workspace, builds.first_profile(), Priority::Foreground)
+}
 
-    fn initial_status(self) -> OptimizedBuild<Module> {
-        if self == Builds::QuickThenOptimized { OptimizedBuild::Pending } else { OptimizedBuild::Unavailable }
-    }
+fn initial_status(builds: Builds) -> OptimizedBuild<Module> {
+    if builds == Builds::QuickThenOptimized { OptimizedBuild::Pending } else { OptimizedBuild::Unavailable }
 }
 
 fn build_module(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<Module> {

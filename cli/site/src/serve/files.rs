@@ -1,6 +1,6 @@
 //! Responds with the page's files. All responses share one copy of each, because a hall may load the page at once.
 
-use crate::{INDEX, Site, gzip};
+use crate::{INDEX, Site};
 use http_body_util::Full;
 use hyper::body::Bytes;
 use hyper::header::{ACCEPT_ENCODING, ALLOW, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, VARY};
@@ -17,11 +17,18 @@ struct File {
 pub struct Files(BTreeMap<String, File>);
 
 impl Files {
-    /// Compression delays a preview by half a second, so it pays only over a network.
-    pub fn new(site: Site, compresses: bool) -> Self {
-        let file =
-            |bytes: Vec<u8>| File { gzipped: compresses.then(|| gzip(&bytes).into()), plain: bytes.into() };
+    pub fn new(site: Site) -> Self {
+        let file = |bytes: Vec<u8>| File { plain: bytes.into(), gzipped: None };
         Files(site.0.into_iter().map(|(name, bytes)| (name, file(bytes))).collect())
+    }
+
+    /// Compression delays a preview by half a second, so it pays only over a network.
+    #[cfg(feature = "serve")]
+    pub fn compressed(mut self) -> Self {
+        for file in self.0.values_mut() {
+            file.gzipped = Some(crate::publish::gzip(&file.plain).into());
+        }
+        self
     }
 
     pub fn respond(&self, request: &Parts) -> Response<Full<Bytes>> {

@@ -19,7 +19,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
-pub use options::Options;
+pub use options::{Options, parse_host};
 
 /// A server whose page can be replaced while it runs.
 pub struct Server {
@@ -60,7 +60,9 @@ impl Server {
 
     /// Sets the page to serve.
     pub fn show(&self, site: Site) -> Result<()> {
-        let files = Files::new(site.without_offline_cache()?, self.class.is_some());
+        let files = Files::new(site.without_offline_cache()?);
+        #[cfg(feature = "serve")]
+        let files = if self.class.is_some() { files.compressed() } else { files };
         *self.files.lock().expect("no holder panics") = files;
         Ok(())
     }

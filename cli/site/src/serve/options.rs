@@ -6,27 +6,28 @@ use std::net::{AddrParseError, IpAddr, Ipv4Addr};
 use std::str::FromStr;
 
 /// The options of `serve`.
-#[derive(Debug, clap::Args)]
-#[group(skip)]
+#[derive(Debug, Default)]
+#[cfg_attr(feature = "serve", derive(clap::Args), group(skip))]
+#[non_exhaustive]
 pub struct Options {
     /// The port; 0 picks a free one
-    #[arg(long, default_value_t = 8080)]
-    pub(super) port: u16,
+    #[cfg_attr(feature = "serve", arg(long, default_value_t = 8080))]
+    pub port: u16,
     /// Do not open the browser
-    #[arg(long)]
-    pub(super) no_open: bool,
+    #[cfg_attr(feature = "serve", arg(long))]
+    pub no_open: bool,
     /// Look for changed files twice a second; use this in a network folder
-    #[arg(long)]
-    pub(super) poll: bool,
+    #[cfg_attr(feature = "serve", arg(long))]
+    pub poll: bool,
     /// Let students vote from their phones; this opens the server to the network
-    #[arg(long)]
-    pub(super) class: bool,
+    #[cfg_attr(feature = "serve", arg(long))]
+    pub class: bool,
     /// With --class: the IP address to listen on [default: 0.0.0.0]
-    #[arg(long, value_name = "IP", requires = "class", value_parser = parse_host)]
-    pub(super) host: Option<IpAddr>,
+    #[cfg_attr(feature = "serve", arg(long, value_name = "IP", requires = "class", value_parser = parse_host))]
+    pub host: Option<IpAddr>,
     /// With --class: the address of a proxy that forwards to this server
-    #[arg(long, value_name = "URL", requires = "class")]
-    pub(super) public_url: Option<PublicUrl>,
+    #[cfg_attr(feature = "serve", arg(long, value_name = "URL", requires = "class"))]
+    pub public_url: Option<PublicUrl>,
 }
 
 /// The value of `--public-url`. It ends with a slash.
@@ -52,7 +53,9 @@ impl fmt::Display for PublicUrl {
     }
 }
 
-fn parse_host(text: &str) -> Result<IpAddr, AddrParseError> {
+/// Parses the value of `--host`.
+#[doc(hidden)]
+pub fn parse_host(text: &str) -> Result<IpAddr, AddrParseError> {
     if text == "localhost" { Ok(Ipv4Addr::LOCALHOST.into()) } else { text.parse() }
 }
 

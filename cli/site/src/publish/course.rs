@@ -1,6 +1,6 @@
 //! Turns the page into the site of a course.
 
-use super::{INDEX, Site, attribute, digest};
+use crate::{INDEX, Site, attribute, digest};
 use anyhow::Result;
 use html_escape::{encode_double_quoted_attribute, encode_safe};
 use serde_json::Value;
@@ -61,10 +61,10 @@ mod tests {
     const HOSTILE: &str = r#"</title></script></head><link rel="stylesheet" href="x"> http-equiv & Co"#;
 
     fn course(title: &str, picture: &[u8]) -> Result<Site> {
-        let page = include_str!("../../../index.html").lines().filter(|line| !line.contains("<link"));
+        let page = include_str!("../../../../index.html").lines().filter(|line| !line.contains("<link"));
         let page = page.collect::<Vec<_>>().join("\n");
         let mut site = Site::from_iter([(INDEX, page.as_bytes()), (MANIFEST, b"{}")]);
-        for name in crate::single_file::PACKED.into_iter().chain(["start.js", crate::LICENSES]) {
+        for name in crate::publish::single_file::PACKED.into_iter().chain(["start.js", crate::LICENSES]) {
             site.insert(name, "");
         }
         let name = picture_name("png", picture);

@@ -1,16 +1,10 @@
 //! Adds the reading edition to a site: the articles, and the text that `index.html` shows while it loads.
 
-use super::{CONTENT_SECURITY_POLICY, INDEX, Site, attribute};
+use crate::{CONTENT_SECURITY_POLICY, INDEX, Site, attribute, is_article};
 use anyhow::{Context, Result};
 
 /// The start of the line of `index.html` that holds the home page's text.
 pub(super) const PLACEHOLDER: &str = r#"<div class="reading placeholder" role="main">"#;
-
-/// Whether a file of a site is an article.
-#[doc(hidden)]
-pub fn is_article(name: &str) -> bool {
-    name.starts_with("read/")
-}
 
 impl Site {
     /// Replaces the reading edition with one from `paxoscope::article::Edition`. Each article is a path and a document.
@@ -60,7 +54,7 @@ mod tests {
     #[test]
     fn withdrawn_article_is_removed_and_none_is_kept_offline() -> Result<()> {
         let index =
-            format!("<link rel=\"stylesheet\" href=\"a.css\">\n{}", include_str!("../../../index.html"));
+            format!("<link rel=\"stylesheet\" href=\"a.css\">\n{}", include_str!("../../../../index.html"));
         let (mut site, folder) = (Site::from_iter([(INDEX, index.as_bytes())]), tempfile::tempdir()?);
         for name in ["exam", "week"] {
             site = site.with_articles(

@@ -2,13 +2,15 @@
 
 use super::articles::PLACEHOLDER;
 use super::course::{COURSE_TAG, PICTURE_PREFIX};
-use super::{INDEX, LICENSES, SINGLE_FILE, Site, attribute, gzip, write};
+use super::folder::write;
+use super::gzip;
+use crate::{INDEX, LICENSES, SINGLE_FILE, Site, attribute};
 use anyhow::Result;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
 use std::path::Path;
 
-const LOADER: &str = include_str!("../../../static/single-file.js");
+const LOADER: &str = include_str!("../../../../static/single-file.js");
 
 /// The files that the loader unpacks, besides the module and its bindings.
 pub(super) const PACKED: [&str; 8] = [

@@ -1,0 +1,34 @@
+//! Prepares a built page for its readers. The preview of `cargo xtask serve` needs none of this.
+
+mod articles;
+mod course;
+mod folder;
+mod single_file;
+
+use crate::{Site, is_article};
+use flate2::{Compression, write::GzEncoder};
+use std::io::Write as _;
+
+pub use course::picture_name;
+pub use folder::{stream_atomically, write_atomically};
+pub use single_file::has_single_file;
+
+impl Site {
+    /// The gzipped size of all files. Only the largest article counts, because a visit loads one.
+    pub fn gzipped_size(&self) -> usize {
+        let (articles, page): (Vec<_>, Vec<_>) = self.files().partition(|(name, _)| is_article(name));
+        let largest = articles.into_iter().max_by_key(|(_, bytes)| bytes.len());
+        page.into_iter().chain(largest).map(|(_, bytes)| gzip(bytes).len()).sum()
+    }
+
+    /// The gzipped size of all files.
+    #[deprecated(note = "use `gzipped_size`")]
+    pub fn first_visit_size(&self) -> usize {
+        self.gzipped_size()
+    }
+}
+
+pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory cannot fail")
+}
