@@ -61,7 +61,6 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci.stage("lint-wasm", "clippy, for the page", |suite| clippy_for_wasm(suite, &["--features=full"])),
     Tier::Ci.stage("lint-default", "clippy, for the default features", |suite| clippy_for_wasm(suite, &[])),
     Tier::Ci.stage("docs", "rustdoc", docs),
-    Tier::Ci.stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::slow),
     Tier::Ci
         .stage("page", "the published page and its size", pages::finish_published)
         .starting(pages::start_published),
@@ -70,6 +69,7 @@ pub const STAGES: &[Stage] = &[
         .stage("firefox", "the page in Firefox; a smoke set without --full", browser::firefox)
         .opening("page")
         .using(&[system::FIREFOX]),
+    Tier::Ci.stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::slow),
     Tier::Full.stage("lint-core", "clippy, for the library without features", |suite| {
         clippy(suite, &[LIBRARY, "--no-default-features"])
     }),
@@ -125,6 +125,8 @@ impl Stage {
 }
 
 const LIBRARY: &str = "--package=paxoscope";
+/// The quick page has already compiled the macros in this profile.
+const FOR_THE_PAGE: &[&str] = &["--target", TARGET, "--profile=quick"];
 
 fn prerequisites(suite: &mut Suite) -> Result<()> {
     compile::wasm_target(suite.workspace)?;
@@ -142,16 +144,21 @@ fn lint_javascript(suite: &mut Suite) -> Result<()> {
 }
 
 fn lint_host(suite: &mut Suite) -> Result<()> {
+    // The command's build script links wasm-bindgen, but does not run it in this profile.
+    const UNOPTIMIZED: &str = "--config=profile.dev.package.walrus.opt-level=0";
     clippy(
         suite,
-        &[host::WORKSPACE, &["--all-targets", "--features=paxoscope-cli/page,xtask/tasks,xtask/class"]]
-            .concat(),
+        &[
+            host::WORKSPACE,
+            &[UNOPTIMIZED, "--all-targets", "--features=paxoscope-cli/page,xtask/tasks,xtask/class"],
+        ]
+        .concat(),
     )
 }
 
 fn clippy_for_wasm(suite: &Suite, features: &[&str]) -> Result<()> {
     compile::wasm_target(suite.workspace)?;
-    clippy(suite, &[&[LIBRARY, "--target", TARGET], features].concat())
+    clippy(suite, &[&[LIBRARY], FOR_THE_PAGE, features].concat())
 }
 
 fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
@@ -163,7 +170,7 @@ fn docs(suite: &mut Suite) -> Result<()> {
     compile::wasm_target(suite.workspace)?;
     let mut command =
         suite.workspace.cargo(&["doc", LIBRARY, "--no-deps", "--lib", "--document-private-items"]);
-    run(command.args(["--target", TARGET, "--features=full"]).env("RUSTDOCFLAGS", "-D warnings"))
+    run(command.args(FOR_THE_PAGE).arg("--features=full").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// The crate is outside the workspace, where Cargo would add the `full` feature of the other members.
