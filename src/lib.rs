@@ -88,13 +88,7 @@ pub mod ui;
 
 mod compat;
 
-/// The entry point of the WebAssembly module, which runs both in the page and in its workers.
+// `cargo xtask` compiles this file as the page's program.
 #[cfg(feature = "ui")]
 #[doc(hidden)]
-pub fn main() {
-    if web_sys::window().is_some() {
-        ui::start();
-    } else {
-        worker::start();
-    }
-}
+pub use ui::main;

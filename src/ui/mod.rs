@@ -19,3 +19,13 @@ pub fn start() {
     platform::document::site_catalogue();
     yew::Renderer::<app::App>::new().render();
 }
+
+/// The entry point of the WebAssembly module, which runs both in the page and in its workers.
+#[doc(hidden)]
+pub fn main() {
+    if web_sys::window().is_some() {
+        start();
+    } else {
+        crate::worker::start();
+    }
+}
