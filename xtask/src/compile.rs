@@ -13,7 +13,8 @@ pub fn page(workspace: &Workspace, profile: Profile, priority: Priority) -> Resu
     let mut compilation = Compilation::new(&workspace.root, &workspace.target, profile)?;
     if priority == Priority::Background {
         compilation.cargo = with_low_priority(compilation.cargo);
-        compilation.cargo.arg("--quiet");
+        // Any further argument would go to the compiler.
+        compilation.cargo.env("CARGO_TERM_QUIET", "true");
     }
     compilation.run()
 }
