@@ -11,7 +11,8 @@ use std::{env, fs};
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// LLVM passes that save more time than they take, because they leave less code to generate and to bind. They move
-/// variables out of memory, and merge the identical instances of generic functions.
+/// variables out of memory, and merge the identical instances of generic functions. They apply only to our library:
+/// in Rhai they enlarge the stack frames, and the lab's deepest programs would overflow the browser's stack.
 const QUICK_PASSES: &str = "-Cpasses=function(sroa,simplifycfg),mergefunc,globaldce";
 
 /// How the page is compiled.
@@ -48,7 +49,7 @@ impl Compilation {
         let cargo_home =
             env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
         let folders = cargo_home.into_iter().chain([sysroot(root)?, root.to_owned(), target.to_owned()]);
-        let mut flags: Vec<String> =
+        let flags: Vec<String> =
             folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
         let module = target.join(TARGET).join(profile_name).join("paxoscope.wasm");
         let mut cargo = cargo(root);
@@ -59,8 +60,7 @@ impl Compilation {
             .arg(target)
             .env("CARGO_INCREMENTAL", "0");
         if profile == Profile::Quick {
-            flags.push(QUICK_PASSES.into());
-            cargo.arg("--").arg(incremental_after_first_build(&module)?);
+            cargo.args(["--", QUICK_PASSES]).arg(incremental_after_first_build(&module)?);
         }
         cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
         Ok(Compilation { cargo, module })
