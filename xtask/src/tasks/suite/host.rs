@@ -4,11 +4,10 @@
 //! optimized build, because they run complete searches.
 
 use super::Suite;
-use crate::process::{executable, run, show, succeeded, with_low_priority};
+use crate::process::{executable, run};
 use anyhow::Result;
 use std::num::NonZero;
 use std::process::Command;
-use std::thread;
 
 /// Cargo's arguments for everything that runs on the host. Leaving out the interface saves compiling Yew for the host.
 pub const WORKSPACE: &[&str] = &["--workspace", "--no-default-features"];
@@ -57,7 +56,7 @@ pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
     let mut command = cargo_test(suite);
     if !suite.options.build.quick {
         // Every codegen unit optimizes its own copy of the functions that it inlines, so there is only one for each core.
-        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
         command.arg(format!("--config={LIBRARY_PROFILE}.codegen-units={cores}"));
     }
     command.args(targets).arg("--");
@@ -96,21 +95,8 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
     suite.count(&mut tests(suite, &["--doc"]))
 }
 
-/// Starts [`SLOW`] in the background, where it uses the time that the browsers spend waiting.
-pub fn start_slow(suite: &mut Suite) {
-    let mut command = with_low_priority(tests(suite, &["--test=all"]));
-    suite.slow_tests = Some(thread::spawn(move || command.args(SLOW).output()));
-}
-
 pub fn slow(suite: &mut Suite) -> Result<()> {
-    let Some(running) = suite.slow_tests.take() else {
-        return suite.count_named(&mut tests(suite, &["--test=all"]), SLOW);
-    };
-    let output = running.join().expect("running Cargo does not panic")?;
-    eprint!("{}", String::from_utf8_lossy(&output.stderr));
-    show(output.stdout.as_slice(), |line| suite.read(line));
-    succeeded("cargo test", output.status)?;
-    suite.ensure_all_passed(SLOW)
+    suite.count_named(&mut tests(suite, &["--test=all"]), SLOW)
 }
 
 pub fn lessons(suite: &mut Suite) -> Result<()> {

@@ -18,10 +18,9 @@ use anyhow::{Result, bail, ensure};
 use seeds::Seeds;
 use stages::{STAGES, Stage, Tier};
 use std::fmt::Write as _;
-use std::io;
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
-use std::process::{Command, ExitCode, Output};
+use std::process::{Command, ExitCode};
 use std::thread::JoinHandle;
 use std::time::Instant;
 use tally::{Failures, Tally};
@@ -37,8 +36,6 @@ struct Suite<'a> {
     seeds: Seeds,
     /// The build of the current tier's page, which yields its folder.
     build: Option<JoinHandle<Result<PathBuf>>>,
-    /// The slowest host tests, if they run beside the browsers.
-    slow_tests: Option<JoinHandle<io::Result<Output>>>,
     /// The counts of the current stage.
     tally: Tally,
     failures: Failures,
@@ -54,7 +51,6 @@ impl<'a> Suite<'a> {
             is_strict: is_ci || options.full,
             seeds: Seeds::choose(workspace, options),
             build: None,
-            slow_tests: None,
             tally: Tally::default(),
             failures: Failures::default(),
             skipped: Vec::new(),
@@ -76,10 +72,6 @@ impl<'a> Suite<'a> {
     /// Runs the tests whose names contain one of `names`, and fails unless there is exactly one for each.
     fn count_named(&mut self, tests: &mut Command, names: &[&str]) -> Result<()> {
         self.count(tests.args(names))?;
-        self.ensure_all_passed(names)
-    }
-
-    fn ensure_all_passed(&self, names: &[&str]) -> Result<()> {
         let found = self.tally.passed;
         ensure!(found == names.len(), "the stage lists {} tests, but {found} match", names.len());
         Ok(())
@@ -157,13 +149,9 @@ fn run(mut suite: Suite, tiers: RangeInclusive<Tier>) -> Result<ExitCode> {
             tier.iter().filter_map(|stage| stage.start).for_each(|start| start(&mut suite));
         }
         for stage in tier {
-            let is_under_way = stage.name == "unit-slow" && suite.slow_tests.is_some();
-            if !may_continue(&total) && !is_under_way {
+            if !may_continue(&total) {
                 writeln!(table, "{:<21} not run", stage.name)?;
                 continue;
-            }
-            if stage.name == "chromium" && tier.iter().any(|other| other.name == "unit-slow") {
-                host::start_slow(&mut suite);
             }
             let start = Instant::now();
             let tally = suite.run_stage(stage);
@@ -266,7 +254,7 @@ mod tests {
     #[test]
     fn ci_adds_the_lints_and_the_browser_suite() {
         let expected =
-            "format licenses lint-js lint lint-wasm lint-default docs page chromium firefox unit-slow";
+            "format licenses lint-js lint lint-wasm lint-default docs unit-slow page chromium firefox";
         assert_eq!(names_in(Tier::Ci, &Test::default()).join(" "), expected);
     }
 
