@@ -63,6 +63,20 @@ pub fn parse_host(text: &str) -> Result<IpAddr, AddrParseError> {
 mod tests {
     use super::*;
 
+    /// `cargo xtask serve` has a parser of its own, which compiles faster than clap.
+    #[test]
+    #[cfg(feature = "serve")]
+    fn xtask_parses_and_describes_every_flag() {
+        let xtask = include_str!("../../../../xtask/src/serve_options.rs");
+        let command = <Options as clap::Args>::augment_args(clap::Command::new("serve"));
+        for flag in command.get_arguments() {
+            let name = flag.get_long().expect("a long flag");
+            let help = flag.get_help().expect("a description").to_string();
+            assert!(xtask.contains(&format!("Long({name:?})")), "--{name} is not parsed");
+            assert!(xtask.contains(&help), "--{name} has another description");
+        }
+    }
+
     #[test]
     fn public_url_must_be_a_plain_web_address() {
         for text in
