@@ -141,7 +141,7 @@ impl<'a> View<'a> {
     }
 
     /// Whether both ends of a message or link are visible.
-    fn shows(&self, a: NodeId, b: NodeId) -> bool {
+    pub(crate) fn shows(&self, a: NodeId, b: NodeId) -> bool {
         !self.hidden.contains(a) && !self.hidden.contains(b)
     }
 

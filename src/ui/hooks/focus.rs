@@ -1,6 +1,9 @@
 //! Moves the keyboard focus after navigation, or to the next similar element when the focused one disappears.
 
+use super::keys::target_of;
 use crate::app::{AppState, Page};
+use crate::scene::Target;
+use crate::sim::MsgId;
 use crate::text::say;
 use crate::ui::components::common::words::button;
 use crate::ui::platform::{dom, window};
@@ -14,6 +17,8 @@ use yew::prelude::*;
 enum Held {
     /// The element is not part of the run's interface.
     Nothing,
+    /// The element is this message's token. Focus the next message.
+    Token(MsgId),
     /// Focus the first element that matches this selector.
     Before(&'static str),
     /// Focus the equivalent control that matches this selector, at this index.
@@ -57,10 +62,25 @@ pub fn rescue() {
     let next = match HELD.replace(Held::Nothing) {
         Held::Nothing => return,
         Held::Same(same, index) if dom::focus_nth(&same, index) => return,
-        Held::Same(..) => NEXT,
+        Held::Same(..) | Held::Token(_) => NEXT,
         Held::Before(next) => next,
     };
     dom::focus_first(next);
+}
+
+/// Returns the target that has the focus, on the stage or in a list.
+///
+/// On a slow machine, a key can arrive before [`rescue`] has moved the focus off a delivered message. The key then acts
+/// on the next message all the same.
+pub fn focused_target(state: &AppState) -> Option<Target> {
+    let view = state.session()?.view();
+    let is_stale =
+        HELD.with_borrow(|held| matches!(held, Held::Token(id) if view.world.packet(*id).is_none()));
+    if is_stale {
+        let next = view.world.in_flight().iter().find(|packet| view.shows(packet.from, packet.to));
+        return next.map(|packet| Target::Message(packet.id));
+    }
+    target_of(&dom::focused()?.into())
 }
 
 /// Focuses the heading of a new page, or the requested glossary term, so that screen readers announce it. This is
@@ -113,6 +133,11 @@ fn held_by(event: &Event) -> Held {
     let Some(element) = element else { return Held::Nothing };
     if dom::is_within(event, ".panel, .narration, .guess, .hall-question") {
         return Held::Before(STEP);
+    }
+    if dom::is_within(event, ".network .pill")
+        && let Some(Target::Message(id)) = target_of(&element)
+    {
+        return Held::Token(id);
     }
     if dom::is_within(event, ".rounds") {
         return Held::Before(".rounds > .round button, .network:not(:has(.round)) .card-action, .next-step");

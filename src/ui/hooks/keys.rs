@@ -1,11 +1,12 @@
 //! Handles keyboard input. All keys go through the command table, except those that scroll a diagram.
 
+use super::focus::focused_target;
 use crate::app::{Jump, KeyPress, Playback, PresentationAction, Request, ViewChange, request_for};
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
 use crate::ui::components::common::source_editor;
 use crate::ui::components::shell::problem::use_last_good;
-use crate::ui::platform::{dom, system, window};
+use crate::ui::platform::{system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
@@ -34,7 +35,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
             return;
         }
         let store = Rc::clone(&latest.borrow());
-        if let Some(request) = request_for(&store.0, &press, focused_target()) {
+        if let Some(request) = request_for(&store.0, &press, focused_target(&store)) {
             event.prevent_default();
             // Holding a key down stops at the edge of the lesson instead of opening the adjacent one.
             let is_ahead = request == Playback::Step.into();
@@ -124,11 +125,6 @@ pub fn listen_to_marks(
         let highlight_target = Rc::clone(&highlight_target);
         EventListener::new(&window(), kind, move |event| highlight_target(event))
     })
-}
-
-/// Returns the target that has the focus, on the stage or in a list.
-fn focused_target() -> Option<Target> {
-    target_of(&dom::focused()?.into())
 }
 
 /// Returns the node, message or link that an element shows or belongs to.

@@ -76,24 +76,7 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
         *playing = Playing::new(playing.serial.wrapping_add(1), previous, actual, is_still);
     }
     let phases = use_phases(playing.serial, &playing.transition, actual.at_speed(1000));
-    use_effect_with((playing.serial, phases.current.is_some()), {
-        let finish = phases.finish.clone();
-        move |&(_, is_moving)| {
-            // A key finishes the motion before its handler runs. A click does so afterwards, because it is aimed at what
-            // is on the screen.
-            let listeners = is_moving.then(|| {
-                let (on_key, capture) = (finish.clone(), EventListenerOptions::run_in_capture_phase());
-                [
-                    EventListener::new_with_options(&window(), "keydown", capture, move |_| on_key.emit(())),
-                    EventListener::new_with_options(&window(), "click", capture, move |_| {
-                        let finish = finish.clone();
-                        Timeout::new(0, move || finish.emit(())).forget();
-                    }),
-                ]
-            });
-            move || drop(listeners)
-        }
-    });
+    use_interruption(phases.current.is_some().then(|| phases.finish.clone()));
     let phase = phases.current.as_ref();
     let shown = phase.map_or_else(|| actual.clone(), |phase| playing.state_at(phase.shown(), actual));
     let travel = phase
@@ -105,6 +88,30 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
         Motion { actual: actual.clone(), phase: phase.map(|phase| phase.kind), travel, is_waypoint },
         phases.clock,
     )
+}
+
+/// Lets a key or a click finish the motion. The listeners stay installed, because an effect may run after the next key.
+#[hook]
+fn use_interruption(finish: Option<Callback<()>>) {
+    let latest = use_mut_ref(|| None);
+    latest.replace(finish);
+    use_effect_with((), move |()| {
+        let listen = |kind, interrupt: fn(Callback<()>)| {
+            let latest = Rc::clone(&latest);
+            let capture = EventListenerOptions::run_in_capture_phase();
+            EventListener::new_with_options(&window(), kind, capture, move |_| {
+                if let Some(finish) = latest.take() {
+                    interrupt(finish);
+                }
+            })
+        };
+        let on_key = listen("keydown", |finish| finish.emit(()));
+        // A click is aimed at what is on the screen, so its handler runs first.
+        let on_click = listen("click", |finish| {
+            Timeout::new(0, move || finish.emit(())).forget();
+        });
+        move || drop((on_key, on_click))
+    });
 }
 
 /// Identifies the run, its moment and the lesson's stop. Any other change to the state leaves the motion running.

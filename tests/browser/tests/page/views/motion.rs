@@ -25,6 +25,9 @@ const FREEZE: &str = "const sheet = new CSSStyleSheet();
     sheet.replaceSync('.motion-clock { animation-play-state: paused !important; }');
     document.adoptedStyleSheets = [sheet];";
 
+/// Makes Yew interrupt its rendering at every chance, as it does on a slow machine.
+const SLOW_RENDERING: &str = "let now = Date.now(); window.Date.now = () => now += 20;";
+
 /// Sends a prepare, and lets enough time pass that the next step does not count as rapid.
 async fn prepare(page: &Visit) -> Result<()> {
     page.key("1").await?;
@@ -71,6 +74,7 @@ async fn key_during_motion_finishes_it_and_takes_effect() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         prepare(page).await?;
         page.client.execute(FREEZE, Vec::new()).await?;
+        page.client.execute(SLOW_RENDERING, Vec::new()).await?;
         page.evaluate("document.querySelector('.pill').focus()").await?;
         for position in ["2 / 2", "3 / 3"] {
             // The second press acts on the token that has the focus once the first one's motion is over.
@@ -80,8 +84,10 @@ async fn key_during_motion_finishes_it_and_takes_effect() -> Result<()> {
         }
         page.press("Shift").await?;
         page.wait_until("!document.querySelector('[data-phase]')").await?;
-        ensure!(page.card("acceptor A₂").await?.contains("promised = (1,A)"));
-        Ok(())
+        page.wait_until(
+            "document.querySelector('.card[data-target=n3]').textContent.includes('promised = (1,A)')",
+        )
+        .await
     })
     .await
 }
