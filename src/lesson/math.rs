@@ -16,6 +16,9 @@ pub(crate) fn typeset(tex: &str, style: MathStyle) -> Option<String> {
         return None;
     }
     let storage = Storage::new();
+    if may_nest_too_deeply(tex, &storage) {
+        return None;
+    }
     let display_mode = if style == MathStyle::Display { DisplayMode::Block } else { DisplayMode::Inline };
     let mut xml = String::new();
     push_mathml(
@@ -32,6 +35,17 @@ pub(crate) fn typeset(tex: &str, style: MathStyle) -> Option<String> {
             .replace(">&<", ">&amp;<")
             .replace("\"minsize=", "\" minsize="),
     )
+}
+
+/// The library recurses when a command is the argument of another, as in `\sqrt\sqrt x`. A few hundred levels overflow
+/// the browser's stack in an unoptimized build.
+fn may_nest_too_deeply(tex: &str, storage: &Storage) -> bool {
+    const NESTING_COMMANDS_MAX: usize = 120;
+    let takes_argument = |&(start, _): &(usize, &str)| {
+        let letters = tex[start + 1..].bytes().take_while(u8::is_ascii_alphabetic).count();
+        letters > 0 && Parser::new(&tex[start..=start + letters], storage).any(|event| event.is_err())
+    };
+    tex.match_indices('\\').filter(takes_argument).count() > NESTING_COMMANDS_MAX
 }
 
 /// Parses a formula, and does what the library leaves undone: it reads text, and negates a symbol in braces.
@@ -98,4 +112,19 @@ fn parse_text<'a>(mut text: &'a str, storage: &'a Storage) -> Option<Vec<Event<'
     }
     events.extend(plain(text));
     Some(events)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_commands_with_arguments_count_towards_the_nesting_limit() {
+        let is_typeset =
+            |command: &str| typeset(&format!("{} x", command.repeat(200)), MathStyle::Inline).is_some();
+        assert!(is_typeset("\\alpha"));
+        for command in ["\\sqrt", "\\hat", "\\frac{a}", "\\mathbf"] {
+            assert!(!is_typeset(command), "{command}");
+        }
+    }
 }
