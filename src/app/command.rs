@@ -2,7 +2,7 @@
 
 use super::{
     AppState, CheckAction, DialogKind, Fate, Goal, Jump, LayoutChange, Location, Navigation, Page, Playback,
-    Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange,
+    Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange, WhatIfAction,
 };
 use crate::scene::{Target, Verb};
 use crate::share::Route;
@@ -107,6 +107,7 @@ static COMMANDS: &[Command] = &[
     }),
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),
+    command("what-if", &["Shift+w"], "Shift W", AppState::can_ask_what_if, |_, _| WhatIfAction::Open.into()),
     command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
@@ -125,9 +126,7 @@ static COMMANDS: &[Command] = &[
         Request::Presentation(PresentationAction::NextView)
     }),
     command("costs", &["y"], "Y", shows_presentation, |_, _| LayoutChange::ToggleCosts.into()),
-    command("blank", &["b", "."], "B  .", shows_presentation, |_, _| {
-        Request::Presentation(PresentationAction::Blank)
-    }),
+    command("blank", &["b", "."], "B  .", can_blank, |_, _| Request::Presentation(PresentationAction::Blank)),
     command("spotlight", &["w"], "W", shows_presentation, |_, _| {
         Request::Presentation(PresentationAction::Point(Pointer::Spotlight))
     }),
@@ -148,7 +147,7 @@ fn always(_: &AppState) -> bool {
 
 fn has_run(state: &AppState) -> bool {
     // In an article, the keys for stepping scroll.
-    has_slides(state) && !state.shows_article()
+    state.session().is_some() && !state.shows_article()
 }
 
 fn has_choices(state: &AppState) -> bool {
@@ -160,7 +159,7 @@ fn can_explore(state: &AppState) -> bool {
 }
 
 fn has_slides(state: &AppState) -> bool {
-    state.session().is_some()
+    state.session().is_some() || has_steps(state)
 }
 
 fn has_steps(state: &AppState) -> bool {
@@ -171,8 +170,12 @@ fn shows_presentation(state: &AppState) -> bool {
     has_run(state) && state.presentation().is_seen()
 }
 
+fn can_blank(state: &AppState) -> bool {
+    shows_presentation(state) || has_steps(state) && state.presentation().is_on
+}
+
 fn is_presented(state: &AppState) -> bool {
-    has_run(state) && (state.presentation().is_on || state.presentation().is_broken_off)
+    has_steps(state) && (state.presentation().is_on || state.presentation().is_broken_off)
 }
 
 fn is_home(state: &AppState) -> bool {
@@ -195,6 +198,7 @@ fn can_redo(state: &AppState) -> bool {
 
 fn can_return(state: &AppState) -> bool {
     match &state.page {
+        _ if state.is_in_what_if() => true,
         Page::Lesson(page) => !page.follows_script(),
         Page::Sandbox(sandbox) => sandbox.origin.is_some(),
         _ => false,
@@ -228,6 +232,11 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
         return None;
     }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;
+    if state.is_asking_what_if()
+        && !["step", "back", "what-if", "return", "blank", "stay", "close"].contains(&command.id)
+    {
+        return None;
+    }
     (command.enabled)(state).then(|| (command.request)(focused, press))
 }
 

@@ -4,7 +4,8 @@ use super::catalogue::section::segments;
 use super::{AppState, CHALLENGES, Section};
 use crate::check::Experiment;
 use crate::protocol::script::Stage;
-use crate::share::{Route, RouteError, parse_route, repaired, write_route};
+use crate::share::{Route, RouteError, parse_route, repaired, unescaped, unwrapped, write_route};
+use crate::sim::replay::Change;
 use std::fmt;
 use std::str::FromStr;
 
@@ -22,6 +23,9 @@ pub enum Location {
     Experiment(&'static str),
     /// The student's own code for a stage of the lab, by default the first that has not passed.
     Lab(Option<Stage>),
+    /// The replay of a route's run under a change.
+    #[doc(hidden)]
+    WhatIf(Change, Route),
 }
 
 impl Location {
@@ -41,6 +45,12 @@ impl FromStr for Location {
     type Err = RouteError;
 
     fn from_str(hash: &str) -> Result<Self, RouteError> {
+        if let Some(rest) = unwrapped(hash).trim_start_matches(['#', '/']).strip_prefix("what-if/")
+            && let Some((change, route)) = rest.split_once('/')
+            && let Some(change) = unescaped(change).and_then(|change| Change::parse(&change))
+        {
+            return parse_route(&format!("#/{route}")).map(|route| Self::WhatIf(change, route));
+        }
         let location = match segments(&repaired(hash))[..] {
             ["challenges", key] => {
                 CHALLENGES.iter().find(|it| it.key == key).map(|it| Self::Challenge(it.key))
@@ -63,6 +73,9 @@ impl fmt::Display for Location {
             Location::Route(route) => f.write_str(&write_route(route)),
             Location::Challenge(key) => write!(f, "#/challenges/{key}"),
             Location::Experiment(key) => write!(f, "#/experiments/{key}"),
+            Location::WhatIf(change, route) => {
+                write!(f, "#/what-if/{change}{}", write_route(route).trim_start_matches('#'))
+            }
             Location::Lab(None) => f.write_str("#/lab"),
             Location::Lab(Some(stage)) => write!(f, "#/lab/{}", stage.key()),
         }
@@ -74,6 +87,7 @@ impl AppState {
     pub fn location(&self) -> Location {
         match self.section() {
             Some(section) => Location::Section(section.clone()),
+            None if let Some(location) = self.what_if_location() => location,
             None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
             None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
         }

@@ -24,6 +24,7 @@ mod sandbox;
 mod state;
 mod storage;
 mod view;
+mod what_if;
 mod worker;
 
 pub(crate) use alert::Alert;
@@ -90,6 +91,8 @@ pub use view::dialog::{DialogKind, ExportFormat};
 pub use view::layout::{Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
+#[doc(hidden)]
+pub use what_if::{WhatIfAction, WhatIfView};
 pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
 #[cfg(feature = "ui")]

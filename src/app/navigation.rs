@@ -21,6 +21,7 @@ impl AppState {
             Navigation::Go(Location::Section(section)) => self.open_section(section),
             Navigation::Go(Location::Lab(stage)) => self.open_lab(stage),
             Navigation::Go(Location::Route(route)) => self.go(&route),
+            Navigation::Go(Location::WhatIf(change, route)) => self.open_answer(change, &route),
             Navigation::Explore => self.explore(),
             Navigation::Return => self.return_to_lesson(),
         }

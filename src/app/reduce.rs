@@ -1,12 +1,14 @@
 //! The reducer, through which every change to the application state passes.
 
-use super::{AppState, Jump, Playback, PreferenceChange, Problem, Quiz, Request, Transfer, ViewChange};
+use super::{
+    AppState, Jump, Playback, PreferenceChange, Problem, Quiz, Request, Simulation, Transfer, ViewChange,
+};
 
 impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         let request = request.into();
-        if !self.lead_class(&request) && !self.turn_slide(&request) {
+        if !self.divert_to_what_if(&request) && !self.lead_class(&request) && !self.turn_slide(&request) {
             self.apply_request(request);
         }
         self.follow_class();
@@ -16,7 +18,9 @@ impl AppState {
         let (slide_place, is_back) = (self.slide_place(), request == Request::Jump(Jump::Back));
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
         let skipped = self.skipped_by(&request);
+        let is_from_bar = matches!(request, Request::Simulation(Simulation::Messages(..)));
         self.route_request(request);
+        self.extension_mut().round_bar = self.updated_round_bar(is_from_bar);
         if let Some(item) = skipped {
             self.record_skip(item);
         }
@@ -68,6 +72,7 @@ impl AppState {
             Request::Editor(action) => self.handle_caret_action(action),
             Request::Lab(action) => self.act_in_lab(action),
             Request::Presentation(action) => self.present(action),
+            Request::WhatIf(action) => return self.act_in_what_if(action),
             Request::Class(action) => return self.act_in_class(action),
         }
         self.after_change(is_step, is_check);

@@ -3,7 +3,7 @@
 use super::{
     AuthorAction, Backup, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat,
     Goal, LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
-    TaskAction, TimeChange, ToolsAction,
+    TaskAction, TimeChange, ToolsAction, WhatIfAction,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
@@ -57,6 +57,9 @@ pub enum Request {
     /// Run a live question, or handle the relay's reply.
     #[doc(hidden)]
     Class(ClassAction),
+    /// Replay the run under a change.
+    #[doc(hidden)]
+    WhatIf(WhatIfAction),
 }
 
 /// A request to open another page.
@@ -135,6 +138,9 @@ pub enum Simulation {
     Choose(usize),
     /// Apply a verb to this target, or else to the selection.
     Act(Verb, Option<Target>),
+    /// Apply a verb to all messages of a label, as a single undo step.
+    #[doc(hidden)]
+    ActOnAll(Verb, Vec<MsgId>),
     /// Deliver or drop these messages as a single undo step.
     Messages(Fate, Vec<MsgId>),
     /// Deliver or drop the round of this message, defaulting to the selected or newest message.
@@ -143,6 +149,9 @@ pub enum Simulation {
     Finish(Option<Event>),
     /// Start a new run with this cluster.
     Rebuild(Setup),
+    /// Replay the run on this cluster.
+    #[doc(hidden)]
+    Reconfigure(Setup),
     /// Replay the schedule on an adjacent rung.
     Climb {
         /// Whether to move up rather than down.
@@ -224,6 +233,9 @@ pub enum ViewChange {
     /// Record the size of the presentation's screen.
     #[doc(hidden)]
     ResizeScreen(Size),
+    /// Make this row of the round bar show its next round.
+    #[doc(hidden)]
+    NextRound(usize),
 }
 
 /// A change to the settings that persist between visits.
@@ -271,6 +283,7 @@ impl Request {
             | Request::Runs(_)
             | Request::Quiz(_)
             | Request::Task(_)
+            | Request::WhatIf(_)
             | Request::StandardCheck
             | Request::Editor(_)
             | Request::Author(_) => true,

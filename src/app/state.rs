@@ -9,7 +9,10 @@ use super::lab::Lab;
 use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
+use super::playback::round_bar::RoundBar;
 use super::presentation::slides::Slides;
+use super::sandbox::reconfigure::Reconfiguration;
+use super::what_if::WhatIf;
 use super::{
     Author, Checker, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PlayedLesson,
     PresentationState, Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
@@ -92,6 +95,9 @@ pub(super) struct Extension {
     pub notice: Option<String>,
     /// The steps that the last gesture took.
     pub advance: Option<Advance>,
+    pub round_bar: RoundBar,
+    pub what_if: Option<WhatIf>,
+    pub reconfiguration: Option<Rc<Reconfiguration>>,
     /// The attempt at the lesson's current task.
     pub attempt: Option<Attempt>,
     /// The number of reviews started in this visit.

@@ -16,6 +16,8 @@ use crate::sim::History;
 use crate::text::{Notation, say};
 
 const STAGE_SIZE: Size = Size { width: 860.0, height: 460.0 };
+/// `article.css` shows a stage of this size on a narrow screen, where the other would be illegible.
+const PHONE_STAGE_SIZE: Size = Size { width: 400.0, height: 440.0 };
 /// The maximum number of steps in a printed diagram, so that its labels stay legible.
 const DIAGRAM_STEPS_MAX: usize = 16;
 /// A lesson with more steps than this prints smaller stages.
@@ -147,8 +149,8 @@ impl Article<'_> {
             .filter(|_| at > 0)
             .and_then(|_| InlineSvg::table(subject, at));
         let pictures = element("div")
-            .attribute("tabindex", "0")
             .child(InlineSvg::stage(subject, at, STAGE_SIZE))
+            .child(InlineSvg::stage(subject, at, PHONE_STAGE_SIZE))
             .children(logs);
         let caption = say("article-caption", &[("stop", saturating_u32(stop).into())]);
         element("figure")

@@ -205,6 +205,7 @@ impl Stage {
             },
             owner: Some(pill.owner),
             shares_label: false,
+            stands_for: vec![pill.id],
             is_dot: false,
             is_copy: pill.is_copy,
         }
@@ -214,6 +215,8 @@ impl Stage {
 fn node(placed: &PlacedCard) -> NodeLayout {
     NodeLayout {
         countdown: None,
+        buttons: crate::scene::CardButtons::default(),
+        is_leader: false,
         card: placed.card.clone(),
         reports: Vec::new(),
         rect: placed.rect,

@@ -36,6 +36,8 @@ pub(super) struct Face {
 
 const OWNERS: [&str; 5] = ["own-0", "own-1", "own-2", "own-3", "own-4"];
 const VALUES: [&str; 6] = ["val-0", "val-1", "val-2", "val-3", "val-4", "val-5"];
+/// A grid has more colours, so that Raft's terms differ.
+const FURTHER_TERMS: [&str; 6] = ["val-6", "val-7", "val-8", "val-9", "val-10", "val-11"];
 
 /// The colour tokens that this module uses, for tests.
 #[cfg(test)]
@@ -102,6 +104,7 @@ pub(super) fn paint(part: &Part<ExportInk>, owners: &Owners, palette: Palette) -
         ExportInk::Cell { state, value, owner } => cell_paint(state, value, owner),
         ExportInk::CellText(state) => cell_text(state),
         ExportInk::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
+        ExportInk::CellOutline(Emphasis::Stale) => Paint { fill: None, ..faded() },
         ExportInk::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
         ExportInk::TokenFill(slot) => filled(slot.map_or(neutral, owner)),
         ExportInk::TokenOutline(Some(slot)) => framed(owner(slot), 1.5),
@@ -117,9 +120,11 @@ fn faded() -> Paint {
 }
 
 fn cell_paint(state: CellState, value_slot: usize, owner_slot: Option<usize>) -> Paint {
+    let further = value_slot.checked_sub(VALUES.len()).and_then(|index| FURTHER_TERMS.get(index));
+    let colour = further.copied().unwrap_or(value(value_slot));
     match state {
-        CellState::Learned | CellState::Executed | CellState::Chosen => filled(value(value_slot)),
-        CellState::Accepted => Paint { opacity: 0.9, ..stroked(value(value_slot), 5.0) },
+        CellState::Learned | CellState::Executed | CellState::Chosen => filled(colour),
+        CellState::Accepted => Paint { opacity: 0.9, ..stroked(colour, 5.0) },
         CellState::Promised => framed(owner_slot.map_or("line", owner), 1.5),
         CellState::Closed => faded(),
         CellState::Gap => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
@@ -131,7 +136,7 @@ fn cell_text(state: CellState) -> Paint {
     match state {
         CellState::Learned | CellState::Executed | CellState::Chosen => code("value-ink", 11.5),
         CellState::Accepted | CellState::Promised => code("ink", 11.5),
-        CellState::Gap => prose("bad", 12.0, true),
+        CellState::Gap => prose("warn", 12.0, true),
         CellState::Closed | CellState::Empty | CellState::Proposed => code("muted", 11.5),
     }
 }
@@ -171,9 +176,9 @@ fn ink_paint(ink: Ink, palette: Palette) -> Paint {
         Ink::Accepted(slot) | Ink::Bar(slot) | Ink::Badge(slot) => filled(owner(slot)),
         Ink::Value(slot) => filled(value(slot)),
         Ink::Chosen(slot) => Paint { opacity: 0.9, ..stroked(value(slot), 5.0) },
-        Ink::Band => Paint { opacity: 0.12, ..filled("bad") },
+        Ink::Band => Paint { opacity: 0.12, ..filled("warn") },
         Ink::Sign(sign) => sign_paint(sign),
-        Ink::Lost => stroked("bad", 2.2),
+        Ink::Lost => stroked("warn", 2.2),
         Ink::Card(slot) => framed(slot.map_or("line", owner), 1.5),
         Ink::CardDown => faded(),
         Ink::Active => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
@@ -201,7 +206,7 @@ fn flight(line: Paint, course: Delivery) -> Paint {
 
 fn sign_paint(sign: Sign) -> Paint {
     match sign {
-        Sign::Crash => stroked("bad", 3.0),
+        Sign::Crash => stroked("warn", 3.0),
         Sign::Restart => filled("ok"),
         Sign::Timer => framed("ink", 1.5),
         Sign::Act | Sign::Learned => filled("ink"),
@@ -216,7 +221,7 @@ fn diagram_text(ink: Ink) -> Paint {
         Ink::ChosenText => on_lines("ink", face(14.0, false, true)),
         Ink::LaneName(slot) => prose(slot.map_or("ink", owner), 15.0, true),
         Ink::Scale => prose("muted", 11.5, false),
-        Ink::BandText => on_lines("bad", face(11.0, false, false)),
+        Ink::BandText => on_lines("warn", face(11.0, false, false)),
         Ink::ValueText => code("value-ink", 11.5),
         Ink::Copy => on_lines("ink", face(10.5, true, false)),
         _ => on_lines("ink", face(12.0, true, false)),
@@ -228,7 +233,7 @@ fn card_text(ink: Ink) -> Paint {
     match ink {
         Ink::CardName => prose("ink", 13.0, true),
         Ink::BadgeText => prose("panel", 13.0, true),
-        Ink::DownText => prose("bad", 12.0, true),
+        Ink::DownText => prose("warn", 12.0, true),
         Ink::CardText => code("ink", 11.5),
         Ink::CardLabel => code("muted", 11.5),
         Ink::Quiet => prose("muted", 12.0, false),

@@ -36,6 +36,7 @@ pub mod script;
 mod saturating;
 mod sequence;
 mod settings;
+mod resize;
 mod setup;
 mod sorted;
 mod state;

@@ -18,8 +18,13 @@ pub(crate) mod protocols;
 pub(crate) mod stage;
 mod summary;
 mod tables;
+#[doc(hidden)]
+pub mod what_if;
 
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
+#[doc(hidden)]
+pub use controls::round_bar::RoundRow;
+pub(crate) use controls::round_bar::{RoundRows, row_count};
 pub(crate) use controls::rounds::round_with;
 pub use controls::rounds::{Round, has_routine_steps, rounds};
 #[doc(hidden)]
@@ -37,6 +42,7 @@ pub use illustration::{Illustration, failures, majorities, roles};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
+pub(crate) use offers::buttons::CardButtons;
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub(crate) use panels::caveats::shared_ballot_notice;
 #[doc(hidden)]
@@ -74,6 +80,7 @@ pub use stage::route::Route;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};
+pub(crate) use summary::caption;
 pub use summary::summary;
 pub(crate) use tables::grid::format::{GridFormat, slots_used};
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};

@@ -1,6 +1,6 @@
 //! Describes a group of steps as a whole, so that a round is not narrated by its last message.
 
-use super::narration::{choice_text, lost_text, notice_text, spoken};
+use super::narration::{choice_text, lost_text, notice_key, notice_text, spoken};
 use super::stage::refusals::{Severity, refusal};
 use super::{StepGroup, View};
 use crate::protocol::saturating_u32;
@@ -13,37 +13,88 @@ const WAVES_MAX: usize = 3;
 /// The maximum number of distinct rules described per wave.
 const RULES_MAX: usize = 5;
 
+/// How much a sentence adds to the picture, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Weight {
+    /// A delivery, which the sentence about the receiver's reaction implies.
+    Implied,
+    /// A reaction that the node follows with another.
+    Detail,
+    Fault,
+    /// The reason why a surplus message was ignored.
+    Surplus,
+    Reaction,
+    Choice,
+}
+
+/// One sentence, or several that make sense only together.
+struct Sentence {
+    weight: Weight,
+    text: String,
+}
+
+impl Weight {
+    fn of(self, text: String) -> Sentence {
+        Sentence { weight: self, text }
+    }
+}
+
 /// Describes a group of steps that ends at the view's moment.
 pub fn summary(view: &View<'_>, group: &StepGroup<'_>) -> String {
-    if group.end() - group.start() <= 1 {
-        return spoken(view);
+    if group.end() - group.start() <= 1 { spoken(view) } else { joined(&sentences(view, group)) }
+}
+
+/// Like [`summary`], for a reader who sees the stage. It omits what the picture shows, and then the least important
+/// sentences until the rest `fits`.
+pub(crate) fn caption(view: &View<'_>, group: &StepGroup<'_>, fits: &dyn Fn(&str) -> bool) -> String {
+    let mut sentences = sentences(view, group);
+    if sentences.iter().all(|sentence| sentence.weight == Weight::Implied) {
+        return summary(view, group);
     }
-    let (notation, waves) = (view.notation(), group.waves());
+    sentences.retain(|sentence| sentence.weight != Weight::Implied);
+    while sentences.len() > 1 && !fits(&joined(&sentences)) {
+        let least = (0..sentences.len()).min_by_key(|&index| sentences[index].weight);
+        sentences.remove(least.unwrap_or(0));
+    }
+    joined(&sentences)
+}
+
+fn joined(sentences: &[Sentence]) -> String {
+    sentences.iter().map(|sentence| format!("{}.", sentence.text)).collect::<Vec<_>>().join(" ")
+}
+
+fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
+    let notation = view.notation();
+    let waves = group.waves();
     let mut sentences = Vec::new();
     for (index, wave) in waves.iter().enumerate() {
         if waves.len() <= WAVES_MAX || index == 0 || index + 1 == waves.len() {
+            let lost = lost_text(wave.steps().map(|step| step.lost.len()).sum());
             sentences.extend(events(view, wave));
             sentences.extend(rules(&notation, wave));
-            sentences.extend(lost_text(wave.steps().map(|step| step.lost.len()).sum()));
+            sentences.extend(surplus(&notation, wave));
+            sentences.extend(lost.map(|text| Weight::Fault.of(text)));
         } else if index == 1 {
             let count = saturating_u32(group.end() - wave.start());
-            sentences.push(say("step-more", &[("count", count.into())]));
+            sentences.push(Weight::Detail.of(say("step-more", &[("count", count.into())])));
         }
         if !view.is_secret {
-            sentences.extend(wave.choices().iter().map(|choice| choice_text(&notation, choice)));
+            sentences.extend(
+                wave.choices().iter().map(|choice| Weight::Choice.of(choice_text(&notation, choice))),
+            );
         }
     }
-    sentences.iter().map(|sentence| format!("{sentence}.")).collect::<Vec<_>>().join(" ")
+    sentences
 }
 
 /// Describes a wave's deliveries, losses and faults, with one sentence for all messages of a kind that share a fate.
-fn events(view: &View<'_>, wave: &StepGroup<'_>) -> Vec<String> {
+fn events(view: &View<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     let mut batches: Vec<(Option<Notice>, Vec<&Packet>)> = Vec::new();
     for (position, step) in (wave.start() + 1..).zip(wave.steps()) {
         let Some(packet) = step.consumed.as_deref() else {
             let then = View { world: wave.world_at(position), step: Some(step), ..*view };
-            sentences.extend(step.notice.map(|notice| notice_text(&then, notice)));
+            sentences.extend(step.notice.map(|notice| Weight::Fault.of(notice_text(&then, notice))));
             continue;
         };
         let fate = (step.notice, packet.message.kind());
@@ -52,7 +103,10 @@ fn events(view: &View<'_>, wave: &StepGroup<'_>) -> Vec<String> {
             None => batches.push((step.notice, vec![packet])),
         }
     }
-    sentences.extend(batches.iter().map(|(notice, packets)| batch_text(&view.notation(), *notice, packets)));
+    for (notice, packets) in batches {
+        let weight = if notice.is_some() { Weight::Fault } else { Weight::Implied };
+        sentences.push(weight.of(batch_text(&view.notation(), notice, &packets)));
+    }
     sentences
 }
 
@@ -72,6 +126,7 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     ];
     let key = match notice {
         None => "step-deliver-several",
+        Some(notice) if packets.len() == 1 => notice_key(notice),
         Some(Notice::LostAtCrashedNode) => "step-miss-several",
         Some(_) => "step-drop-several",
     };
@@ -79,7 +134,7 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
 }
 
 /// Describes the rules that a wave applied. Nodes that applied the same rule share its sentence.
-fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<String> {
+fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     let steps: Vec<&Step> = wave.steps().collect();
     let mut applied: Vec<(&Rule, NodeId, NodeSet)> = Vec::new();
     for index in (0..steps.len()).filter(|&index| !is_superseded(notation, &steps, index)) {
@@ -96,31 +151,60 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<String> {
     applied.truncate(RULES_MAX);
     let mut sentences = Vec::new();
     for run in applied.chunk_by(|a, b| (a.1, a.2) == (b.1, b.2)) {
-        let others = run[0].2;
-        sentences.extend(run.iter().map(|&(rule, first, _)| notation.rule(first, rule)));
-        sentences.extend(
-            (!others.is_empty()).then(|| say("step-likewise", &[("nodes", names(notation, others).into())])),
-        );
+        let (_, first, others) = run[0];
+        let mut texts: Vec<String> = run.iter().map(|(rule, ..)| notation.rule(first, rule)).collect();
+        let last = texts.pop().unwrap_or_default();
+        sentences.extend(texts.into_iter().map(|text| Weight::Detail.of(text)));
+        sentences.push(Weight::Reaction.of(with_others(notation, last, "step-likewise", others)));
     }
     sentences
 }
 
-/// Whether another step of the wave says all that matters about this one. A later count replaces an earlier one, and a
-/// surplus message is not worth a sentence.
+/// Says why nodes ignored surplus replies, with one sentence for all replies that a node ignored for the same reason.
+fn surplus(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
+    let mut ignored: Vec<(NodeId, &Rule, NodeSet)> = Vec::new();
+    for step in wave.steps().filter(|step| is_surplus_reply(notation, step)) {
+        let Some((packet, (node, rule))) = step.consumed.as_ref().zip(step.rules.last()) else { continue };
+        match ignored.iter_mut().find(|(other, known, _)| other == node && known.key() == rule.key()) {
+            // Equal rules do not name the sender, so one sentence covers them.
+            Some((_, known, _)) if *known == rule => {}
+            Some((.., senders)) => {
+                senders.insert(packet.from);
+            }
+            None => ignored.push((*node, rule, NodeSet::default())),
+        }
+    }
+    let describe = |(node, rule, senders)| {
+        with_others(notation, notation.rule(node, rule), "step-likewise-from", senders)
+    };
+    ignored.into_iter().take(RULES_MAX).map(describe).map(|text| Weight::Surplus.of(text)).collect()
+}
+
+/// Adds the sentence that the same holds for other nodes, if there are any.
+fn with_others(notation: &Notation<'_>, text: String, key: &str, others: NodeSet) -> String {
+    if others.is_empty() {
+        return text;
+    }
+    format!("{text}. {}", say(key, &[("nodes", names(notation, others).into())]))
+}
+
+fn is_surplus_reply(notation: &Notation<'_>, step: &Step) -> bool {
+    step.rules.len() == 1
+        && step.consumed.as_ref().is_some_and(|packet| packet.message.kind().is_answer())
+        && refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Harmless)
+}
+
+/// Whether another sentence says all that matters about this step. A later count replaces an earlier one.
 fn is_superseded(notation: &Notation<'_>, steps: &[&Step], index: usize) -> bool {
     let subject = |step: &Step| {
         let packet =
             step.consumed.as_ref().filter(|it| step.notice.is_none() && it.message.kind().is_answer())?;
         Some((packet.to, packet.message.kind(), packet.message.ballot(), packet.message.slot()))
     };
-    let is_surplus =
-        |step: &Step| refusal(notation, step).is_some_and(|it| it.severity == Severity::Harmless);
     let step = steps[index];
-    if is_surplus(step) {
-        return steps.iter().any(|other| other.place() == step.place() && !is_surplus(other));
-    }
-    let replaces = |later: &&Step| subject(later) == subject(step) && !is_surplus(later);
-    subject(step).is_some() && step.sent.is_empty() && steps[index + 1..].iter().any(replaces)
+    let replaces = |later: &&Step| subject(later) == subject(step) && !is_surplus_reply(notation, later);
+    is_surplus_reply(notation, step)
+        || subject(step).is_some() && step.sent.is_empty() && steps[index + 1..].iter().any(replaces)
 }
 
 /// Lists nodes as in a sentence: "A₁, A₂ and A₃".

@@ -15,6 +15,8 @@ mod world;
 pub use analysis::causality::Causality;
 pub use analysis::compare::{Comparison, Difference, compare};
 pub use analysis::costs::Costs;
+pub(crate) use analysis::replay;
+pub(crate) use analysis::rounds::RoundId;
 pub(crate) use analysis::shared_ballots::{BallotLog, SharedBallot};
 #[cfg(feature = "full")]
 pub(crate) use analysis::side_by_side;

@@ -37,6 +37,7 @@ use crate::ui::pages::ladder::LadderPage;
 use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
+use crate::ui::pages::what_if::WhatIfPage;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::{document, dom, saved, url};
 use std::rc::Rc;
@@ -89,7 +90,7 @@ pub fn App() -> Html {
     let screen = html! {
         <ContextProvider<Dispatch> context={dispatch.clone()}>
             <ContextProvider<Language> context={Language(spoken())}>
-                if !shows_presentation(state) {
+                if !shows_presentation(state) && !state.is_asking_what_if() {
                     <Banner ..BannerProps::of(state) />
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
@@ -161,6 +162,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     let (actual, (state, motion, clock)) = (state, &use_motion(state));
     let deferred = &use_deferred(state);
     let page = match &state.page {
+        _ if actual.is_asking_what_if() => html! { <WhatIfPage state={actual.clone()} /> },
         Page::Home => html! { <SectionPage state={state.clone()} /> },
         Page::Ladder => html! { <LadderPage /> },
         Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },

@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, Request, Session};
 use crate::scene::{Target, View};
+use crate::sim::MsgId;
 use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -110,6 +111,17 @@ pub fn target_attribute(target: Target) -> AttrValue {
     text.into()
 }
 
+/// Formats the messages of a shared label as an attribute value. A single message needs none.
+pub fn messages_attribute(messages: &[MsgId]) -> Option<String> {
+    let ids: Vec<String> = messages.iter().map(|id| id.0.to_string()).collect();
+    (ids.len() > 1).then(|| ids.join(" "))
+}
+
+/// Parses the output of [`messages_attribute`].
+pub fn parse_messages(attribute: &str) -> Vec<MsgId> {
+    attribute.split(' ').filter_map(|id| id.parse().ok()).map(MsgId).collect()
+}
+
 /// Formats a palette index as an attribute value.
 pub fn slot_attribute(slot: usize) -> AttrValue {
     slot.to_string().into()
@@ -118,7 +130,6 @@ pub fn slot_attribute(slot: usize) -> AttrValue {
 /// Parses the output of [`target_attribute`].
 pub fn parse_target(attribute: &str) -> Option<Target> {
     use crate::protocol::{Link, NodeId};
-    use crate::sim::MsgId;
     let (kind, rest) = attribute.split_at_checked(1)?;
     match kind {
         "m" => rest.parse().ok().map(|id| Target::Message(MsgId(id))),

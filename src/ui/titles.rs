@@ -19,7 +19,8 @@ pub fn page_key(state: &AppState) -> &'static str {
 /// Returns a key that changes whenever screen readers should announce a new page.
 pub fn page_identity(state: &AppState) -> String {
     let term = if let Page::Glossary(term) = &state.page { term } else { "" };
-    [page_key(state), &slug(state), term, if shows_presentation(state) { " " } else { "" }].concat()
+    let detour = if state.is_asking_what_if() { "what-if" } else { "" };
+    [page_key(state), detour, &slug(state), term, if shows_presentation(state) { " " } else { "" }].concat()
 }
 
 /// Returns the banner's breadcrumb trail: the deck or the sandbox, then the lesson.
@@ -36,6 +37,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
             let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title_in(site_catalogue()).to_owned()]).collect()
         }
+        Page::Sandbox(_) if let Some(question) = state.what_if_question() => vec![question],
         Page::Sandbox(_) if let Some(trail) = state.lab_trail() => trail,
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
             vec![say("nav-sandbox", &[]), start.title_in(site_catalogue()).to_owned()]
@@ -66,9 +68,10 @@ pub fn site_name() -> &'static str {
     site_catalogue().syllabus().map_or("Paxoscope", |syllabus| &syllabus.title)
 }
 
-/// Whether a run is shown in presentation mode.
+/// Whether the page is shown in presentation mode.
 pub fn shows_presentation(state: &AppState) -> bool {
     state.presentation().is_seen() && state.session().is_some()
+        || state.presentation().is_on && state.section().is_some_and(Section::has_steps)
 }
 
 pub fn slug(state: &AppState) -> String {

@@ -31,3 +31,4 @@ mod location;
 mod monkey;
 mod rounds;
 mod long_runs;
+mod what_if;

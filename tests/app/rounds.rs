@@ -1,9 +1,14 @@
 //! Moving a round at a time.
 
 use super::presentation::opened;
-use paxoscope::app::{Action, AppState, Fate, Intent, LayoutChange};
-use paxoscope::protocol::NodeId;
-use paxoscope::scene::{Round, next_action, rounds};
+use crate::common::runs::tree;
+use crate::common::student::make;
+use paxoscope::app::{
+    Action, AppState, Fate, Intent, LayoutChange, PresentationAction, Simulation, TimeChange, ViewChange,
+};
+use paxoscope::protocol::{NodeId, Setup};
+use paxoscope::scene::{Round, Size, Target, Verb, next_action, rounds};
+use paxoscope::sim::MomentId;
 
 fn press_card(state: &mut AppState, node: u8) {
     let offer = next_action(&state.view().expect("a run"), NodeId(node)).expect("a button");
@@ -81,4 +86,80 @@ fn stepping_by_round_skips_no_text_or_question() {
         assert_eq!(by_round.1, by_message.1, "{}", lesson.slug);
         assert!(lesson.slug != "duel" || by_round.0 < by_message.0 * 2 / 3, "{}", by_round.0);
     }
+}
+
+/// Presses a chip of the bar's first row, and returns the row's label.
+fn press_chip(state: &mut AppState, chip: usize) -> String {
+    state.handle(Simulation::Messages(Fate::Deliver, state.round_rows()[0].chips[chip].1.clone()));
+    state.round_rows()[0].label.clone()
+}
+
+#[test]
+fn row_keeps_its_round_until_it_is_used_up() {
+    let mut state = opened("#/sandbox?protocol=raft&servers=5");
+    make(&mut state, "fire S1");
+    for kind in ["RequestVote", "vote"] {
+        // The second vote wins the election, and sends heartbeats.
+        assert!((1..4).all(|chip| press_chip(&mut state, chip).starts_with(kind)), "{kind}");
+        assert!(!press_chip(&mut state, 4).starts_with(kind));
+    }
+}
+
+#[test]
+fn each_proposer_keeps_its_row_and_reaches_its_older_rounds() {
+    let mut state = opened("#/sandbox?numbers=plain");
+    for proposer in [1, 0, 0] {
+        press_card(&mut state, proposer);
+    }
+    for expected in ["prepare 3", "prepare 1", "prepare 3"] {
+        let labels: Vec<String> = state.round_rows().into_iter().map(|row| row.label).collect();
+        assert_eq!(labels, [expected, "prepare 2"]);
+        state.handle(ViewChange::NextRound(0));
+    }
+}
+
+#[test]
+fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
+    let mut state = opened("#/sandbox?protocol=textbook-multi-paxos&servers=5");
+    make(&mut state, "fire S2");
+    state.apply(Intent::Round(Fate::Deliver, None));
+    state.apply(Intent::Round(Fate::Deliver, None));
+    assert_eq!(
+        state.caption(40.0),
+        "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over. It also ignores S₅."
+    );
+    assert_eq!(state.caption(20.0), "S₂ becomes leader with ballot 2.");
+}
+
+#[test]
+fn every_delivery_has_a_reason_in_every_protocol() {
+    for setup in Setup::keys().filter_map(Setup::usual) {
+        let history = tree(&setup.into(), 1, 400);
+        for step in (0..).take(history.len()).filter_map(|id| history.moment(MomentId(id)).step.as_ref()) {
+            assert!(step.consumed.is_none() || step.notice.is_some() || !step.rules.is_empty(), "{step:?}");
+        }
+    }
+}
+
+#[test]
+fn waiting_client_can_send_its_next_command() {
+    for (protocol, second) in [("raft", "m2"), ("textbook-multi-paxos", "m3")] {
+        let mut state = opened(&format!("#/sandbox?protocol={protocol}&servers=3"));
+        state.handle(Simulation::Act(Verb::Act, Some(Target::Node(NodeId(3)))));
+        state.handle(Simulation::Act(Verb::Act, Some(Target::Node(NodeId(3)))));
+        let link = state.session().expect("a run").link().expect("a short run");
+        assert!(opened(&link).describe_step().contains(second), "{protocol}");
+    }
+}
+
+#[test]
+fn presented_diagram_shows_the_whole_run_while_it_is_legible() {
+    let mut state = opened("#/sandbox?protocol=raft");
+    state.handle(PresentationAction::Present);
+    state.handle(TimeChange::Resize(Size { width: 512.0, height: 560.0 }));
+    for steps in 1..=30_usize {
+        state.apply(Action::Step);
+        assert_eq!(state.time.first, steps.saturating_sub(24));
+    }
+    assert!(24.0 * state.time.column() < 400.0);
 }

@@ -149,3 +149,23 @@ fn exported_grid_keeps_values_as_text() {
     assert!(export(Form::Tikz).expect("a picture").contains(r"a\&b"));
     assert_eq!(export(Form::Mermaid), None);
 }
+
+#[test]
+fn red_needs_a_violation_and_terms_have_their_own_colours() {
+    let mut stale_cells = 0;
+    for_every_step(|slug, history, view| {
+        let Some(table) = grid(history, view, GridWindow::default()) else { return };
+        let cells = || table.rows.iter().flat_map(|row| &row.cells);
+        stale_cells += cells().filter(|cell| cell.emphasis == Some(Emphasis::Stale)).count();
+        if cells().any(|cell| cell.emphasis == Some(Emphasis::Conflict)) {
+            let is_safe = paxoscope::scene::safety(view).properties.iter().all(|property| property.holds);
+            assert!(!is_safe, "{slug} after {} events", history.position());
+        }
+        let mut terms = std::collections::BTreeMap::new();
+        for entry in cells().filter_map(|cell| cell.value.as_ref()).filter(|_| view.setup().key() == "raft") {
+            let term = entry.text.split(' ').next();
+            assert_eq!(*terms.entry(entry.slot).or_insert(term), term, "{slug}");
+        }
+    });
+    assert!(stale_cells > 0);
+}

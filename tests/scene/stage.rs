@@ -42,7 +42,22 @@ fn equal_messages_share_a_label_on_a_slide_and_when_there_are_many() {
     assert_eq!(labels_and_dots(&last(&three, LAPTOP)), (vec!["prepare 1".to_owned(); 3], 0));
     let view = View::of(&three, Terms::Standard);
     let slide = StageLayout::new(&view, &StepGroup::last(&three), LAPTOP, Medium::Slide);
-    assert_eq!(labels_and_dots(&slide), (vec!["prepare 1 ×3".to_owned()], 2));
+    assert_eq!(labels_and_dots(&slide), (vec!["prepare 1 to all".to_owned()], 2));
     let five = played(&DUEL.replace("X Y Z", "V W X Y Z"), "A prepares 1");
-    assert_eq!(labels_and_dots(&last(&five, LAPTOP)), (vec!["prepare 1 ×5".to_owned()], 4));
+    assert_eq!(labels_and_dots(&last(&five, LAPTOP)), (vec!["prepare 1 to all".to_owned()], 4));
+}
+
+#[test]
+fn shared_label_counts_only_senders() {
+    let cluster = DUEL.replace("learners: none", "learners: L\nlearning: direct");
+    for (acceptors, expected) in [("X", "from X"), ("X, Y", "from X, Y"), ("X, Y, Z", "3 senders")] {
+        let script = format!(
+            "A prepares 1; deliver every prepare; deliver every promise; A sends accept; deliver accept A -> {acceptors}"
+        );
+        let history = played(&cluster, &script);
+        let view = View::of(&history, Terms::Standard);
+        let (labels, _) =
+            labels_and_dots(&StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Slide));
+        assert!(labels.contains(&format!("accepted 1 foo {expected}")), "{labels:?}");
+    }
 }

@@ -82,8 +82,13 @@ fn arrows_touch_both_cards_and_labels_cover_nothing_at_every_lesson_step() {
             for (token, packet) in stage.tokens.iter().filter_map(|it| Some((it, view.world.packet(it.id)?)))
             {
                 let [from, to] = [packet.from, packet.to].map(|node| stage.nodes[node.index()].rect);
+                let ends_at_card = is_on_edge(token.route.to, to);
+                // An arrow stops short of a card's button, and a slide has none.
+                let reach = 110.0 * stage.unit;
+                let is_near = Rect::around(token.route.to, 2.0 * reach, 2.0 * reach).overlap(&to) > 0.0;
                 assert!(
-                    is_on_edge(token.route.from, from) && is_on_edge(token.route.to, to),
+                    is_on_edge(token.route.from, from)
+                        && (ends_at_card || medium == Medium::Screen && is_near),
                     "{place}: {token:?}"
                 );
                 assert!(

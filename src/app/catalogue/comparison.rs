@@ -1,6 +1,7 @@
 //! The script and the place on the page that shows Raft beside Multi-Paxos. Its address holds both.
 
-use crate::app::{AppState, Jump, Playback, Request, Section};
+use crate::app::{AppState, Jump, Playback, PresenterReport, Request, Section};
+use crate::scene::protocols::raft::comparison::last_move_text;
 use crate::sim::side_by_side::Move;
 use crate::text::say;
 
@@ -72,6 +73,33 @@ impl ComparedScript {
         ComparedScript { position: position.min(self.moves.len()), ..self.clone() }
     }
 
+    /// Describes the place for the speaker's window.
+    pub(in crate::app) fn report(&self, state: &AppState) -> PresenterReport {
+        PresenterReport {
+            trail: vec![say("compare-title", &[]), Self::title(self.name().unwrap_or("own"))],
+            address: state.address(),
+            at: self.position,
+            last: self.moves.len(),
+            story: String::new(),
+            step: last_move_text(self.past()),
+            next: self.moves.get(..=self.position).map(last_move_text).into_iter().collect(),
+            notes: Vec::new(),
+            question: None,
+            is_blank: state.presentation().is_blank,
+        }
+    }
+
+    /// Returns the adjacent prepared script, if a step leaves this one at its start or its end.
+    fn neighbour(&self, request: &Request) -> Option<Self> {
+        let index = SCRIPTS.iter().position(|(name, _)| Some(*name) == self.name())?;
+        let (index, position) = match request {
+            Request::Playback(Playback::Step) if self.position == self.moves.len() => (index + 1, 0),
+            Request::Jump(Jump::Back) if self.position == 0 => (index.checked_sub(1)?, usize::MAX),
+            _ => return None,
+        };
+        Some(Self::parse(&[SCRIPTS.get(index)?.0])?.at(position))
+    }
+
     /// Makes a move. Unless the script continues with it, it replaces the rest of the script.
     pub(crate) fn then(&self, next: Move) -> Self {
         if self.moves.get(self.position) == Some(&next) {
@@ -92,7 +120,9 @@ impl AppState {
             Request::Jump(Jump::Last) => usize::MAX,
             _ => return false,
         };
-        self.extension_mut().section = Section::Compare(script.at(position));
+        // A remote has no other way to the next script.
+        let neighbour = script.neighbour(request).filter(|_| self.presentation().is_on);
+        self.extension_mut().section = Section::Compare(neighbour.unwrap_or_else(|| script.at(position)));
         true
     }
 }

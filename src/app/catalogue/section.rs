@@ -161,7 +161,7 @@ impl Section {
             Section::Deck(Some(deck)) => return deck.title.to_owned(),
             Section::Deck(None) => "deck-none",
             Section::HandIn => "hand-in-title",
-            Section::Scenarios => "what-if-title",
+            Section::Scenarios => "scenarios-title",
             Section::Challenges => "challenges-title",
             Section::Experiments => "experiments-title",
             Section::Reach(_) => "reach-title",

@@ -175,6 +175,17 @@ impl Checker {
         self.search.is_some()
     }
 
+    /// Returns to earlier settings and results. A search that has begun since is stopped.
+    pub(super) fn restore(&mut self, earlier: &Checker) {
+        if self.last != earlier.last {
+            self.stop();
+            self.finding = earlier.finding.clone().filter(|_| !earlier.is_searching());
+            self.report.clone_from(&earlier.report);
+        }
+        let Checker { finding, search, last, worker, report, .. } = std::mem::take(self);
+        *self = Checker { finding, search, last, worker, report, ..earlier.clone() };
+    }
+
     /// Stops the search and terminates the worker, which frees its memory immediately.
     fn stop(&mut self) {
         if self.search.take().is_some() {

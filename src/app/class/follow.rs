@@ -83,7 +83,8 @@ impl Class {
 
 impl AppState {
     pub(in crate::app) fn follow_class(&mut self) {
-        let Some(class) = self.class() else { return };
+        // A vote stays open during a detour.
+        let Some(class) = self.class().filter(|_| !self.is_in_what_if()) else { return };
         let shown = self.shown_question();
         let is_on_slide = shown.is_some() && self.presentation().is_on && self.slide().card.is_some();
         let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
@@ -98,7 +99,10 @@ impl AppState {
 
     /// Counts a raised hand towards the class's vote. Returns `false` if the question has none.
     pub(in crate::app) fn count_class_hands(&mut self, option: usize, by: i16) -> bool {
-        let Some((index, _)) = self.class().and_then(|class| class.shown) else { return false };
+        let Some((index, _)) = self.class().and_then(|class| class.shown).filter(|_| !self.is_in_what_if())
+        else {
+            return false;
+        };
         self.change_class(|class| {
             if let Some(count) =
                 class.questions[index].current_round_mut().and_then(|round| round.hands.get_mut(option))

@@ -52,7 +52,8 @@ impl Class {
 impl AppState {
     /// Handles a step that concerns the class and not the run. Returns whether the request was consumed.
     pub(in crate::app) fn lead_class(&mut self, request: &Request) -> bool {
-        let is_presenting = self.presentation().is_on && !self.presentation().is_blank;
+        let is_presenting =
+            self.presentation().is_on && !self.presentation().is_blank && !self.is_in_what_if();
         let Some(class) = self.class().filter(|_| is_presenting) else { return false };
         let question = class.asking().map(|index| &class.questions[index]);
         match (request, question) {

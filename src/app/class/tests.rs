@@ -2,8 +2,9 @@
 
 use super::{Class, ClassAction};
 use crate::app::{
-    AppState, Jump, Navigation, Page, Playback, PresentationAction, Progress, Quiz, Simulation,
+    AppState, Jump, Navigation, Page, Playback, PresentationAction, Progress, Quiz, Simulation, WhatIfAction,
 };
+use crate::sim::replay::Change;
 use serde_json::{Value, json};
 
 const LESSON: &str = "#/lesson/course-adoption/0";
@@ -61,6 +62,21 @@ fn step_to_reveal(state: &mut AppState) {
         state.handle(Playback::Step);
     }
     panic!("the answer is not revealed");
+}
+
+#[test]
+fn vote_stays_open_during_what_if() {
+    let mut state = at_question();
+    vote(&mut state, &[0, 1]);
+    let before = poll(&state);
+    state.handle(WhatIfAction::Open);
+    state.handle(WhatIfAction::Ask(Change::parse("size=5").expect("a change")));
+    state.handle(WhatIfAction::StepThrough);
+    state.handle(Playback::Step);
+    vote(&mut state, &[0, 1, 1]);
+    state.handle(WhatIfAction::Leave);
+    assert_eq!(poll(&state), before);
+    assert_eq!(class(&state).panel().count, "3 of 10 have answered");
 }
 
 #[test]

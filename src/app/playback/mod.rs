@@ -4,6 +4,7 @@ pub(crate) mod advance;
 pub(crate) mod branches;
 pub(crate) mod goal;
 mod pace;
+pub(crate) mod round_bar;
 pub(crate) mod rounds;
 pub(crate) mod run_to;
 pub(crate) mod session;

@@ -3,19 +3,29 @@
 
 use crate::app::{AppState, Fate, LessonPage, Page};
 use crate::lesson::Item;
-use crate::scene::{Target, round_with};
+use crate::scene::{Target, Verb, offers, round_with};
 use crate::sim::{Event, MsgId, completion, routine_steps};
 use crate::text::say;
 
 impl AppState {
     pub(crate) fn apply_fate(&mut self, fate: Fate, messages: &[MsgId]) {
-        if messages.first().is_some_and(|&id| self.refuses(&fate.event(id))) {
+        self.apply_together(messages.iter().map(|&id| fate.event(id)).collect());
+    }
+
+    pub(crate) fn act_on_all(&mut self, verb: Verb, messages: &[MsgId]) {
+        let Some(view) = self.view() else { return };
+        let offers = messages.iter().flat_map(|&id| offers(&view, Target::Message(id)));
+        self.apply_together(offers.filter(|offer| offer.verb == verb).map(|offer| offer.event).collect());
+    }
+
+    /// Applies events of one kind as a single undo step.
+    fn apply_together(&mut self, mut events: Vec<Event>) {
+        if events.first().is_some_and(|event| self.refuses(event)) {
             return;
         }
         let mut problem = None;
         self.move_cursor(|session| {
             let from = session.history.cursor();
-            let mut events: Vec<Event> = messages.iter().map(|&id| fate.event(id)).collect();
             while !events.is_empty() && problem.is_none() {
                 // Keep to a lesson's own order if it has these events next.
                 let next = session.next_event();
@@ -25,6 +35,7 @@ impl AppState {
             }
             session.history.came_from(from);
         });
+        self.extension_mut().layout.is_menu_closed = true;
         self.problem = problem.map(crate::app::Problem::NotEnabled);
     }
 

@@ -9,6 +9,7 @@ use crate::app::{AppState, LessonPage, PlayedLesson, PresentationView};
 use crate::lesson::prose::Block;
 use crate::lesson::{self, Item, Part};
 use crate::protocol::{NodeSet, Role};
+use crate::scene::stage::measure::count;
 use crate::scene::{self, GridFormat, GridKind, Size, View, stage_room, unsafe_rules};
 use crate::sim::{History, MomentId, Step, World};
 use crate::text::Label as _;
@@ -19,8 +20,8 @@ use std::rc::Rc;
 const HEAD: f32 = 3.3;
 /// The padding around the band's text.
 const BAND_PADDING: Size = Size { width: 2.0, height: 0.8 };
-/// The row of the round bar, and the row of the notice about unsafe rules.
-const ROUND_BAR: f32 = 2.0;
+/// A row of the round bar, and the row of the notice about unsafe rules.
+const ROUND_ROW: f32 = 1.45;
 const NOTICE: f32 = 1.4;
 /// The rows of the cost counters.
 const COSTS: f32 = 3.2;
@@ -202,14 +203,15 @@ impl Inputs {
         let em = self.font_size;
         let body = Size { width: self.screen.width / em, height: self.screen.height / em - HEAD };
         let width = body.width - BAND_PADDING.width;
-        let (least, wanted) = lesson.map_or((STEP + LINE, STEP + LINE), |page| band_heights(page, width));
+        let (least, wanted) = lesson.map_or((STEP, STEP), |page| band_heights(page, width));
         let wanted = wanted.min(BAND_SHARE_MAX * (body.height + HEAD)).max(least);
         let idle = lesson.map(LessonPage::idle_nodes).unwrap_or_default();
         let has_round_bar =
             lesson.is_none_or(|page| page.part().items.iter().any(|item| item.task().is_some()));
         let view = View { hidden: self.hidden, ..View::of(history, self.terms) };
         let has_notice = !unsafe_rules(view.setup()).is_empty();
-        let bars = ROUND_BAR * f32::from(has_round_bar) + NOTICE * f32::from(has_notice);
+        let round_bar = ROUND_ROW * count(scene::row_count(view.setup())) * f32::from(has_round_bar);
+        let bars = round_bar + NOTICE * f32::from(has_notice);
         let has_costs =
             lesson.is_some_and(|page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
         let below = BAND_PADDING.height + COSTS * f32::from(has_costs);
@@ -219,8 +221,9 @@ impl Inputs {
         // The cards keep their font size before the text gets more lines, and then messages keep their room.
         let attempt = |grid: Option<(GridPlace, GridFormat)>, band: f32| {
             let mut stage = Size { width: share * body.width, height: body.height - band - below };
-            let fits =
-                grid.is_none_or(|(_, it)| it.size.width <= stage.width && it.size.height <= stage.height);
+            let fits = grid.is_none_or(|(_, it)| {
+                it.size.width <= stage.width && it.size.height <= stage.height - round_bar
+            });
             match grid {
                 Some((GridPlace::Beside, format)) => stage.width -= format.size.width,
                 Some((GridPlace::Below, format)) => stage.height -= format.size.height,
@@ -250,7 +253,10 @@ impl Inputs {
             if self.wants_grid { GridFormat::all(history, &view, lesson.is_none()) } else { Vec::new() };
         let is_wide = lesson.is_some() && scene::slots_used(view.world) > SLOTS_BESIDE_STAGE_MAX;
         let places = |it| grid_places(is_wide, has_round_bar).iter().map(move |&place| Some((place, it)));
-        let mut grids: Vec<_> = formats.into_iter().flat_map(places).collect();
+        let mut grids: Vec<_> = match lesson {
+            Some(_) => formats.into_iter().flat_map(places).collect(),
+            None => formats.into_iter().map(|format| Some(with_room_to_grow(format, body))).collect(),
+        };
         grids.resize(grids.len().max(1), None);
         let lower = |band: &f32| (*band > least).then(|| (band - LINE).max(least));
         let bands = std::iter::successors(Some(wanted), lower);
@@ -258,6 +264,16 @@ impl Inputs {
         let best = attempts.reduce(|best, next| if next.0 > best.0 { next } else { best });
         best.expect("there is at least one layout").1
     }
+}
+
+/// Places the table of a run whose future is unknown. It takes its share at once, so that a new slot moves no card.
+fn with_room_to_grow(mut format: GridFormat, body: Size) -> (GridPlace, GridFormat) {
+    const SHARE: f32 = 0.24;
+    if body.width < body.height {
+        return (GridPlace::Below, format);
+    }
+    format.size.width = format.size.width.max(SHARE * body.width);
+    (GridPlace::Beside, format)
 }
 
 /// Returns the places to try for a table. In a lesson, a wide one replaces the stage, unless a task needs the stage.

@@ -56,6 +56,10 @@ pub struct AudienceQuestion {
 impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
+        #[cfg(feature = "full")]
+        if let Some(crate::app::Section::Compare(script)) = state.section() {
+            return Some(script.report(state));
+        }
         let (at, last) = state.step_and_last()?;
         let mut next = vec![state.next_words()];
         let (mut trail, mut notes) = (Vec::new(), Vec::new());
@@ -73,6 +77,7 @@ impl PresenterReport {
                 );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
+            _ if let Some(question) = state.what_if_question() => trail = vec![question],
             _ => trail = state.lab_trail().unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
         }
         // At a part boundary, the next step is described by the next part's title.

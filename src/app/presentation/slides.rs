@@ -7,9 +7,8 @@ use crate::app::{AppState, Jump, LessonPage, Playback, Request, TaskStatus};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::{Block, Inline};
 use crate::lesson::{self, Item, Question};
-use crate::scene::{Size, invitation};
+use crate::scene::{self, Size, invitation};
 use crate::sim::MomentId;
-use crate::text::say;
 
 /// The font size of a slide without a stage, relative to the narration's, and its margins.
 const TEXT_SCALE: f32 = 1.4;
@@ -78,16 +77,27 @@ fn text_slides(text: Vec<Block>, area: Size, backdrop: Backdrop) -> Vec<Slide> {
     paginate(text, area, 0.0).into_iter().map(|text| Slide { backdrop, text, ..Slide::default() }).collect()
 }
 
-/// Returns as many of a description's last sentences as fit. The first one only says what the picture shows.
-/// They never start with a sentence that refers to an omitted one.
-fn last_sentences(description: &str, width: f32, room: f32) -> &str {
-    let starts = [0].into_iter().chain(description.match_indices(". ").map(|(at, mark)| at + mark.len()));
-    let likewise = say("step-likewise", &[("nodes", "".into())]);
-    let fits = |text: &&str| !text.starts_with(&likewise) && pages::height(&[paragraph(text)], width) <= room;
-    starts.map(|start| &description[start..]).find(fits).unwrap_or_default()
+fn fits(text: &str, area: Size) -> bool {
+    pages::height(&[paragraph(text)], area.width) <= area.height
 }
 
 impl AppState {
+    /// Describes the last steps in two lines of this width, in em.
+    #[doc(hidden)]
+    pub fn caption(&self, width: f32) -> String {
+        self.caption_within(Size { width, height: STEP })
+    }
+
+    fn caption_within(&self, area: Size) -> String {
+        match self.view().filter(|view| view.step.is_some() && self.shows_cluster()).zip(self.step_group()) {
+            Some((view, group)) => {
+                let skipped = self.skipped_here().map(|text| format!(" {text}")).unwrap_or_default();
+                scene::caption(&view, &group, &|text| fits(&format!("{text}{skipped}"), area)) + &skipped
+            }
+            None => self.describe_step(),
+        }
+    }
+
     /// Returns the slide to show.
     pub(crate) fn slide(&self) -> Slide {
         let mut slides = self.slides();
@@ -182,7 +192,7 @@ impl AppState {
     }
 
     fn step_slides(&self, layout: &SlideLayout) -> Vec<Slide> {
-        text_slides(vec![paragraph(&self.describe_step())], layout.band, Backdrop::Picture)
+        text_slides(vec![paragraph(&self.caption(layout.band.width))], layout.band, Backdrop::Picture)
     }
 
     /// The author's text stays for as long as the description of a step has room beside it.
@@ -201,11 +211,11 @@ impl AppState {
 
     /// Returns the part of the last step's description that fits into the band beside content of this height.
     fn fitting_step(&self, page: &LessonPage, layout: &SlideLayout, used: f32) -> String {
-        let description =
-            if page.has_stepped() || !page.is_on_path() { self.describe_step() } else { String::new() };
-        let room = layout.band.height - used;
-        last_sentences(&description, layout.band.width, if used > 0.0 { room.min(STEP) } else { room })
-            .to_owned()
+        if !page.has_stepped() && page.is_on_path() {
+            return String::new();
+        }
+        let area = Size { height: (layout.band.height - used).min(STEP), ..layout.band };
+        Some(self.caption_within(area)).filter(|text| fits(text, area)).unwrap_or_default()
     }
 
     /// Returns the slide with an open question or a task, after those with the text that leads up to it.
@@ -397,12 +407,6 @@ mod tests {
                 assert!(shown.contains(&words([&block])), "{slug}: {block:?}");
             }
         }
-    }
-
-    #[test]
-    fn shortened_description_does_not_refer_to_an_omitted_sentence() {
-        let description = "A promises ballot 1 and reports nothing. The same holds for B. P has a quorum.";
-        assert_eq!(last_sentences(description, 30.0, 1.6), "P has a quorum.");
     }
 
     #[test]

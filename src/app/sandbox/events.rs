@@ -10,18 +10,25 @@ use std::rc::Rc;
 impl AppState {
     pub(in crate::app) fn simulate(&mut self, simulation: Simulation) {
         let origin = self.session().map(|session| session.history.cursor());
-        let is_by_hand =
-            !matches!(simulation, Simulation::Finish(_) | Simulation::Rebuild(_) | Simulation::Climb { .. });
+        let is_by_hand = !matches!(
+            simulation,
+            Simulation::Finish(_)
+                | Simulation::Rebuild(_)
+                | Simulation::Reconfigure(_)
+                | Simulation::Climb { .. }
+        );
         match simulation {
             Simulation::Do(event) => self.act(&event),
             Simulation::Choose(number) => self.choose(number),
             Simulation::Act(verb, target) => self.act_on(verb, target),
+            Simulation::ActOnAll(verb, messages) => self.act_on_all(verb, &messages),
             Simulation::Messages(fate, messages) => self.apply_fate(fate, &messages),
             Simulation::Round(fate, target) => {
                 self.apply_fate(fate, &self.round_at(target).unwrap_or_default());
             }
             Simulation::Finish(first) => self.finish(first),
             Simulation::Rebuild(setup) => self.rebuild(setup),
+            Simulation::Reconfigure(setup) => self.reconfigure(setup),
             Simulation::Climb { is_above } => self.climb(is_above),
         }
         if is_by_hand && self.session().map(|session| session.history.cursor()) != origin {
@@ -83,7 +90,7 @@ impl AppState {
         }
     }
 
-    fn rebuild(&mut self, setup: Setup) {
+    pub(super) fn rebuild(&mut self, setup: Setup) {
         self.save_open_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
             sandbox.session.is_playing = false;

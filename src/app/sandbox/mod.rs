@@ -5,3 +5,4 @@ mod events;
 pub(crate) mod ladder;
 pub(crate) mod prediction;
 pub(crate) mod restrictions;
+pub(crate) mod reconfigure;

@@ -20,6 +20,7 @@ impl AppState {
             ViewChange::FocusSearch => self.asked_to_search += 1,
             ViewChange::Search(text) => self.set_search_query(text),
             ViewChange::Resize(size) => self.stage_size = size,
+            ViewChange::NextRound(row) => self.extension_mut().round_bar.rows.turn(row),
             ViewChange::ResizeScreen(size) => self.extension_mut().slides.screen = size,
         }
     }

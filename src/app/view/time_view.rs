@@ -96,18 +96,18 @@ impl TimeView {
 
     /// The width of a step, in CSS pixels.
     pub fn column(&self) -> f32 {
-        // A phone can use the presentation layout too, but a few wide steps would fill its screen.
-        let usual =
-            Self::COLUMNS[self.zoom] * if self.is_large && self.size.width >= 600.0 { 2.5 } else { 1.0 };
-        self.fitted_column().unwrap_or(usual)
+        let Some(steps) = self.fitted_steps.filter(|_| self.is_large) else {
+            return Self::COLUMNS[self.zoom];
+        };
+        // A presentation shows the whole run, unless its steps would be too narrow for their labels.
+        (self.width_for_steps() / count(steps.max(1))).clamp(Self::COLUMNS[2], 2.5 * Self::COLUMNS[5])
     }
 
-    /// The width of a step at which a presented lesson's whole run fills the window, unless that is too narrow for labels.
-    fn fitted_column(&self) -> Option<f32> {
-        // The lanes' names and the last message's label.
+    /// The width of a presented diagram, without the lanes' names and the last message's label.
+    fn width_for_steps(&self) -> f32 {
         const MARGINS: f32 = 300.0;
-        let column = (self.size.width - MARGINS) / count(self.fitted_steps.filter(|_| self.is_large)?.max(1));
-        (column >= Self::COLUMNS[2]).then(|| column.min(2.5 * Self::COLUMNS[5]))
+        const SHARE_MIN: f32 = 0.62;
+        (self.size.width - MARGINS).max(SHARE_MIN * self.size.width)
     }
 
     /// Whether the diagram can zoom further in (`is_in`) or out.
@@ -147,8 +147,12 @@ impl TimeView {
         let behind = (Metrics::RIGHT / self.column()) as usize + 2;
         let is_out = now < self.first
             || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
-        if self.fitted_column().is_some() {
-            self.first = 0;
+        if self.is_large {
+            #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few hundred")]
+            let room = (self.width_for_steps() / self.column()).round() as usize;
+            if self.follows || length <= room {
+                self.first = now.saturating_sub(room);
+            }
         } else if self.follows && is_out {
             self.first =
                 if length < visible_steps * 3 / 4 { 0 } else { now.saturating_sub(visible_steps * 2 / 5) };
@@ -249,8 +253,12 @@ impl AppState {
     pub(crate) fn scroll_diagram(&mut self) {
         if let Some(session) = self.session() {
             let (now, length) = (session.history.position(), session.history.line().len() - 1);
-            self.time.fitted_steps =
-                self.page.shown_lesson().map(|page| length.max(page.course.run.events.len()));
+            // Without a script, the diagram narrows only every few steps.
+            let expected = self
+                .page
+                .shown_lesson()
+                .map_or(length.next_multiple_of(8), |page| page.course.run.events.len());
+            self.time.fitted_steps = Some(length.max(expected));
             self.time.follow(now, length);
         }
     }

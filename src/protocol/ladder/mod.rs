@@ -328,6 +328,8 @@ impl super::Actor for Node {
                     && ctx.config.round(round).proposer == ctx.me
                     && server.members(ctx).contains(ctx.me)
             }
+            // The user can make a client give up on its request and send the next one.
+            (Node::Client(_), Act::Ask) if ctx.config.is_textbook() => true,
             _ => self.acts(ctx).contains(&act),
         }
     }

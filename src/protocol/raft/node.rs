@@ -65,6 +65,11 @@ impl Actor for Node {
         can_ask.then_some(Act::Ask).into_iter().collect()
     }
 
+    /// The user can make a client give up on its command and send the next one.
+    fn allows(&self, _: Context<'_>, act: Act) -> bool {
+        matches!((self, act), (Node::Client(_), Act::Ask))
+    }
+
     fn on_act(&mut self, ctx: Context<'_>, _: Act, out: &mut Out) {
         if let Node::Client(client) = self {
             client.submit(ctx.config.command(ctx.me, client.sent), out);

@@ -1,11 +1,12 @@
 //! The rounds in flight that the user can deliver.
 
-use crate::protocol::{MessageKind, Setup};
+use crate::protocol::{MessageKind, NodeId, Setup};
 use crate::scene::protocols::depiction;
+use crate::scene::stage::emphasis::is_reply;
 use crate::scene::stage::label::{Form, labels};
 use crate::scene::stage::tokens::hue;
 use crate::scene::{View, message_slot};
-use crate::sim::{History, MsgId, Packet};
+use crate::sim::{History, MsgId, Packet, RoundId};
 use crate::text::say;
 
 /// The maximum number of rounds offered. Older rounds appear once newer ones have been delivered.
@@ -54,8 +55,7 @@ pub fn rounds(history: &History, view: &View<'_>) -> Vec<Round> {
 /// Returns the round that an in-flight message belongs to.
 pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) -> Round {
     let (id, notation) = (history.round_of(member), view.notation());
-    let packets: Vec<_> =
-        view.world.in_flight().iter().filter(|it| !it.is_held && history.round_of(it) == id).collect();
+    let packets = pending_in(history, id);
     let is_by_sender = id.is_reply && packets.iter().all(|packet| packet.to == member.to);
     let of_node = |node| {
         let own = packets.iter().filter(|packet| node == if is_by_sender { packet.from } else { packet.to });
@@ -63,13 +63,7 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
         (!messages.is_empty()).then(|| (notation.node(node), messages))
     };
     let kind = member.message.kind();
-    let message = if packets.iter().all(|packet| packet.message == member.message) {
-        labels(view, &member.message).get(Form::Full).text()
-    } else if packets.iter().all(|packet| packet.message.kind() == kind) {
-        notation.kind(kind)
-    } else {
-        say("round-replies", &[])
-    };
+    let message = round_name(view, &packets);
     let with =
         |key, node| say(key, &[("message", message.as_str().into()), ("node", notation.node(node).into())]);
     let label = match (id.is_reply, is_by_sender) {
@@ -85,6 +79,40 @@ pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) ->
         is_by_sender,
         nodes: view.setup().nodes().filter_map(of_node).collect(),
     }
+}
+
+/// Returns a round's messages that are in flight and not held.
+pub(super) fn pending_in(history: &History, round: RoundId) -> Vec<&Packet> {
+    let in_flight = history.world().in_flight().iter().map(|packet| &**packet);
+    in_flight.filter(|packet| !packet.is_held && history.round_of(packet) == round).collect()
+}
+
+/// Names what the messages of a round have in common, such as "accept 1 foo".
+pub(crate) fn round_name(view: &View<'_>, packets: &[&Packet]) -> String {
+    let Some(Packet { message, .. }) = packets.first() else { return String::new() };
+    if packets.iter().all(|packet| packet.message == *message) {
+        return labels(view, message).get(Form::Full).text();
+    }
+    if packets.iter().any(|packet| packet.message.kind() != message.kind()) {
+        return say("round-replies", &[]);
+    }
+    let kind = view.notation().kind(message.kind());
+    let is_shared = packets.iter().all(|packet| packet.message.ballot() == message.ballot());
+    match message.ballot().filter(|_| is_shared) {
+        Some(ballot) => format!("{kind} {}", view.notation().ballot(ballot)),
+        None => kind,
+    }
+}
+
+/// Returns the messages of a round that a node's chip stands for: the replies that it sent, or else those sent to it.
+pub(crate) fn messages_of_chip(packets: &[&Packet], node: NodeId) -> Vec<MsgId> {
+    let is_its_reply = |packet: &Packet| packet.from == node && is_reply(packet.message.kind());
+    let has_replied = packets.iter().any(|packet| is_its_reply(packet));
+    // A chip for the only receiver of all replies would stand for the whole round.
+    let is_collector = packets.iter().all(|packet| packet.to == node && is_reply(packet.message.kind()));
+    let belongs =
+        |packet: &Packet| if has_replied { is_its_reply(packet) } else { packet.to == node && !is_collector };
+    packets.iter().filter(|packet| belongs(packet)).map(|packet| packet.id).collect()
 }
 
 /// Whether the protocol has routine local steps, which the user can make automatic.

@@ -1,5 +1,6 @@
 //! The actions available on a message, node or link. Menus, the inspector and shortcuts share this list.
 
+pub(super) mod buttons;
 pub(super) mod timers;
 
 use crate::protocol::ladder::textbook::RECONFIGURE;
@@ -153,6 +154,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let acts = world.offered_acts(node).chain(world.optional_acts(node));
     let mut offers: Vec<Offer> = acts.map(|act| act_offer(view, node, act)).collect();
     offers.extend(reconfiguration(view, node));
+    offers.extend(buttons::direct_command(view, node));
     let timers = world.timers().iter().filter(|pending| pending.node == node);
     offers.extend(timers.map(|pending| timer_offer(view, node, pending.timer)));
     offers.push(if world.is_down(node) {
@@ -182,12 +184,15 @@ pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
         .world
         .offered_acts(node)
         .min_by_key(|&act| (Some(act) != preferred, matches!(act, Act::Prepare { .. })))?;
-    let mut offer = act_offer(view, node, act);
-    if let Act::Prepare { round } = act {
-        let ballot = view.notation().ballot(crate::protocol::Ballot { round, proposer: node });
-        offer.label = view.terms.say("offer-prepare", &[("n", ballot.into())]);
-    }
-    Some(offer)
+    Some(prepare_offer(view, node, act).unwrap_or_else(|| act_offer(view, node, act)))
+}
+
+/// Returns the short form of a step's action, if the step is a prepare.
+fn prepare_offer(view: &View<'_>, node: NodeId, act: Act) -> Option<Offer> {
+    let Act::Prepare { round } = act else { return None };
+    let ballot = view.notation().ballot(crate::protocol::Ballot { round, proposer: node });
+    let label = view.terms.say("offer-prepare", &[("n", ballot.into())]);
+    Some(Offer { verb: Verb::Act, label, event: Event::Act(node, act) })
 }
 
 /// Returns the actions for the buttons on a node's card: its [`next_action`], and a timer that does something else.
@@ -200,14 +205,6 @@ pub fn card_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let action = next_action(view, node).filter(|offer| !is_covered(offer));
     let action = action.or_else(|| reconfiguration(view, node).filter(|_| !view.is_secret));
     action.into_iter().chain(timer.map(|timer| timer_offer(view, node, timer))).collect()
-}
-
-/// Returns an upper bound on the number of [`card_offers`], without formatting them.
-pub(crate) fn button_count(view: &View<'_>, node: NodeId) -> usize {
-    let can_act = view.world.is_down(node)
-        || !view.world.acts(node).is_empty()
-        || reconfiguration(view, node).is_some();
-    usize::from(can_act) + usize::from(card_timer(view, node).is_some())
 }
 
 fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {

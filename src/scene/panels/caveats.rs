@@ -8,7 +8,7 @@ use crate::text::Label as _;
 use crate::text::{has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
-const NOT_RULES: [&str; 15] = [
+pub(crate) const NOT_RULES: [&str; 15] = [
     "application",
     "begins",
     "collect",

@@ -5,7 +5,7 @@ use super::card::card_size;
 use super::frame::Frame;
 use super::measure::count;
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::offers::button_count;
+use crate::scene::offers::buttons::{CardButtons, card_buttons};
 use crate::scene::protocols::depiction;
 use crate::scene::{Column, Point, Rect, Size, View};
 
@@ -146,13 +146,10 @@ impl Frame {
         let groups = groups(view);
         let Arrangement { style, rects, columns, .. } =
             Arrangement::best(view.setup(), &groups, size, medium);
-        let buttons: Vec<(NodeId, usize)> = view
-            .shown()
-            .filter(|_| medium.has_buttons())
-            .map(|node| (node, button_count(view, node)))
-            .collect();
-        let with =
-            |least| buttons.iter().filter(|(_, count)| *count >= least).map(|(node, _)| *node).collect();
+        let buttons = |node| {
+            let has_buttons = medium.has_buttons() && !view.hidden.contains(node);
+            if has_buttons { card_buttons(view, node) } else { CardButtons::default() }
+        };
         Frame {
             size,
             medium,
@@ -166,8 +163,7 @@ impl Frame {
                 .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
                 .collect(),
             rects,
-            buttons: with(1),
-            second_buttons: with(2),
+            buttons: view.setup().nodes().map(buttons).collect(),
         }
     }
 }
@@ -195,7 +191,7 @@ impl Arrangement {
         match groups {
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
-                let top = if has_loops { LOOP * style.unit } else { margin };
+                let top = style.unit * if has_loops { LOOP } else { 0.7 * BUTTON };
                 this.ring(servers, Rect { y: area.y + top, height: area.height - top, ..area });
             }
             [clients, servers] if servers.role == Role::Server => {

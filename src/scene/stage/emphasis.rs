@@ -1,7 +1,7 @@
 //! Decides which messages in flight keep their labels. The others shrink to dots.
 
 use super::{Medium, Recent};
-use crate::protocol::{Ballot, MessageKind, NodeId};
+use crate::protocol::{Ballot, MessageKind, NodeId, Role};
 use crate::scene::View;
 use crate::sim::Packet;
 
@@ -75,6 +75,15 @@ pub(super) fn labelled(view: &View<'_>, recent: &Recent<'_>, medium: Medium) -> 
         &mut exchanges,
         current.take(if medium.is_projected() { usize::from(!is_shown) } else { LABELLED_MAX }),
     );
+    if medium == Medium::Projector {
+        // A duel by hand shows both sides.
+        let is_rival = |exchange: &&Exchange| {
+            let has_label = exchanges.iter().any(|it| it.origin == exchange.origin && in_flight.contains(it));
+            view.setup().role(exchange.origin) == Role::Proposer && !has_label
+        };
+        let rival = in_flight.iter().find(is_rival).copied();
+        exchanges.extend(rival);
+    }
     exchanges
 }
 

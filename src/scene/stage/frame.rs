@@ -2,14 +2,14 @@
 
 use super::NodeLayout;
 use super::arrange::{BUTTON, HEADER, Medium};
-use super::fit::LINE_HEIGHT;
+use super::fit::{BOLD, LINE_HEIGHT};
 use super::measure::{count, text_width};
 use super::place::{Point, Rect};
 use super::route::Route;
 use super::{Column, Size, Wire, edges};
-use crate::protocol::{Link, NodeId, NodeSet};
-use crate::scene::View;
+use crate::protocol::{Link, NodeId};
 use crate::scene::drawing::distance;
+use crate::scene::{CardButtons, View};
 
 /// The positions of the cards.
 pub(crate) struct Frame {
@@ -21,10 +21,8 @@ pub(crate) struct Frame {
     pub columns: Vec<Column>,
     pub rects: Vec<Rect>,
     pub is_ring: bool,
-    /// The nodes that have a button below their card.
-    pub buttons: NodeSet,
-    /// The nodes that also have one above their card.
-    pub second_buttons: NodeSet,
+    /// The buttons of each node.
+    pub buttons: Vec<CardButtons>,
     /// The highest y coordinate that a card may reach.
     pub top: f32,
 }
@@ -33,16 +31,29 @@ pub(crate) struct Frame {
 const DETOURS: [f32; 8] = [40.0, -40.0, 80.0, -80.0, 130.0, -130.0, 180.0, -180.0];
 /// The size of a typical token, at unit 1.
 const TOKEN: Size = Size { width: 66.0, height: 24.0 };
+/// The size of a card's button without its text, at unit 1, and its least height in pixels.
+const BUTTON_SIZE: Size = Size { width: 28.0, height: 22.0 };
+const TOUCH_TARGET: f32 = 24.0;
 /// The distance of a loop's control points from its card, at unit 1.
 const LOOP_REACH: f32 = 30.0;
 
 impl Frame {
-    /// Returns the bounds of a card and its buttons.
-    pub(crate) fn with_buttons(&self, node: NodeId) -> Rect {
-        let rect = self.rects[node.index()];
-        let [above, below] = [self.second_buttons, self.buttons]
-            .map(|nodes| if nodes.contains(node) { 0.85 * BUTTON * self.unit } else { 0.0 });
-        Rect { y: rect.y - above, height: rect.height + above + below, ..rect }
+    /// Estimates the bounds of all buttons, as `cards.css` places them.
+    pub(super) fn button_rects(&self) -> Vec<Rect> {
+        let height = (BUTTON_SIZE.height * self.unit).max(TOUCH_TARGET);
+        let mut rects = Vec::new();
+        for (card, buttons) in self.rects.iter().zip(&self.buttons) {
+            let edges =
+                [(&buttons.above, card.y - 0.82 * height), (&buttons.below, card.bottom() - 0.22 * height)];
+            for (offer, y) in edges {
+                let Some(offer) = offer else { continue };
+                let width = (BOLD * text_width(&offer.label) + BUTTON_SIZE.width) * self.unit;
+                // A button that is wider than its card reaches towards the middle of the stage.
+                let share = if width > card.width { card.centre().x / self.size.width } else { 0.5 };
+                rects.push(Rect { x: card.x + share * (card.width - width), y, width, height });
+            }
+        }
+        rects
     }
 
     /// Returns the areas other than cards that tokens must avoid: the column titles and everything outside the stage.
@@ -58,7 +69,7 @@ impl Frame {
 
     /// Returns the bounds of a card's refusal tag, if it has one.
     pub(super) fn tag(&self, node: &NodeLayout) -> Option<Rect> {
-        Some(node.refusal.as_ref()?.rect(node.rect, self.second_buttons.contains(node.card.node), self.unit))
+        Some(node.refusal.as_ref()?.rect(node.rect, node.buttons.above.is_some(), self.unit))
     }
 
     /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of
@@ -153,7 +164,13 @@ impl Frame {
             (true, false) => [1, 0, 3, 2],
         };
         let is_free = |route: &Route| self.has_room(route.at(0.5), Size { width: 78.0, height: 18.0 });
-        order.map(|side| sides[side]).into_iter().find(is_free).unwrap_or(sides[0])
+        let buttons = self.button_rects();
+        let is_visible =
+            |route: &Route| !buttons.iter().any(|button| button.contains(route.to) || route.crosses(button));
+        let mut loops = order.map(|side| sides[side]).into_iter().filter(is_visible);
+        let on_stage = |route: &Route| (0.0..self.size.width).contains(&route.at(0.5).x);
+        let fallback = || sides.into_iter().filter(is_visible).find(on_stage).unwrap_or(sides[0]);
+        loops.find(is_free).unwrap_or_else(fallback)
     }
 
     pub(crate) fn wire(&self, view: &View<'_>, link: Link) -> Wire {

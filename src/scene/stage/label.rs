@@ -2,11 +2,13 @@
 
 use super::Size;
 use super::card::ValuePill;
+use super::emphasis::is_reply;
 use super::fit::{BOLD, VALUE_PADDING};
 use super::measure::{count, text_width};
-use crate::protocol::{Ballot, Content, Message, MessageKind, Value};
+use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Value};
 use crate::scene::abbreviation::abbreviated;
 use crate::scene::{View, value_slot};
+use crate::sim::Packet;
 use crate::text::{Notation, say};
 
 /// The height of a label's row and the paddings around all rows, at unit 1. They match `messages.css`.
@@ -18,6 +20,8 @@ pub(super) const GAP: f32 = 4.0;
 const VALUE_CHARS_MAX: usize = 12;
 /// The maximum number of rows for a promise's votes.
 const VOTE_ROWS_MAX: usize = 3;
+/// The maximum number of nodes that a shared label names.
+const NAMES_MAX: u32 = 2;
 
 /// The text on a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,8 +29,6 @@ const VOTE_ROWS_MAX: usize = 3;
 pub struct Label {
     /// The rows, from top to bottom. The first one starts with the message's kind.
     pub rows: Vec<LabelRow>,
-    /// The number of equal messages that share the label.
-    pub(crate) messages: usize,
 }
 
 /// A row of a token's label.
@@ -49,36 +51,19 @@ impl LabelRow {
 
 impl Label {
     pub(crate) fn plain(text: String) -> Self {
-        Label { rows: vec![LabelRow { text, value: None }], messages: 1 }
+        Label { rows: vec![LabelRow { text, value: None }] }
     }
 
     /// Returns the label as one line of text, such as "accept 2 x".
     pub fn text(&self) -> String {
         let words = self.rows.iter().flat_map(|row| [Some(&row.text), row.value.as_ref().map(|it| &it.text)]);
-        let tally = self.tally();
-        words
-            .flatten()
-            .chain(&tally)
-            .filter(|word| !word.is_empty())
-            .map(String::as_str)
-            .collect::<Vec<_>>()
-            .join(" ")
-    }
-
-    /// Returns the text after the rows of a shared label, such as "×4".
-    pub(crate) fn tally(&self) -> Option<String> {
-        (self.messages > 1).then(|| format!("×{}", self.messages))
-    }
-
-    /// Estimates the width that the tally adds, at unit 1.
-    pub(super) fn tally_width(&self) -> f32 {
-        self.tally().map_or(0.0, |tally| GAP + 3.0 + BOLD * text_width(&tally))
+        words.flatten().filter(|word| !word.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
     }
 
     /// Estimates the size of a token with this label.
     pub fn size(&self, unit: f32) -> Size {
         let widths = self.rows.iter().enumerate().map(|(index, row)| row.widths(index));
-        let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max) + self.tally_width();
+        let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max);
         let height = count(self.rows.len()) * ROW_HEIGHT;
         Size { width: (width + PADDING_X) * unit, height: (height + PADDING_Y) * unit }
     }
@@ -106,8 +91,36 @@ impl Labels {
         &self.0[form as usize]
     }
 
-    pub fn shared_by(&self, messages: usize) -> Self {
-        Labels(self.0.clone().map(|label| Label { messages, ..label }))
+    /// Returns the forms for several equal messages, with a last row that says whose they are.
+    pub fn shared_by(&self, view: &View<'_>, packets: &[&Packet]) -> Self {
+        let mut labels = self.clone();
+        if packets.len() > 1 {
+            // The shortest form has no room for it.
+            for form in [Form::Full, Form::Stacked, Form::Short] {
+                labels.0[form as usize].rows.push(LabelRow { text: parties(view, packets), value: None });
+            }
+        }
+        labels
+    }
+}
+
+/// Names the senders of replies, or the receivers of a broadcast. Only senders are ever counted, because a reader takes
+/// a number for a count of votes.
+fn parties(view: &View<'_>, packets: &[&Packet]) -> String {
+    let senders: NodeSet = packets.iter().map(|packet| packet.from).collect();
+    let receivers: NodeSet = packets.iter().map(|packet| packet.to).collect();
+    let named = |key, nodes: NodeSet| say(key, &[("nodes", view.notation().nodes(nodes.iter()).into())]);
+    let mut peers = view.setup().with_role(view.setup().role(packets[0].to));
+    if senders.len() > NAMES_MAX {
+        say("token-sender-count", &[("count", senders.len().into())])
+    } else if senders.len() > 1 || is_reply(packets[0].message.kind()) {
+        named("token-senders", senders)
+    } else if peers.all(|peer| receivers.contains(peer) || senders.contains(peer)) {
+        say("token-to-all", &[])
+    } else if receivers.len() > NAMES_MAX {
+        say("token-to-some", &[])
+    } else {
+        named("token-receivers", receivers)
     }
 }
 
@@ -181,7 +194,7 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         | Content::Answer(_)
         | Content::State(_) => simple(&notation.content(message), None),
     };
-    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows, messages: 1 }))
+    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows }))
 }
 
 /// Returns the forms of a log message, which names its ballot, slot and commit index below its kind.

@@ -8,7 +8,7 @@ use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
 use crate::protocol::{NodeId, Timer};
-use crate::scene::{View, value_slot};
+use crate::scene::{CardButtons, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
 
@@ -27,6 +27,9 @@ pub struct NodeLayout {
     /// What the current step did to the node.
     pub effect: Option<Effect>,
     pub(crate) countdown: Option<Countdown>,
+    pub(crate) buttons: CardButtons,
+    /// Whether the node leads, and no other has been elected since.
+    pub(crate) is_leader: bool,
 }
 
 /// The time left on a node's election timer, in percent of the longest timeout.
@@ -89,6 +92,8 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),
             countdown: countdown(view.world, node),
+            buttons: frame.buttons[node.index()].clone(),
+            is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
     };
     view.shown().map(layout).collect()

@@ -77,6 +77,7 @@ struct Spot {
     rect: Rect,
     /// The fraction of the token that would cover something else.
     covered: f32,
+    hides_arrowhead: bool,
 }
 
 #[derive(Clone)]
@@ -88,6 +89,8 @@ pub(super) struct Placer<'a> {
     pub always_shares: bool,
     /// The cards and their tags, the column titles and the surroundings of the stage.
     obstacles: Vec<Rect>,
+    /// The arrowheads, which a label avoids if it has another free spot.
+    pub arrowheads: Vec<Point>,
     /// The tokens placed so far.
     taken: Vec<Rect>,
 }
@@ -95,7 +98,8 @@ pub(super) struct Placer<'a> {
 impl<'a> Placer<'a> {
     pub fn new(view: &'a View<'a>, frame: &Frame, nodes: &[NodeLayout]) -> Self {
         // A token may touch a card's border.
-        let cards = view.shown().map(|node| frame.with_buttons(node).inset(1.0));
+        let cards =
+            nodes.iter().map(|node| node.rect).chain(frame.button_rects()).map(|rect| rect.inset(1.0));
         let tags = nodes.iter().filter_map(|node| frame.tag(node));
         Placer {
             view,
@@ -103,6 +107,7 @@ impl<'a> Placer<'a> {
             is_projected: frame.medium.is_projected(),
             always_shares: frame.medium.is_projected(),
             obstacles: cards.chain(tags).chain(frame.surroundings()).collect(),
+            arrowheads: Vec::new(),
             taken: Vec::new(),
         }
     }
@@ -142,14 +147,16 @@ impl<'a> Placer<'a> {
 
     /// Places the label of equal messages on the first whose route has room for the fullest form.
     fn place_shared(&mut self, group: &[&Draft<'_>], forms: &[Form]) -> Option<Token> {
-        let labels = group[0].labels.shared_by(group.len());
+        let packets: Vec<&Packet> = group.iter().map(|draft| draft.packet).collect();
+        let labels = group[0].labels.shared_by(self.view, &packets);
         let (draft, spot) = forms.iter().find_map(|&form| {
             group.iter().find_map(|&member| {
                 let draft = Draft { labels: labels.clone(), ..*member };
                 self.first_fit(&draft, &[form], &[]).map(|spot| (draft, spot))
             })
         })?;
-        Some(self.token(&draft, spot))
+        let stands_for = packets.iter().map(|packet| packet.id).collect();
+        Some(Token { stands_for, ..self.token(&draft, spot) })
     }
 
     /// Places arrived or lost tokens. One whose label fits nowhere becomes a dot in the least covered spot.
@@ -217,11 +224,12 @@ impl<'a> Placer<'a> {
             let centre = Point { x: x + nudge * right * size.width, y: y + nudge * down * size.height };
             let rect = Rect::around(centre, size.width + margin, size.height + 2.0);
             let covered: f32 = near.iter().map(|other| rect.overlap(other)).sum();
-            Spot { form, share, rect, covered: covered / (rect.width * rect.height) }
+            let hides_arrowhead = form.is_some() && self.arrowheads.iter().any(|&head| rect.contains(head));
+            Spot { form, share, rect, covered: covered / (rect.width * rect.height), hides_arrowhead }
         };
         let mut best = spot(shares[0], NUDGES[0]);
         for index in 1..shares.len() * NUDGES.len() {
-            if best.covered <= 0.0 {
+            if best.covered <= 0.0 && !best.hides_arrowhead {
                 break;
             }
             // An arrival keeps close to the receiver, and any other token close to its route.
@@ -230,7 +238,7 @@ impl<'a> Placer<'a> {
             } else {
                 spot(shares[index % shares.len()], NUDGES[index / shares.len()])
             };
-            if next.covered < best.covered {
+            if (next.covered, next.hides_arrowhead) < (best.covered, best.hides_arrowhead) {
                 best = next;
             }
         }
@@ -254,6 +262,7 @@ impl<'a> Placer<'a> {
             is_dot: spot.form.is_none(),
             is_copy: packet.copy_of.is_some(),
             shares_label: false,
+            stands_for: vec![packet.id],
         }
     }
 }

@@ -42,7 +42,7 @@ pub enum Severity {
 pub struct RefusalTag {
     /// The reason, such as "8 < 9".
     pub text: String,
-    /// Only a refusal is shown in red.
+    /// Only a refusal is shown in colour.
     pub severity: Severity,
 }
 
@@ -51,7 +51,7 @@ impl RefusalTag {
     pub(super) fn rect(&self, card: Rect, is_aside: bool, unit: f32) -> Rect {
         let (width, height) = ((BOLD * text_width(&self.text) + 16.0) * unit, 18.0 * unit);
         let (left, up) = if is_aside { (0.7, -0.15) } else { (1.0, 0.7) };
-        Rect { x: card.x + card.width - left * width, y: card.y - up * height, width, height }
+        Rect { x: (card.x + card.width - left * width).max(0.0), y: card.y - up * height, width, height }
     }
 }
 

@@ -19,6 +19,9 @@ const TERSE_MAX: usize = 24;
 const PHONE_WIDTH: f32 = 500.0;
 /// The maximum number of copies of one message to draw.
 const COPIES_MAX: usize = 2;
+/// The lengths of arrowheads at unit 1.
+const HEAD_LENGTH: f32 = 10.0;
+const FAINT_HEAD_LENGTH: f32 = 6.0;
 
 /// A message on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,6 +51,8 @@ pub struct Token {
     pub is_copy: bool,
     /// Whether the token is a dot only because an equal message carries its label.
     pub(crate) shares_label: bool,
+    /// The messages that an action on the token applies to: its own, and those that share its label.
+    pub(crate) stands_for: Vec<MsgId>,
 }
 
 /// The delivery state of a message on the stage.
@@ -88,6 +93,11 @@ impl Token {
         self.is_dot && !self.shares_label
     }
 
+    /// The length of the arrowhead on the page.
+    pub(crate) fn head_length(&self, unit: f32) -> f32 {
+        unit * if self.is_faint() { FAINT_HEAD_LENGTH } else { HEAD_LENGTH }
+    }
+
     /// Estimates the token's bounds.
     pub fn rect(&self, unit: f32) -> Rect {
         let Size { width, height } = if self.is_dot { dot_size(unit) } else { self.label.size(unit) };
@@ -115,6 +125,10 @@ pub(super) fn tokens(
         in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
 
     let mut placer = Placer::new(view, frame, nodes);
+    let buttons = frame.button_rects();
+    let head = HEAD_LENGTH * frame.unit;
+    placer.arrowheads =
+        waiting.iter().flat_map(|it| it.route.with_head_clear_of(&buttons, head).head(head)).collect();
     placer.always_shares |= frame.size.width < PHONE_WIDTH && exchanges.len() > 1;
     // An arrived token disappears before the others matter, so it takes no room from them.
     let mut tokens = placer.clone().place_finished(&arrived);
@@ -126,6 +140,9 @@ pub(super) fn tokens(
         flying = if terse.len() == waiting.len() { terse } else { flying };
     }
     tokens.extend(flying);
+    for token in tokens.iter_mut().filter(|token| token.state != TokenState::Lost) {
+        token.route = token.route.with_head_clear_of(&buttons, token.head_length(frame.unit));
+    }
     tokens.sort_by_key(|token| token.id);
     if !view.is_back {
         mark_departures(&mut tokens, recent);

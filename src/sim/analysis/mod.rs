@@ -3,6 +3,7 @@
 pub(super) mod causality;
 pub(super) mod compare;
 pub(super) mod costs;
+pub(crate) mod replay;
 pub(super) mod rounds;
 pub(super) mod shared_ballots;
 #[cfg(feature = "full")]

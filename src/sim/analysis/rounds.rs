@@ -5,13 +5,30 @@ use crate::protocol::{Act, MessageKind, NodeId};
 use crate::sim::{Event, History, Packet};
 
 /// Identifies a round on a history's current line.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct RoundId {
     sent_at: u32,
     sender: NodeId,
     kind: MessageKind,
     slot: Option<u32>,
     pub is_reply: bool,
+}
+
+impl RoundId {
+    /// The node that sent the broadcast.
+    pub fn sender(self) -> NodeId {
+        self.sender
+    }
+
+    /// The step that sent the broadcast.
+    pub fn sent_at(self) -> u32 {
+        self.sent_at
+    }
+
+    /// The round of the replies to this broadcast.
+    pub fn replies(self) -> RoundId {
+        RoundId { is_reply: true, ..self }
+    }
 }
 
 impl History {

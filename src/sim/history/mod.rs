@@ -307,6 +307,16 @@ impl History {
         Entry { cursor, change }
     }
 
+    /// Returns the moment at a position on the line.
+    pub(crate) fn at(&self, position: usize) -> &Moment {
+        self.moment(self.line[position])
+    }
+
+    /// Returns the steps from the root to the cursor, each with the position that it leads to.
+    pub(crate) fn steps(&self) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
+        (1..=self.position).filter_map(|position| Some((position, self.at(position).step.as_deref()?)))
+    }
+
     /// Returns the events from the root to the cursor.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         self.line[1..=self.position]

@@ -1,6 +1,6 @@
 //! The local steps that are offered to the user. Their plain ballots are kept unique.
 
-use crate::protocol::{Act, Ballot, Context, Node, NodeId, Numbering, Setup};
+use crate::protocol::{Act, Ballot, Context, Node, NodeId, Numbering, Role, Setup};
 use crate::sim::{Event, World};
 
 impl World {
@@ -42,6 +42,14 @@ impl World {
         Some(Event::Act(proposer, Act::Prepare { round }))
     }
 
+    /// Whether a node still acts as the leader, although another has won a higher ballot or term.
+    pub(crate) fn is_deposed(&self, node: NodeId) -> bool {
+        let Some(own) = self.node(node).promised().filter(|_| self.node(node).leads()) else { return false };
+        let leading = self.leaders().iter().filter_map(|leader| self.node(leader).promised());
+        let mut won = self.ledger().led.keys().copied().chain(leading);
+        won.any(|other| self.setup().numbering().compare(own, other).is_lt())
+    }
+
     /// Returns the node's local steps, as offered to the user.
     pub(crate) fn offered_acts(&self, node: NodeId) -> impl Iterator<Item = Act> {
         self.acts(node).into_iter().map(move |act| match self.with_unused_ballot(Event::Act(node, act)) {
@@ -53,6 +61,10 @@ impl World {
     /// Returns the steps that a node takes only when it is told to. No scheduler or search takes them.
     pub(crate) fn optional_acts(&self, node: NodeId) -> Vec<Act> {
         match (self.node(node), &**self.setup()) {
+            (_, setup) if setup.role(node) == Role::Client => {
+                let may_ask = self.check(&Event::Act(node, Act::Ask)).is_ok();
+                (may_ask && self.acts(node).is_empty()).then_some(Act::Ask).into_iter().collect()
+            }
             (Node::Synod(state), Setup::Synod(config)) if !self.is_down(node) => {
                 state.optional_acts(Context { config, me: node })
             }

@@ -140,7 +140,7 @@ fn held_by(event: &Event) -> Held {
         return Held::Token(id);
     }
     if dom::is_within(event, ".rounds") {
-        return Held::Before(".rounds > .round button, .network:not(:has(.round)) .card-action, .next-step");
+        return Held::Before(".round-deliver, .next-step");
     }
     if !dom::is_within(event, ".network, .side, .grid") {
         return Held::Nothing;

@@ -1,12 +1,15 @@
 //! Handles keyboard input. All keys go through the command table, except those that scroll a diagram.
 
 use super::focus::focused_target;
-use crate::app::{Jump, KeyPress, Playback, PresentationAction, Request, ViewChange, request_for};
+use crate::app::{
+    Jump, KeyPress, Playback, PresentationAction, Request, Simulation, ViewChange, request_for,
+};
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
 use crate::ui::components::common::source_editor;
 use crate::ui::components::shell::problem::use_last_good;
-use crate::ui::platform::{system, window};
+use crate::ui::components::stage::menu::act_on_stage;
+use crate::ui::platform::{dom, system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::RefCell;
@@ -55,10 +58,19 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
                 system::set_fullscreen(true);
             }
             if !enters_fullscreen || request != PresentationAction::Present.into() {
-                act(request);
+                act(with_whole_label(request, &store));
             }
         }
     })
+}
+
+/// Extends an action to all messages of its label, unless the user works in a list or the diagram.
+fn with_whole_label(request: Request, state: &Store) -> Request {
+    let Request::Simulation(Simulation::Act(verb, focused)) = request else { return request };
+    let is_on_stage =
+        dom::find(".canvas:focus-within").is_some() || dom::is_focus_lost() && !state.time.has_menu;
+    let target = focused.or(state.marks().selected).filter(|_| is_on_stage);
+    target.map_or(request, |target| act_on_stage(verb, target).into())
 }
 
 /// Whether a key types a single character that is neither a letter nor a digit.

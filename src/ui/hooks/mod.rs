@@ -3,6 +3,7 @@
 pub mod address;
 pub mod class;
 pub mod deferred;
+pub mod double_click;
 pub mod focus;
 pub mod keys;
 pub mod motion;

@@ -326,7 +326,7 @@ fn open_speaker() {
 
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
 pub fn apply_presentation_styles(state: &AppState) {
-    let is_seen = state.presentation().is_seen() && state.session().is_some();
+    let is_seen = crate::ui::titles::shows_presentation(state);
     let mode = if state.presentation().is_framed { "framed" } else { "on" };
     document::set_root_attr("data-hall", is_seen.then_some(mode));
 }

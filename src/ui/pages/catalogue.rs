@@ -24,8 +24,8 @@ pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
 pub fn scenarios() -> Html {
     html! {
         <>
-            <p class="lead">{ localized("what-if-lead") }</p>
-            <div class="decks what-if">{ for site_catalogue().scenario_groups().iter().map(scenario_card) }</div>
+            <p class="lead">{ localized("scenarios-lead") }</p>
+            <div class="decks scenarios">{ for site_catalogue().scenario_groups().iter().map(scenario_card) }</div>
         </>
     }
 }

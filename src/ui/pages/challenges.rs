@@ -1,11 +1,26 @@
-//! The lists of challenges and experiments.
+//! *Break it*: one page for the scenarios, the experiments and the challenges.
 
-use crate::app::{AppState, Location};
+use crate::app::{AppState, Location, Section};
 use crate::check::Experiment;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::localized;
 use yew::prelude::*;
+
+/// Renders the page with one of its lists open.
+pub fn break_it(open: &Section, list: Html) -> Html {
+    html! {
+        <main class="home">
+            <h1>{ localized("home-break") }{ ": " }{ open.title() }</h1>
+            <nav class="actions page-tabs" aria-label={say("home-break", &[])}>
+                for section in [Section::Scenarios, Section::Experiments, Section::Challenges] {
+                    <a class="button line" href={section.address()} aria-current={(section == *open).then_some("page")}>{ section.title() }</a>
+                }
+            </nav>
+            { list }
+        </main>
+    }
+}
 
 pub fn challenges(state: &AppState) -> Html {
     html! {

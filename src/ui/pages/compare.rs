@@ -1,12 +1,16 @@
 //! Raft beside Multi-Paxos: both logs after each move of a script, and buttons for the student's own moves.
 
-use crate::app::{ComparedScript, Jump, Location, Navigation, Playback, SCRIPTS, Section};
+use crate::app::{
+    ComparedScript, Jump, Location, Navigation, Playback, PresentationAction, PresentationState, SCRIPTS,
+    Section,
+};
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::protocols::raft::comparison::{Comparison, last_move_text, server_name};
 use crate::share::{Run, write_link};
 use crate::sim::side_by_side::{Move, SERVERS, Side};
 use crate::text::{Label as _, Terms, say, spoken};
-use crate::ui::components::common::words::{flag, localized, localized_attr};
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{flag, icon_button, localized, localized_attr};
 use crate::ui::components::companion::grid::static_grid;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use yew::prelude::*;
@@ -14,10 +18,11 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct CompareProps {
     pub script: ComparedScript,
+    pub presentation: PresentationState,
 }
 
 #[component]
-pub fn ComparePage(CompareProps { script }: &CompareProps) -> Html {
+pub fn ComparePage(CompareProps { script, presentation }: &CompareProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
     let comparison = use_memo((script.past().to_vec(), spoken()), |(moves, _)| Comparison::after(moves));
@@ -28,7 +33,11 @@ pub fn ComparePage(CompareProps { script }: &CompareProps) -> Html {
     let place =
         [("step", script.position.to_string().into()), ("count", script.moves.len().to_string().into())];
     html! {
-        <div class="compare">
+        <main class="home compare">
+            <h1>{ localized("compare-title") }</h1>
+            if presentation.is_on {
+                { icon_button(localized_attr("command-present"), icon("close"), false, send(dispatch, PresentationAction::Present)) }
+            }
             <nav class="actions" aria-label={localized_attr("compare-scripts")}>{ for SCRIPTS.iter().map(|it| tab(it.0)) }{ tab("own") }</nav>
             <div class="compare-step">
                 <button type="button" class="line" aria-disabled={(script.position == 0).then_some("true")} onclick={send(dispatch, Jump::Back)}>{ localized("compare-back") }</button>
@@ -42,7 +51,8 @@ pub fn ComparePage(CompareProps { script }: &CompareProps) -> Html {
                 { for comparison.sides.iter().map(sandbox_link) }
                 { super::section::link(&Section::Raft) }
             </p>
-        </div>
+            if presentation.is_blank { { super::presentation::blank_screen(dispatch) } }
+        </main>
     }
 }
 
@@ -70,37 +80,38 @@ fn sandbox_link(side: &Side) -> Html {
     }
 }
 
-/// Renders each server's moves.
+/// Renders each kind of move, with a chip per server. A second press undoes a crash or a cut.
 fn controls(dispatch: &Dispatch, script: &ComparedScript, comparison: &Comparison) -> Html {
     let is_full = script.position == ComparedScript::MOVES_MAX;
-    let server = |id: NodeId| {
-        let is_down = comparison.sides[0].world().is_down(id);
-        let leads = comparison.sides.iter().any(|side| side.world().node(id).leads());
-        let button = |key: &str, next: Move, is_enabled: bool, is_pressed: Option<bool>| {
-            let go = Navigation::Go(Location::Section(Section::Compare(script.then(next))));
-            let onclick = (is_enabled && !is_full).then(|| send(dispatch, go));
-            html! {
-                <button type="button" class="line small" aria-label={format!("{}: {}", server_name(id), say(key, &[]))}
-                    aria-disabled={onclick.is_none().then_some("true")} aria-pressed={is_pressed.map(flag)} {onclick}>{ localized(key) }</button>
-            }
-        };
-        let toggled = Move::split(NodeSet(comparison.apart.0 ^ 1 << id.0));
+    let is_down = |id| comparison.sides[0].world().is_down(id);
+    let leads = |id| comparison.sides.iter().any(|side| side.world().node(id).leads());
+    let chip = |id, key: &str, next: Option<Move>, is_pressed: Option<bool>| {
+        let go = |next| Navigation::Go(Location::Section(Section::Compare(script.then(next))));
+        let onclick = next.filter(|_| !is_full).map(|next| send(dispatch, go(next)));
         html! {
-            <li>
-                <b>{ server_name(id) }</b>
-                { button("fire-take-over", Move::Lead(id), !is_down, None) }
-                { button("compare-request", Move::Request(id), leads, None) }
-                { button("fire-heartbeat", Move::Heartbeat(id), leads, None) }
-                { if is_down { button("offer-restart", Move::Restart(id), true, None) } else { button("offer-crash", Move::Crash(id), true, None) } }
-                { button("compare-cut-off", toggled, true, Some(comparison.apart.contains(id))) }
-            </li>
+            <button type="button" class="line small" aria-label={format!("{}: {}", server_name(id), say(key, &[]))}
+                aria-disabled={onclick.is_none().then_some("true")} aria-pressed={is_pressed.map(flag)} {onclick}>{ server_name(id) }</button>
         }
     };
+    let group = |key, chip: &dyn Fn(NodeId, &str) -> Html| {
+        html! { <li><b>{ localized(key) }</b>{ for (0..SERVERS).map(|id| chip(NodeId(id), key)) }</li> }
+    };
+    let crash = |id| if is_down(id) { Move::Restart(id) } else { Move::Crash(id) };
+    let cut_off = |id: NodeId| Move::split(NodeSet(comparison.apart.0 ^ 1 << id.0));
+    let groups = [
+        group("fire-take-over", &|id, key| chip(id, key, (!is_down(id)).then_some(Move::Lead(id)), None)),
+        group("compare-request", &|id, key| chip(id, key, leads(id).then_some(Move::Request(id)), None)),
+        group("fire-heartbeat", &|id, key| chip(id, key, leads(id).then_some(Move::Heartbeat(id)), None)),
+        group("offer-crash", &|id, key| chip(id, key, Some(crash(id)), Some(is_down(id)))),
+        group("compare-cut-off", &|id, key| {
+            chip(id, key, Some(cut_off(id)), Some(comparison.apart.contains(id)))
+        }),
+    ];
     html! {
         <section class="compare-moves">
             <h2>{ localized("compare-your-move") }</h2>
             <p class="quiet">{ localized(if is_full { "compare-full" } else { "compare-rules" }) }</p>
-            <ul>{ for (0..SERVERS).map(NodeId).map(server) }</ul>
+            <ul>{ for groups }</ul>
         </section>
     }
 }

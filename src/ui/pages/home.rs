@@ -128,16 +128,14 @@ fn activities() -> Html {
                 <h2>{ localized("nav-sandbox") }</h2>
                 <div class="tiles">
                     { tile(write_route(&first_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
-                    { section(Section::Scenarios, "home-scenarios") }
-                    { tile(Location::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
+                    { tile(Section::Scenarios.address(), say("home-break", &[]), "home-break-lead") }
                     if cfg!(feature = "full") { { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") } }
                 </div>
             </section>
             <section>
-                <h2>{ localized("challenges-title") }</h2>
+                <h2>{ localized("home-exercises") }</h2>
                 <div class="tiles">
-                    { tile(Section::Challenges.address(), say("home-break", &[]), "home-challenges") }
-                    { section(Section::Experiments, "home-experiments") }
+                    { tile(Location::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
                     { section(learn::PRACTICE, "practice-lead") }
                     { section(Section::Reach(Vec::new()), "home-reach") }
                 </div>

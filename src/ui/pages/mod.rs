@@ -18,3 +18,4 @@ pub mod problems;
 pub mod reach;
 pub mod run;
 pub mod section;
+pub mod what_if;

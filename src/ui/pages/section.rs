@@ -36,9 +36,9 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
         Section::Raft => learn::raft(record),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
-        Section::Scenarios => catalogue::scenarios(),
-        Section::Challenges => challenges::challenges(state),
-        Section::Experiments => challenges::experiments(),
+        Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),
+        Section::Challenges => return challenges::break_it(&section, challenges::challenges(state)),
+        Section::Experiments => return challenges::break_it(&section, challenges::experiments()),
         Section::Reach(ref cells) => {
             html! { <ReachPage key={section.address()} cells={cells.clone()} kind={TableKind::Votes} /> }
         }
@@ -53,7 +53,9 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         #[cfg(feature = "full")]
         Section::RaftProblems(seed) => html! { <super::problems::RaftProblemSheet {seed} /> },
         #[cfg(feature = "full")]
-        Section::Compare(ref script) => html! { <super::compare::ComparePage script={script.clone()} /> },
+        Section::Compare(ref script) => {
+            return html! { <super::compare::ComparePage script={script.clone()} presentation={*state.presentation()} /> };
+        }
         Section::Practice(role, seed) => {
             html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }
         }

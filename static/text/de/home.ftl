@@ -36,8 +36,8 @@ deck-read = { $done ->
 deck-none = Neben den Vorlesungen
 deck-none-lead = Der Kurs und weitere Themen
 
-what-if-title = Szenarien
-what-if-lead = Jeder Lauf ist in einem entscheidenden Moment angehalten. Geh zurück und sieh, wie es dazu kam, oder setze ihn selbst fort.
+scenarios-title = Szenarien
+scenarios-lead = Jeder Lauf ist in einem entscheidenden Moment angehalten. Geh zurück und sieh, wie es dazu kam, oder setze ihn selbst fort.
 starts-crashes = Abstürze
 starts-network = Netzfehler
 starts-numbers = Konkurrierende Ballots
@@ -59,10 +59,7 @@ start-eyebrow = Szenario
 start-return = Zurück zum Anfang
 home-decks = Vorlesungen
 home-sandbox = Stell Nachrichten zu, verwirf sie, lass Knoten abstürzen oder wähle ein anderes Protokoll.
-home-scenarios = Übernimm einen Lauf nach einem Absturz, einer Partition oder einer verlorenen Nachricht.
-home-break = Brich ein Protokoll
-home-challenges = Erreiche ein Ziel in so wenigen Schritten wie der Model Checker.
-home-experiments = Schalte eine Regel von Paxos ab und finde heraus, wozu sie da ist.
+home-break = Mach es kaputt
 challenge-restart = Neu beginnen
 lesson-standard-terms = Standardbegriffe
 duel-label = Proposer im Duell
@@ -114,3 +111,5 @@ backup-imported = Importiert: { $drafts ->
     [one] { $lessons } Lektion
    *[other] { $lessons } Lektionen
 }.
+home-break-lead = Übernimm einen Lauf nach einem Fehler, schalte eine Regel ab oder tritt gegen den Model Checker an.
+home-exercises = Übungen

@@ -433,7 +433,6 @@ own-hint = Der Schritt folgt dem Cursor, und der Cursor folgt dem Schritt.
 time-spec = Spezifikation
 
 # Welche Größen von Quoren zusammen sicher sind.
-round-drop-others = Die anderen verwerfen
 prepare-round = Phase 1 beginnen in Runde
 prepare-round-button = Beginnen
 cluster-notation = Schreibweise für Paare
@@ -468,3 +467,5 @@ own-new-wrong = Eine falsche Antwort
 own-new-consequence = Wozu die falsche Antwort führen würde.
 own-new-explanation = Warum die richtige Antwort richtig ist.
 sandbox-deck-terms = Notation der Originalfolien verwenden
+help-more-keys = Alle anderen Tasten
+cluster-more-protocols = Mehr: die Konstruktionen der Folien

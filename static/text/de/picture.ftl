@@ -59,19 +59,13 @@ round-replies = Antworten
 round-from = { $message } von { $node }
 round-to = { $message } an { $node }
 round-deliver = Alle zustellen
-round-more = { $count ->
-    [0] Weitere Möglichkeiten
-    [one] +1 ältere Runde
-   *[other] +{ $count } ältere Runden
-}
+round-more = +{ $count } unterwegs, { $round } zeigen
 round-automatic = Automatische Schritte
 round-automatic-hint = Server ordnen, führen aus und antworten von selbst
 token-from = ab Slot { $slot }
 token-below = unter Slot { $slot }
 token-voted = Stimme
 round-drop = Alle verwerfen
-round-only-to = Nur an …
-round-only-from = Nur von …
 next-round = alle: { $round }
 by-round = Schritt: Runde
 by-message = Schritt: Nachricht
@@ -90,3 +84,12 @@ time-more = Mehr
 inspector-close = Inspektor schließen
 token-more-slots = +{ $count } weitere
 report-in-slot = Slot { $slot }: Stimme { $ballot } { $value }
+round-chip = Nur { $node } zustellen
+token-senders = von { $nodes }
+token-sender-count = { $count } Sender
+token-receivers = an { $nodes }
+token-to-all = an alle
+token-to-some = an einige
+menu-only = Nur { $from } an { $to } …
+menu-state = Zustand zeigen
+grid-stale = alt

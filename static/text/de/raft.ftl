@@ -67,8 +67,8 @@ protocol-raft = Raft
 card-voted-for = Stimme
 card-commit = Commit
 cell-committed = committet
-grid-terms = Eine Zelle zeigt den Term eines Eintrags. ✓ heißt: Der Server weiß, dass er committet ist.
-grid-terms-commands = Eine Zelle zeigt Term und Befehl eines Eintrags. ✓ heißt: Der Server weiß, dass er committet ist.
+grid-terms = Eine Zelle zeigt den Term eines Eintrags. Sie ist gefüllt, sobald der Server weiß, dass er committet ist.
+grid-terms-commands = Eine Zelle zeigt Term und Befehl eines Eintrags. Sie ist gefüllt, sobald der Server weiß, dass er committet ist.
 grid-terms-conflict = Ein roter Rahmen zeigt einen Konflikt mit einem committeten Eintrag.
 
 detail-term = Term { $term }
@@ -135,3 +135,5 @@ rulecard-raft-leader = Leader
 rulecard-raft-follower = Follower
     .check = Lehne ein AppendEntries ab, wenn dir der Eintrag vor seinen neuen fehlt.
     .store = Speichere die neuen Einträge. Widerspricht einer deinem, lösche deinen und alle folgenden.
+card-deposed = abgelöst
+grid-terms-stale = Schraffierte Einträge werden noch überschrieben.

@@ -214,3 +214,4 @@ source-notice-wiped = Außerhalb des Fehlermodells von Paxos. Chandra, Griesemer
 offer-wipe = Festplatte löschen
 offer-announce = Ergebnis verkünden
 event-announce = { $node } verkündet das Ergebnis
+step-likewise-from = Ebenso die Antwort von { $nodes }

@@ -36,8 +36,8 @@ deck-read = { $done ->
 deck-none = Lessons outside the decks
 deck-none-lead = The course and further topics
 
-what-if-title = Scenarios
-what-if-lead = Each run is paused at a decisive moment. Step back to see how it got there, or continue it yourself.
+scenarios-title = Scenarios
+scenarios-lead = Each run is paused at a decisive moment. Step back to see how it got there, or continue it yourself.
 starts-crashes = Crashes
 starts-network = Network faults
 starts-numbers = Competing ballots
@@ -59,10 +59,7 @@ start-eyebrow = Scenario
 start-return = Back to the starting point
 home-decks = Lecture decks
 home-sandbox = Deliver and drop messages, crash nodes, or pick another protocol.
-home-scenarios = Take over a run just after a crash, a partition or a lost message.
-home-break = Break a protocol
-home-challenges = Reach a goal in as few steps as the model checker needs.
-home-experiments = Switch off one rule of Paxos and find out what it is for.
+home-break = Break it
 challenge-restart = Start again
 lesson-standard-terms = Standard terms
 duel-label = Duelling proposers
@@ -114,3 +111,5 @@ backup-imported = Imported { $drafts ->
     [one] { $lessons } lesson
    *[other] { $lessons } lessons
 }.
+home-break-lead = Take over a run after a fault, switch off a rule, or race the model checker.
+home-exercises = Exercises

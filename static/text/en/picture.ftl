@@ -59,19 +59,13 @@ round-replies = replies
 round-from = { $message } from { $node }
 round-to = { $message } to { $node }
 round-deliver = Deliver all
-round-more = { $count ->
-    [0] More ways to run
-    [one] +1 older round
-   *[other] +{ $count } older rounds
-}
+round-more = +{ $count } in flight, show { $round }
 round-automatic = Automatic steps
 round-automatic-hint = Servers order, execute and reply by themselves
 token-from = from slot { $slot }
 token-below = below slot { $slot }
 token-voted = voted
 round-drop = Drop all
-round-only-to = Only to…
-round-only-from = Only from…
 next-round = all of { $round }
 by-round = Step by: round
 by-message = Step by: message
@@ -90,3 +84,12 @@ time-more = More
 inspector-close = Close the inspector
 token-more-slots = +{ $count } more
 report-in-slot = slot { $slot }: voted { $ballot } { $value }
+round-chip = Deliver only { $node }
+token-senders = from { $nodes }
+token-sender-count = { $count } senders
+token-receivers = to { $nodes }
+token-to-all = to all
+token-to-some = to some
+menu-only = Only { $from } to { $to }…
+menu-state = Show state
+grid-stale = stale

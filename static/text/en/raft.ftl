@@ -66,8 +66,8 @@ protocol-raft = Raft
 card-voted-for = vote
 card-commit = commit
 cell-committed = committed
-grid-terms = A cell shows an entry’s term. ✓ means that the server knows it to be committed.
-grid-terms-commands = A cell shows an entry’s term and command. ✓ means that the server knows it to be committed.
+grid-terms = A cell shows an entry’s term. It is solid once the server knows it to be committed.
+grid-terms-commands = A cell shows an entry’s term and command. It is solid once the server knows it to be committed.
 grid-terms-conflict = A red outline marks a conflict with a committed entry.
 
 detail-term = term { $term }
@@ -134,3 +134,5 @@ rulecard-raft-leader = Leader
 rulecard-raft-follower = Follower
     .check = Reject an AppendEntries unless you have the entry that comes before its new ones.
     .store = Store the new entries. If one conflicts with yours, delete yours and all that follow.
+card-deposed = old leader
+grid-terms-stale = Hatched entries will be overwritten.

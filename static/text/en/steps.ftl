@@ -214,3 +214,4 @@ source-notice-wiped = Outside the fault model of Paxos. Chandra, Griesemer and R
 offer-wipe = Wipe disk
 offer-announce = Announce the result
 event-announce = { $node } announces the result
+step-likewise-from = It also ignores { $nodes }

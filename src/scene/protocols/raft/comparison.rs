@@ -2,14 +2,13 @@
 
 use super::differences::{Difference, differences, is_settled};
 use crate::protocol::{NodeId, NodeSet};
+use crate::scene::tables::grid::terms::fit_into_palette;
 use crate::scene::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, ValuePill};
 use crate::sim::World;
 use crate::sim::side_by_side::{Move, SERVERS, Side, next_command};
 use crate::text::{Label as _, Notation, Terms, node_label, say};
 
 const COLUMNS: std::ops::RangeInclusive<u32> = 3..=6;
-/// The palette's last colour is grey.
-const COLOURS: usize = 5;
 
 /// Both runs after a script. Raft comes first.
 pub(crate) struct Comparison {
@@ -32,12 +31,9 @@ impl Comparison {
         let slots: Vec<u32> = ((last + 1).saturating_sub(*COLUMNS.end()).max(1)..=last).collect();
         let latest_cut = moves.iter().rfind(|it| matches!(it, Move::Split(_) | Move::Heal));
         let apart = latest_cut.map(|it| it.servers()).unwrap_or_default();
-        Comparison {
-            grids: sides.each_ref().map(|side| grid(side, moves, &slots, apart)),
-            differences: differences(&sides, moves),
-            apart,
-            sides,
-        }
+        let mut grids = sides.each_ref().map(|side| grid(side, moves, &slots, apart));
+        fit_into_palette(&mut grids);
+        Comparison { grids, differences: differences(&sides, moves), apart, sides }
     }
 }
 
@@ -89,7 +85,7 @@ fn grid(side: &Side, moves: &[Move], slots: &[u32], apart: NodeSet) -> Grid {
             return if is_gap { gap } else { GridCell::default() };
         };
         let round = ballot.map_or(0, |ballot| ballot.round);
-        let colour = takeovers.iter().position(|it| *it == Some(round)).unwrap_or(0) % COLOURS;
+        let colour = takeovers.iter().position(|it| *it == Some(round)).unwrap_or(0);
         GridCell {
             state: if is_settled(world, slot, &command) { CellState::Executed } else { CellState::Accepted },
             value: Some(ValuePill { text: format!("{round} {command}"), slot: colour }),

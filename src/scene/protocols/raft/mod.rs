@@ -10,6 +10,7 @@ use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::raft::{Config, KEY, Rule};
 use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
+use crate::text::say;
 
 impl Depiction for Config {
     fn style(&self) -> Style {
@@ -43,8 +44,11 @@ impl Depiction for Config {
             Phase::Accepting | Phase::Chosen => None,
         };
         let commit = if_set(FieldKey::Commits, "card-commit").filter(|_| !builder.view.is_secret);
-        let headline =
-            if phase == Phase::Idle { String::new() } else { builder.view.notation().phase(phase) };
+        let headline = match phase {
+            Phase::Idle => String::new(),
+            _ if builder.view.world.is_deposed(builder.node) => say("card-deposed", &[]),
+            _ => builder.view.notation().phase(phase),
+        };
         (headline, [if_set(FieldKey::Round, "card-round"), commit, election].into_iter().flatten().collect())
     }
 

@@ -57,11 +57,7 @@ impl Pen {
 
     fn label(&mut self, token: &Token, ink: ExportInk) {
         let (unit, rows) = (self.unit, &token.label.rows);
-        let middle = token.at.x - token.label.tally_width() / 2.0 * unit;
-        if let Some(tally) = token.label.tally() {
-            let x = middle + (token.label.size(1.0).width / 2.0 - 2.0 * GAP) * unit;
-            self.text(Point { x, y: token.at.y + 4.5 * unit }, Anchor::Middle, &tally, ink);
-        }
+        let middle = token.at.x;
         for (index, row) in rows.iter().enumerate() {
             let y = token.at.y + (count(index) - count(rows.len() - 1) / 2.0) * ROW_HEIGHT * unit;
             let (words, value) = row.widths(index);

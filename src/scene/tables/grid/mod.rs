@@ -7,7 +7,7 @@ mod records;
 mod sketch;
 mod slots;
 mod takeover;
-mod terms;
+pub(crate) mod terms;
 
 use crate::protocol::{Numbering, Setup, Value};
 use crate::scene::{Dots, ValuePill, View, value_slot};
@@ -149,10 +149,12 @@ impl CellState {
 pub enum Emphasis {
     /// The cell changed most recently.
     Latest,
-    /// The entry contradicts its slot's decision.
+    /// The entry contradicts its slot's decision, which violates safety.
     Conflict,
     /// The cell explains the selected ballot's value.
     Evidence,
+    /// The entry is an older vote for another command than the chosen one. It is harmless, and will be overwritten.
+    Stale,
 }
 
 /// Builds the protocol's table at the history's cursor. While a question is open, it shows only stored state and no

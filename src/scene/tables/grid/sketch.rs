@@ -15,13 +15,17 @@ impl GridCell {
     }
 
     fn texts(&self) -> Vec<String> {
-        let conflict = (self.emphasis == Some(Emphasis::Conflict)).then(|| say("grid-conflict", &[]));
+        let remark = match self.emphasis {
+            Some(Emphasis::Conflict) => Some(say("grid-conflict", &[])),
+            Some(Emphasis::Stale) => Some(say("grid-stale", &[])),
+            _ => None,
+        };
         self.value
             .iter()
             .map(|value| value.text.clone())
             .chain(self.tally())
             .chain(self.lines.clone())
-            .chain(conflict)
+            .chain(remark)
             .collect()
     }
 }
@@ -37,10 +41,13 @@ impl Grid {
             .chain(self.rows.iter().map(|row| row.name.clone()));
         let width = texts.map(|text| 1.15 * text_width(&text) + 2.0 * GAP).fold(90.0, f32::max);
         let height = LINE * count(cells().map(|texts| texts.len()).fold(3, usize::max)) + GAP;
+        // Raft's many short entries do not need the width of the row headers.
+        let entries = cells().flatten().map(|text| text_width(&text) + GAP);
+        let cell_width = if self.is_by_term { entries.fold(2.0 * LINE, f32::max) } else { width };
         let rect = |row: usize, column: usize| Rect {
-            x: GAP + count(column) * (width + GAP),
+            x: GAP + count(column) * (cell_width + GAP) + if column == 0 { 0.0 } else { width - cell_width },
             y: 2.0 * LINE + count(row) * (height + GAP),
-            width,
+            width: if column == 0 { width } else { cell_width },
             height,
         };
         let mut parts = Vec::new();

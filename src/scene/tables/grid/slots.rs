@@ -2,6 +2,7 @@
 
 use super::takeover::Takeover;
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
+use crate::check::{judge, properties};
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, Context, NodeId, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
@@ -119,7 +120,13 @@ impl Cells<'_> {
             step: Some(step_that_made(self.history, |world| {
                 self.shown_entry(world, node, slot).as_ref() == Some(&held)
             })),
-            emphasis: is_conflict.then_some(Emphasis::Conflict),
+            emphasis: is_conflict.then(|| {
+                if self.is_stale(&held, slot) || self.is_safe() {
+                    Emphasis::Stale
+                } else {
+                    Emphasis::Conflict
+                }
+            }),
         }
     }
 
@@ -146,12 +153,30 @@ impl Cells<'_> {
         }
     }
 
+    /// Two logs can differ in a safe run, if one belongs to a server that crashed before any client heard from it.
+    fn is_safe(&self) -> bool {
+        properties(self.view.setup()).iter().all(|&property| !judge(property, self.view.world).is_violated())
+    }
+
+    /// Whether an entry is a mere vote from before the slot's choice. A vote against a choice already made violates P2a.
+    fn is_stale(&self, held: &Entry, slot: u32) -> bool {
+        let numbering = self.view.setup().numbering();
+        let precedes = |choice: Ballot| held.ballot.is_none_or(|own| numbering.compare(own, choice).is_lt());
+        let chosen = self.view.world.ledger().slots.page(slot).into_iter().flat_map(|page| &page.chosen);
+        let is_committed =
+            self.view.world.ledger().slots.committed(slot).is_some_and(|(_, it)| *it == held.command);
+        held.status == Status::Accepted
+            && !is_committed
+            && chosen.filter(|it| it.value != held.command).all(|it| precedes(it.ballot))
+    }
+
     /// Whether another command is chosen for the slot, or learned by some node.
     fn contradicts(&self, command: &Value, slot: u32) -> bool {
         let world = self.view.world;
         let mut entries = world.setup().nodes().filter_map(|node| entry(world, node, slot));
         let mut chosen = world.ledger().slots.page(slot).into_iter().flat_map(|page| &page.chosen);
         chosen.any(|it| it.value != *command)
+            || world.ledger().slots.committed(slot).is_some_and(|(_, it)| it != command)
             || entries.any(|it| it.status >= Status::Learned && it.command != *command)
     }
 

@@ -1,7 +1,7 @@
 //! Raft's log grid. It relabels the common one: entries show and take the colour of their term, and more of them fit.
 
 use super::{CellState, Emphasis, Grid, GridCell, GridWindow, slots};
-use crate::protocol::{Phase, Role, Setup};
+use crate::protocol::{Map, Phase, Role, Set, Setup};
 use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::{ValuePill, View};
 use crate::sim::History;
@@ -11,8 +11,8 @@ pub(super) const INDICES_MAX: usize = 12;
 const INDICES_MIN: usize = 4;
 /// With more columns, a cell has room only for its term.
 const COMMANDS_MAX: usize = 5;
-/// The palette's last colour is grey.
-const COLOURS: usize = 5;
+/// The number of colours for terms in `tokens.css`.
+const COLOURS: usize = 12;
 
 pub(super) fn applies(setup: &Setup) -> bool {
     depiction(setup).style().entries == Some(LogStyle::Terms)
@@ -35,7 +35,11 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
         // The row after the servers has the committed entries.
         let server = servers.get(at).map(|&node| world.node(node));
         if let Some(phase) = server.map(crate::protocol::Node::phase).filter(|&phase| phase != Phase::Idle) {
-            row.status = notation.phase(phase);
+            row.status = if world.is_deposed(servers[at]) {
+                notation.say("card-deposed", &[])
+            } else {
+                notation.phase(phase)
+            };
         }
         for (index, cell) in indices().zip(&mut row.cells) {
             let entry = match server {
@@ -48,7 +52,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
                 continue;
             };
             let text = if length > COMMANDS_MAX { term.to_string() } else { format!("{term} {command}") };
-            cell.value = Some(ValuePill { text, slot: (term as usize - 1) % COLOURS });
+            cell.value = Some(ValuePill { text, slot: term as usize - 1 });
             if server.is_some() || cell.state != CellState::Chosen {
                 cell.lines.clear();
             }
@@ -65,8 +69,29 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
             notation.say(if length > COMMANDS_MAX { "grid-terms" } else { "grid-terms-commands" }, &[]),
         );
     }
-    if grid.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.emphasis == Some(Emphasis::Conflict)) {
-        grid.notes.push(notation.say("grid-terms-conflict", &[]));
+    for (emphasis, note) in
+        [(Emphasis::Stale, "grid-terms-stale"), (Emphasis::Conflict, "grid-terms-conflict")]
+    {
+        if grid.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.emphasis == Some(emphasis)) {
+            grid.notes.push(notation.say(note, &[]));
+        }
     }
+    fit_into_palette(std::slice::from_mut(&mut grid));
     Some(grid)
+}
+
+/// Turns the numbers in the cells' colour slots into colours. Different numbers get different colours while the palette
+/// lasts, and the lower of two numbers keeps its colour.
+pub(crate) fn fit_into_palette(grids: &mut [Grid]) {
+    let cells = grids.iter_mut().flat_map(|grid| &mut grid.rows).flat_map(|row| &mut row.cells);
+    let values: Vec<&mut ValuePill> = cells.filter_map(|cell| cell.value.as_mut()).collect();
+    let mut colours: Map<usize, usize> = Map::default();
+    for number in values.iter().map(|value| value.slot).collect::<Set<_>>() {
+        let mut candidates = (number..number + COLOURS).map(|it| it % COLOURS);
+        let free = candidates.find(|colour| colours.values().all(|taken| taken != colour));
+        colours.insert(number, free.unwrap_or(number % COLOURS));
+    }
+    for value in values {
+        value.slot = colours.get(&value.slot).copied().unwrap_or_default();
+    }
 }

@@ -16,6 +16,9 @@ pub fn use_restrictions() -> Restrictions {
 #[derive(PartialEq, Properties)]
 pub struct MoveProps {
     pub event: Event,
+    /// The request to send, if the button applies more than its event.
+    #[prop_or_default]
+    pub request: Option<Simulation>,
     pub class: &'static str,
     #[prop_or_default]
     pub verb: Option<Verb>,
@@ -34,9 +37,10 @@ pub fn Move(props: &MoveProps) -> Html {
     use_language();
     let (dispatch, is_forbidden) = (use_dispatch(), use_restrictions().forbid(&props.event));
     let title = if is_forbidden { Some(localized_attr("move-disabled")) } else { props.title.clone() };
+    let request = props.request.clone().unwrap_or_else(|| Simulation::Do(props.event.clone()));
     html! {
         <button type="button" class={props.class} data-verb={props.verb.map(Verb::name)} aria-label={props.label.clone()} {title}
-            disabled={props.disabled || is_forbidden} onclick={send(&dispatch, Simulation::Do(props.event.clone()))}>
+            disabled={props.disabled || is_forbidden} onclick={send(&dispatch, request)}>
             { props.children.clone() }
         </button>
     }

@@ -2,16 +2,24 @@
 
 use super::moves::Move;
 use super::words::localized_attr;
+use crate::app::Simulation;
 use crate::picture::number as px;
 use crate::scene::{Offer, Point, Target};
-use crate::ui::store::target_attribute;
+use crate::sim::MsgId;
+use crate::ui::store::{messages_attribute, target_attribute};
 use yew::prelude::*;
 
 /// Renders a button for each offer, with its shortcut.
 pub fn buttons(offers: &[Offer], class: &'static str) -> Html {
+    buttons_for(&[], offers, class)
+}
+
+/// Like [`buttons`], but each acts on all these messages if there are several.
+pub fn buttons_for(messages: &[MsgId], offers: &[Offer], class: &'static str) -> Html {
     let button = |offer: &Offer| {
+        let request = (messages.len() > 1).then(|| Simulation::ActOnAll(offer.verb, messages.to_vec()));
         html! {
-            <Move {class} verb={offer.verb} event={offer.event.clone()}>
+            <Move {class} {request} verb={offer.verb} event={offer.event.clone()}>
                 { &offer.label }
                 if let Some(key) = offer.verb.key() {
                     <kbd aria-hidden="true">{ key }</kbd>
@@ -22,17 +30,15 @@ pub fn buttons(offers: &[Offer], class: &'static str) -> Html {
     offers.iter().map(button).collect()
 }
 
-/// Renders a target's menu at a point, or nothing if there are no offers. `share` is the fraction of the menu to the
+/// Renders a target's menu at a point, for the `messages` of a shared label if it has one.
+/// `share` is the fraction of the menu to the
 /// left of the point. It equals the fraction of the space on that side, so that the menu is never clipped.
-pub fn menu(at: Point, share: f32, target: Target, offers: &[Offer]) -> Html {
-    if offers.is_empty() {
-        return Html::default();
-    }
+pub fn menu(at: Point, share: f32, target: Target, messages: &[MsgId], buttons: Html) -> Html {
     let swallow = Callback::from(|event: MouseEvent| event.stop_propagation());
     html! {
         <div class="menu" role="toolbar" aria-label={localized_attr("menu-label")} onclick={swallow}
-            data-target={target_attribute(target)} style={format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share))}>
-            { buttons(offers, "") }
+            data-messages={messages_attribute(messages)} data-target={target_attribute(target)} style={format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share))}>
+            { buttons }
         </div>
     }
 }

@@ -70,3 +70,13 @@ pub fn swatch(kind: MessageKind, owner: Option<usize>) -> Html {
         <span class="swatch" data-kind={kind.key()} data-owner={owner.map(slot_attribute)} data-reply={flag(is_reply(kind))} aria-hidden="true"></span>
     }
 }
+
+/// Renders a list that opens on request.
+pub fn folded_list<'a>(summary: &str, items: impl Iterator<Item = &'a str>) -> Html {
+    html! {
+        <details class="folded-list">
+            { leaf("summary", "", summary) }
+            <ul tabindex="0">{ for items.map(|item| leaf("li", "", item)) }</ul>
+        </details>
+    }
+}

@@ -12,6 +12,8 @@ use yew::prelude::*;
 
 /// With more rows than this, a cell's text shares one line and empty columns shrink.
 const ROOMY_ROWS_MAX: usize = 6;
+/// With more columns than this, half a slide has no room for the words in the cells.
+const ROOMY_COLUMNS_MAX: usize = 6;
 
 #[derive(PartialEq, Properties)]
 pub struct GridProps {
@@ -79,7 +81,7 @@ pub fn static_grid(mut grid: scene::Grid) -> Html {
     }
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.is_by_term)} data-by-term={grid.is_by_term.then_some("true")}
-            style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
+            data-crowded={flag(grid.columns.len() > ROOMY_COLUMNS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
             { table(&grid, None, &Callback::noop()) }
         </div>
     }
@@ -134,6 +136,9 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
         }
         Some(Emphasis::Conflict) => {
             ("conflict", html! { <small class="conflict">{ localized("grid-conflict") }</small> })
+        }
+        Some(Emphasis::Stale) => {
+            ("stale", html! { <small class="stale">{ localized("grid-stale") }</small> })
         }
         Some(Emphasis::Evidence) => ("evidence", Html::default()),
         None => ("none", Html::default()),

@@ -9,7 +9,7 @@ use crate::scene::{
 };
 use crate::text::say;
 use crate::ui::components::common::drawing::{drawing, label_above};
-use crate::ui::components::common::offers::menu;
+use crate::ui::components::common::offers::{buttons, menu};
 use crate::ui::components::common::words::{flag, localized_attr};
 use crate::ui::hooks::size::use_size;
 use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
@@ -132,7 +132,9 @@ fn above_veil(props: &TimelineProps, edge: f32) -> Html {
 
 /// Renders the menu of the selected message, at the open end of its line.
 fn pending_menu(props: &TimelineProps) -> Html {
-    let Some(target) = props.marks.selected else { return Html::default() };
+    let Some(target) = props.marks.selected.filter(|_| !props.offers.is_empty()) else {
+        return Html::default();
+    };
     let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
         Shape::Line(_, tip) if part.target == Some(target) => Some(tip),
         _ => None,
@@ -140,7 +142,7 @@ fn pending_menu(props: &TimelineProps) -> Html {
     let Some(tip) = tip else { return Html::default() };
     let x = tip.x.max(props.metrics.x(props.first) + 170.0);
     let y = if tip.y + 56.0 < props.size.height { tip.y + 10.0 } else { tip.y - 50.0 };
-    menu(Point { x, y }, 0.5, target, &props.offers)
+    menu(Point { x, y }, 0.5, target, &[], buttons(&props.offers, ""))
 }
 
 /// Returns a style that shifts an element to the right.

@@ -46,13 +46,13 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     let lang = lesson.and_then(|page| lang_attr(page.course.language));
     let last_step = html! {
         <div class="last-step" tabindex="0">
-            <p class="why">{ state.describe_step() }</p>
+            <p class="why">{ state.caption(caption_width(state)) }</p>
             if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
                 <p class="source">{ &reason.source }</p>
             }
             { counters(state) }
             if is_enabled(state, "return") {
-                { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
+                { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
             }
         </div>
     };
@@ -88,6 +88,19 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                 { last_step }
             }
         </section>
+    }
+}
+
+/// Estimates the width of the caption in em, from the columns in `overview.css`. In a lesson it stands below the
+/// companion view, and in the sandbox it spans the page.
+fn caption_width(state: &AppState) -> f32 {
+    const LESSON: f32 = 31.0;
+    const SANDBOX: f32 = 70.0;
+    const STAGE_PIXELS_PER_EM: f32 = 12.0;
+    if state.page.shown_lesson().is_some() {
+        LESSON
+    } else {
+        (state.stage_size.width / STAGE_PIXELS_PER_EM).min(SANDBOX)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The cluster settings. A valid change starts a new run at once, and undo brings back the previous one.
+//! The cluster settings. A valid change replays the run at once, and undo brings back the previous one.
 
 use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
 use crate::check::{QuorumPair, quorum_pairs};
@@ -37,19 +37,32 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     let draft = Callback::from(move |draft: Draft| match draft.build() {
         Ok(setup) => {
             invalid.set(None);
-            if setup != *running {
+            if draft.protocol() != running.key() {
                 dispatch.dispatch(Simulation::Rebuild(setup));
+            } else if setup != *running {
+                dispatch.dispatch(Simulation::Reconfigure(setup));
             }
         }
         Err(_) => invalid.set(Some((Rc::clone(&running), draft))),
     });
     use_effect(|| dom::reset_selects(".cluster select"));
+    let shows_all = use_state(|| false);
+    let toggle_all = {
+        let shows_all = shows_all.clone();
+        move |_| shows_all.set(!*shows_all)
+    };
     let onsubmit = |event: SubmitEvent| event.prevent_default();
     let choose = draft.reform(|key: String| Draft::usual(&key));
     html! {
         <form class="cluster" {onsubmit}>
             <h3>{ localized("cluster-title") }</h3>
-            if props.setup.script().is_none() { { choice("protocol", shown.protocol(), &protocols(), choose) } }
+            if props.setup.script().is_none() {
+                { choice("protocol", shown.protocol(), &protocols(shown.protocol(), *shows_all), choose) }
+                <label class="rule">
+                    <input type="checkbox" checked={*shows_all} onchange={toggle_all} />
+                    <span>{ localized("cluster-more-protocols") }</span>
+                </label>
+            }
             { match &shown {
                 Draft::Apart(apart) => apart_fields(&draft, apart),
                 Draft::Words(settings) => key_value_fields(&draft, settings),
@@ -67,10 +80,12 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     }
 }
 
-/// Returns the protocols in menu order, which starts with the two of the course.
-fn protocols() -> Vec<&'static str> {
-    let mut keys: Vec<_> = Setup::keys().collect();
-    keys.sort_by_key(|key| ![Setup::KEYS[0], ladder::textbook::KEY].contains(key));
+/// Returns the protocols in menu order: the main ones, and then the decks' constructions or only the `current` one.
+fn protocols(current: &str, shows_all: bool) -> Vec<&'static str> {
+    const MAIN: [&str; 5] = ["synod", ladder::textbook::KEY, "raft", "pmmc", "two-phase-commit"];
+    let mut keys: Vec<_> =
+        Setup::keys().filter(|key| shows_all || MAIN.contains(key) || *key == current).collect();
+    keys.sort_by_key(|key| MAIN.iter().position(|main| main == key).unwrap_or(MAIN.len()));
     keys
 }
 

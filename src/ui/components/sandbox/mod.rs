@@ -4,7 +4,7 @@ pub mod cluster;
 pub mod schedule;
 
 use super::common::prose;
-use super::common::words::{button, lang_attr, leaf, localized, localized_attr, nothing};
+use super::common::words::{button, folded_list, lang_attr, leaf, localized, localized_attr, nothing};
 use super::panels::check::check_panel;
 use crate::app::{AppState, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
 use crate::lesson::Item;
@@ -68,6 +68,12 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
                 </label>
             }
             <ClusterForm setup={Rc::clone(setup)} />
+            <div class="replay-report" aria-live="polite">
+                if let Some((summary, skipped)) = state.replay_report() {
+                    <p>{ summary }{ " " }{ button("line small", localized("command-undo"), send(dispatch, Playback::Undo)) }</p>
+                    if !skipped.is_empty() { { folded_list(&say("cluster-skipped", &[]), skipped.iter().map(String::as_str)) } }
+                }
+            </div>
         </>
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::app::{
     AppState, CheckAction, DialogKind, Layout, LayoutChange, LocaleSource, PreferenceChange,
-    PresentationAction, Request, Theme, ViewChange, first_sandbox,
+    PresentationAction, Request, Section, Theme, ViewChange, WhatIfAction, first_sandbox,
 };
 use crate::share::{Route, write_route};
 use crate::text::Label as _;
@@ -29,7 +29,9 @@ impl BannerProps {
     pub fn of(state: &AppState) -> Self {
         BannerProps {
             trail: trail(state),
-            page: if state.page.lesson().is_some() && !state.shows_cluster() {
+            page: if state.page.lesson().is_some() && !state.shows_cluster()
+                || state.section().is_some_and(Section::has_steps)
+            {
                 "note"
             } else {
                 page_key(state)
@@ -78,6 +80,10 @@ pub fn Banner(props: &BannerProps) -> Html {
                 <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
                     { localized("nav-sandbox") }
                 </a>
+                if has_run && !is_editing {
+                    <button type="button" class="tab ask-what-if" aria-label={localized_attr("command-what-if")} title={format!("{} (Shift W)", say("command-what-if", &[]))}
+                        onclick={send(dispatch, WhatIfAction::Open)}>{ icon("fork") }{ leaf("span", "", localized("command-what-if")) }</button>
+                }
                 if page != "lab" {
                     <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
                         onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>

@@ -44,12 +44,8 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
                         <input type="checkbox" checked={*has_single_keys} onchange={send(&dispatch, PreferenceChange::ToggleShortcuts)} />
                         { localized("help-letters") }
                     </label>
-                    <dl class="keys">
-                        for command in commands() {
-                            <dt>{ leaf("kbd", "", key_names(command.shown)) }</dt>
-                            { leaf("dd", "", command.label()) }
-                        }
-                    </dl>
+                    { key_list(true) }
+                    <details class="more-keys">{ leaf("summary", "", localized("help-more-keys")) }{ key_list(false) }</details>
                 </section>
                 <section>
                     if setup.is_some() {
@@ -71,6 +67,20 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
             </div>
     };
     modal_dialog(&dispatch, &dialog, "help", &say("help-title", &[]), body)
+}
+
+/// Lists the commands that a lecture needs, or all others.
+fn key_list(is_for_lecture: bool) -> Html {
+    const FOR_A_LECTURE: [&str; 8] =
+        ["step", "back", "deliver-round", "undo", "what-if", "present", "blank", "close"];
+    html! {
+        <dl class="keys">
+            for command in commands().iter().filter(|it| FOR_A_LECTURE.contains(&it.id) == is_for_lecture) {
+                <dt>{ leaf("kbd", "", key_names(command.shown)) }</dt>
+                { leaf("dd", "", command.label()) }
+            }
+        </dl>
+    }
 }
 
 /// Translates key names to the labels on a keyboard for the current language.

@@ -12,7 +12,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The elements that a hint must not cover.
-const CONTENT: &str = ".card, .pill:enabled, .menu, .chip, .round, .table tr, .transport";
+const CONTENT: &str =
+    ".card, .pill:enabled, .menu, .chip, .round button:not([aria-disabled]), .table tr, .transport";
 
 /// Returns the selector of the control to press, in the picture or in the table.
 fn selector(stop: TourStop) -> String {

@@ -3,7 +3,10 @@
 use crate::app::Simulation;
 use crate::picture::number as px;
 use crate::protocol::Act;
-use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Offer, Severity, Target, ValuePill, Verb};
+use crate::scene::stage::node::Countdown;
+use crate::scene::{
+    CardButtons, Dots, Effect, Line, Marks, NodeLayout, Offer, Severity, Target, ValuePill, Verb,
+};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -16,7 +19,7 @@ use yew::prelude::*;
 pub struct CardProps {
     pub placed: NodeLayout,
     pub marks: Marks,
-    pub actions: Vec<Offer>,
+    pub buttons: CardButtons,
     /// The fraction of the stage to the left of the card's centre.
     pub share: f32,
     /// Whether two quorums intersect in this node.
@@ -46,12 +49,14 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let effect = placed.effect.filter(|_| is_observable);
     let chose_now = if let Some(Effect::Quorum(value)) = effect { Some(value) } else { None };
     let state = if is_down { "down" } else { "up" };
+    let below = props.buttons.below.iter().map(|action| (action, "bottom", rect.bottom()));
+    let above = props.buttons.above.iter().map(|action| (action, "top", rect.y));
     html! {
         <li>
             <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
                 data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
-                data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
+                data-leader={(placed.is_leader && is_observable).then_some("true")} data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
                 <span class="visually-hidden">{ last_message.map_or_else(|| card.spoken.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
                 <span class="card-head" aria-hidden="true">
                     <span class="card-name">{ &card.name }</span>
@@ -74,9 +79,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
                     }
                 </span>
                 { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
-                if let Some(left) = placed.countdown.filter(|_| is_observable) {
-                    <span class="countdown" aria-hidden="true" style={format!("--now:{}%;--next:{}%", left.now, left.next)}></span>
-                }
+                { for placed.countdown.filter(|_| is_observable).map(stopwatch) }
             </button>
             if props.is_own {
                 <span class="own-tag" style={format!("left:{x}px;top:{y}px")}>{ localized("practice-you") }</span>
@@ -85,13 +88,12 @@ pub fn NodeCard(props: &CardProps) -> Html {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>
             }
             if let Some(tag) = placed.refusal.as_ref().filter(|_| is_observable) {
-                <span class="refusal" style={format!("left:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
-                    data-aside={flag(props.actions.len() > 1)} data-refused={flag(tag.severity == Severity::Refused)}
+                <span class="refusal" style={format!("--right:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
+                    data-aside={flag(placed.buttons.above.is_some())} data-refused={flag(tag.severity == Severity::Refused)}
                     aria-label={say("refusal-label", &[("reason", tag.text.as_str().into())])}>{ &tag.text }</span>
             }
-            // The first action's button is below the card, and the second one's above it.
-            for (action, (edge, y)) in props.actions.iter().filter(|_| is_observable).zip([("bottom", rect.bottom()), ("top", rect.y)]) {
-                <span class="card-actions" data-edge={edge} style={format!("left:{x}px;top:{}px;width:{width}px;--share:{}", px(y), px(props.share))}>
+            for (action, edge, y) in below.chain(above).filter(|_| is_observable) {
+                <span class="card-actions" key={edge} data-edge={edge} style={format!("left:{x}px;top:{}px;width:{width}px;--share:{}", px(y), px(props.share))}>
                     <span>{ action_buttons(&dispatch, &card.name, action, restrictions.forbid(&action.event)) }</span>
                 </span>
             }
@@ -116,6 +118,16 @@ fn action_buttons(dispatch: &Dispatch, name: &str, action: &Offer, is_forbidden:
                     onclick={send(dispatch, Simulation::Finish(Some(event.clone())))}>{ icon("decide") }</button>
             }
         </>
+    }
+}
+
+/// Renders an election timer. Its shaded sector is the time that is left.
+fn stopwatch(left: Countdown) -> Html {
+    html! {
+        <svg class="countdown" viewBox="0 0 16 18" aria-hidden="true" style={format!("--now:{};--next:{}", left.now, left.next)}>
+            <circle cx="8" cy="10" r="3.25" pathLength="100" transform="rotate(-90 8 10)" />
+            <path d="M8 3.5a6.5 6.5 0 1 0 .01 0M6 1h4M8 1v2.5M8 10V6M13 5l1.3-1.3" />
+        </svg>
     }
 }
 

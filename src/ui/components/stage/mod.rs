@@ -6,6 +6,7 @@ pub mod card;
 pub mod chips;
 pub mod duel;
 pub mod enlarged;
+pub mod menu;
 pub mod network;
 pub mod pointer;
 pub mod replay;
@@ -18,7 +19,7 @@ use super::common::words::{last_message_from, localized_attr};
 use crate::picture::number as px;
 use crate::protocol::NodeId;
 use crate::scene::{
-    self, Knowledge, Marks, NodeLayout, Safety, StageLayout, Target, Token, TokenState, View,
+    CardButtons, Knowledge, Marks, NodeLayout, Safety, StageLayout, Target, Token, TokenState,
 };
 use card::NodeCard;
 use token::MessageToken;
@@ -26,7 +27,6 @@ use wires::wires;
 use yew::prelude::*;
 
 pub struct Scene<'a> {
-    pub view: &'a View<'a>,
     pub stage: &'a StageLayout,
     pub safety: &'a Safety,
     pub marks: Marks,
@@ -39,8 +39,8 @@ pub struct Scene<'a> {
 
 impl<'a> Scene<'a> {
     /// Returns a scene that cannot be acted on.
-    pub fn passive(view: &'a View<'a>, stage: &'a StageLayout, safety: &'a Safety) -> Self {
-        Scene { view, stage, safety, marks: Marks::default(), knowledge: None, has_actions: false, own: None }
+    pub fn passive(stage: &'a StageLayout, safety: &'a Safety) -> Self {
+        Scene { stage, safety, marks: Marks::default(), knowledge: None, has_actions: false, own: None }
     }
 }
 
@@ -66,7 +66,7 @@ fn card(placed: &NodeLayout, props: &Scene<'_>) -> Html {
     let node = placed.card.node;
     html! {
         <NodeCard key={node.0} placed={placed.clone()} marks={props.marks.of(Target::Node(node))}
-            actions={if props.has_actions { scene::card_offers(props.view, node) } else { Vec::new() }}
+            buttons={if props.has_actions { placed.buttons.clone() } else { CardButtons::default() }}
             is_own={props.own == Some(node)} share={placed.rect.centre().x / props.stage.size.width}
             in_intersection={props.safety.meeting.as_ref().is_some_and(|meeting| meeting.nodes.contains(&node))}
             is_inspected={props.knowledge.is_some_and(|known| known.knower == node)} last_message={last_message_from(props.knowledge, node)} />

@@ -1,23 +1,23 @@
 //! The network panel: the stage with its controls, or the same state as tables.
 
 use super::chips::{choice_chip, status_chips};
-use super::enlarged::enlarged_state;
+use super::menu::{StageMenu, act_on_stage};
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
 use super::{Scene, contents};
-use crate::app::{AppState, Page, Simulation, ViewChange};
+use crate::app::{AppState, Page, ViewChange};
 use crate::picture::decimal;
 use crate::protocol::saturating_u32;
 use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
 use crate::sim::Schedule;
 use crate::text::say;
-use crate::ui::components::common::offers::menu;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
+use crate::ui::hooks::double_click::use_double_click_guard;
 use crate::ui::hooks::focus::rescue;
 use crate::ui::hooks::keys::target_of;
 use crate::ui::hooks::motion::{Motion, Travel, phase_style};
 use crate::ui::hooks::size::use_size;
-use crate::ui::store::{Dispatch, StateProps, Store, use_dispatch};
+use crate::ui::store::{Dispatch, OpenRun, StateProps, Store, use_dispatch};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -48,6 +48,7 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let Motion { actual, phase, travel, is_waypoint } =
         use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
+    use_double_click_guard();
     let changed_rules = state.view().map(|view| scene::unsafe_rules(view.setup())).unwrap_or_default();
     let has_actions = has_actions(&actual);
     html! {
@@ -99,16 +100,9 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
         stage = Rc::new(stage.travelling(&next, &travel.messages));
     }
     let (stage, safety, knowledge, marks) =
-        (&*stage, &scene::safety(view), session.knowledge(), state.marks());
+        (&stage, &scene::safety(view), session.knowledge(), state.marks());
     let has_menu = travel.is_none() && !state.time.has_menu && !state.layout().is_menu_closed;
-    let menu = marks.selected.filter(|_| has_menu).and_then(|target| {
-        let at = stage.menu_place(target)?;
-        Some(menu(at, at.x / stage.size.width, target, &scene::offers(view, target)))
-    });
-    let enlarged = stage
-        .nodes
-        .iter()
-        .find(|it| state.presentation().is_seen() && marks.selects(Target::Node(it.card.node)));
+    let menu = marks.selected.filter(|_| has_menu).zip(OpenRun::of(state));
     html! {
         <>
             if !state.presentation().is_seen() {
@@ -116,12 +110,13 @@ fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> 
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
-                { contents(&Scene { view, stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
+                { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
                 if stage.hidden > 0 {
                     <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", saturating_u32(stage.hidden).into())]) }</p>
                 }
-                { for enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
-                { menu.unwrap_or_default() }
+                if let Some((target, run)) = menu {
+                    <StageMenu {run} stage={Rc::clone(stage)} {target} is_presented={state.presentation().is_seen()} />
+                }
             </div>
         </>
     }
@@ -162,8 +157,8 @@ fn select(dispatch: &Dispatch, selected: Option<Target>) -> Callback<MouseEvent>
         let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let target = element.and_then(|element| target_of(&element));
         match target {
-            Some(Target::Message(_)) if target == selected => {
-                dispatch.dispatch(Simulation::Act(Verb::Deliver, target));
+            Some(message @ Target::Message(_)) if target == selected => {
+                dispatch.dispatch(act_on_stage(Verb::Deliver, message));
             }
             _ => dispatch.dispatch(ViewChange::Select(target)),
         }

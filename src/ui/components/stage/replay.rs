@@ -90,7 +90,7 @@ pub fn Replay(props: &ReplayProps) -> Html {
     }
     let (stage, safety, phase) =
         (&stage, &scene::safety(view), phases.current.as_ref().map(|phase| phase.kind));
-    let scene = Scene { own: props.own, ..Scene::passive(view, stage, safety) };
+    let scene = Scene { own: props.own, ..Scene::passive(stage, safety) };
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {

@@ -5,7 +5,7 @@ use crate::picture::number as px;
 use crate::scene::{Marks, Target, Token, TokenState};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::flag;
-use crate::ui::store::{slot_attribute, target_attribute};
+use crate::ui::store::{messages_attribute, slot_attribute, target_attribute};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -35,14 +35,13 @@ pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Htm
         <li>
             <button type="button" class={classes!("pill", motion_classes(token))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
                 data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
-                data-reply={flag(token.is_reply())} data-dot={flag(token.is_dot)}
+                data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
                 data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
                 disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>
                 <span class="pill-label">
                     for row in &token.label.rows {
                         <span>{ &row.text }{ " " }{ for row.value.iter().map(value_pill) }{ " " }</span>
                     }
-                    if let Some(tally) = token.label.tally() { <b>{ tally }</b> }
                 </span>
                 { for mark }
             </button>

@@ -35,7 +35,7 @@ pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Ht
                     data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
                     { shaft(&token.route) }
                     if token.state != TokenState::Lost {
-                        <path class="head" d={polygon(&token.route.head(if token.is_faint() { 6.0 } else { 10.0 } * stage.unit))} />
+                        <path class="head" d={polygon(&token.route.head(token.head_length(stage.unit)))} />
                     }
                 </g>
             }

@@ -4,13 +4,13 @@ mod band;
 mod toolbar;
 
 use crate::app::{
-    AppState, Backdrop, Pointer, PresentationAction, PresenterReport, Request, Session, SlideLayout,
-    ViewChange,
+    AppState, Backdrop, Pointer, PresentationAction, PresenterReport, Session, SlideLayout, ViewChange,
+    WhatIfAction,
 };
 use crate::picture::decimal;
 use crate::scene;
 use crate::ui::components::common::prose;
-use crate::ui::components::common::words::{flag, leaf, localized_attr, nothing};
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
 use crate::ui::components::companion::grid::GridView;
 use crate::ui::components::lab::pane::LabPane;
@@ -23,7 +23,7 @@ use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::focus::skip_links;
 use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::hooks::size::use_size;
-use crate::ui::store::{OpenRun, Store, send, use_dispatch};
+use crate::ui::store::{Dispatch, OpenRun, Store, send, use_dispatch};
 use yew::prelude::*;
 
 /// A run in presentation mode.
@@ -36,13 +36,14 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
         return nothing();
     };
     let (presentation, slide) = (state.presentation(), state.slide());
-    let style = format!("--band:{}em", decimal(layout.band.height, 2));
+    let round_rows = state.view().map_or(0, |view| scene::row_count(view.setup()));
+    let style = format!("--round-rows:{round_rows};--band:{}em", decimal(layout.band.height, 2));
     html! {
         <>
             <main class="hall" ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
                 data-pointer={pointer_key(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
                 { skip_links() }
-                { head(state, &report, slide.backdrop) }
+                { head(dispatch, state, &report, slide.backdrop) }
                 if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
                 { picture(state, deferred, &layout, slide.backdrop) }
                 { band::band(dispatch, state, &slide) }
@@ -50,15 +51,17 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
             </main>
             { class::panel(dispatch, state) }
             { toolbar::bar(dispatch, state, &report) }
-            if presentation.is_blank {
-                <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, Request::Presentation(PresentationAction::Blank))}></button>
-            }
+            if presentation.is_blank { { blank_screen(dispatch) } }
         </>
     }
 }
 
+pub fn blank_screen(dispatch: &Dispatch) -> Html {
+    html! { <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, PresentationAction::Blank)}></button> }
+}
+
 /// Renders the titles of the part and the lesson, with the chips beside them.
-fn head(state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html {
+fn head(dispatch: &Dispatch, state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html {
     let title = report.trail.last().cloned().unwrap_or_default();
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     let safety = state
@@ -69,7 +72,13 @@ fn head(state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html 
     let knowledge = state.session().and_then(Session::knowledge);
     html! {
         <header class="hall-head">
-            <div>{ leaf("h1", "", prose::title(&title)) }<p class="chips">{ choice_chip(&safety, knowledge.as_ref()) }</p></div>
+            <div>
+                { leaf("h1", "", prose::title(&title)) }
+                <p class="chips">{ choice_chip(&safety, knowledge.as_ref()) }</p>
+                if state.presentation().is_on && state.can_ask_what_if() {
+                    { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
+                }
+            </div>
             <div>{ leaf("p", "quiet", above) }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
         </header>
     }

@@ -6,7 +6,7 @@ use crate::app::{
 };
 use crate::scene;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized_attr};
 use crate::ui::components::shell::class;
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send};
@@ -29,9 +29,6 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
             <div class="hall-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
                 { progress(state, report) }
                 <div class="hall-tools">
-                    if is_enabled(state, "return") {
-                        { button("line small", localized("command-return"), send(dispatch, Navigation::Return)) }
-                    }
                     { step("command-back", "back", Jump::Back.into()) }
                     { step("command-step", "step", Playback::Step.into()) }
                     { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
@@ -43,6 +40,10 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     }
                     { class::tools(dispatch, state) }
                     { tools(dispatch, presentation, &report.address) }
+                    // It comes last, because a step can make it appear.
+                    if is_enabled(state, "return") {
+                        { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
+                    }
                 </div>
             </div>
         </footer>

@@ -19,7 +19,7 @@ rule-count-answer = { $node } hat { $have } von { $need } nötigen Antworten
 source-count-answer = Helwer, Versuch 3: zwei Runden
 rule-answers-suffice = { $node } hat Antworten einer Mehrheit ({ $have }, nötig: { $need }) und darf einen Wert schicken
 source-answers-suffice = Helwer, Versuch 3: zwei Runden
-rule-late-answer = { $node } braucht diese Antwort nicht mehr
+rule-late-answer = { $node } ignoriert diese Antwort: Sie ist doppelt oder kommt nach dem Ende der Abfrage
 source-late-answer = Helwer, Versuch 3: Späte Antworten ändern nichts
 rule-propose-unopposed = { $node } schickt { $value } an jeden Server: Keine Antwort hat einen akzeptierten Wert gemeldet
 source-propose-unopposed = Helwer, Versuch 3: Der Proposer nimmt an, dass die Antworten noch stimmen
@@ -29,7 +29,7 @@ rule-count-acceptance = { $node } hat { $have } von { $need } nötigen Stimmen f
 source-count-acceptance = Helwer, Folie 9: Gewählt heißt, von einer Mehrheit akzeptiert
 rule-know-majority = { $node } weiß, dass eine Mehrheit { $value } akzeptiert hat ({ $have }, nötig: { $need })
 source-know-majority = Helwer, Folie 9: Gewählt heißt, von einer Mehrheit akzeptiert
-rule-idle-acceptance = { $node } ignoriert diese Antwort von { $from }
+rule-idle-acceptance = { $node } ignoriert die Antwort von { $from }: Sie ist doppelt oder gilt nicht dem aktuellen Wert
 source-idle-acceptance = Helwer, Folie 4: Nachrichten können mehrfach und spät zugestellt werden
 
 # Was sonst nur von ihren Läufen gesagt wird.

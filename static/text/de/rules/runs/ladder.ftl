@@ -100,7 +100,7 @@ rule-must-resend = Vor jedem neuen Befehl braucht er Phase 2 für { $count ->
    *[other] { $count } Anfragen
     }
 source-must-resend = Meling, Folie 76: Der neue Leader schickt Accepts noch einmal
-rule-late-round-promise = { $node } braucht das Promise von { $from } nicht mehr
+rule-late-round-promise = { $node } ignoriert das Promise von { $from }: Phase 1 dieses Ballots ist schon vorbei
 source-late-round-promise = Meling, Folie 55: Eine Mehrheit genügt
 rule-resend-reported = { $node } übernimmt { $value } für Slot { $slot } und schlägt es im eigenen Ballot vor
     .meling = { $node } schickt { $value } für Slot { $slot } im eigenen Ballot erneut

@@ -19,7 +19,7 @@ rule-count-answer = { $node } has { $have } of the { $need } answers it needs
 source-count-answer = Helwer, attempt #3: two rounds
 rule-answers-suffice = { $node } has answers from a majority ({ $have }, with { $need } needed) and may send a value
 source-answers-suffice = Helwer, attempt #3: two rounds
-rule-late-answer = { $node } no longer needs this answer
+rule-late-answer = { $node } ignores this answer: it is a duplicate, or comes after the check has ended
 source-late-answer = Helwer, attempt #3: late answers change nothing
 rule-propose-unopposed = { $node } sends { $value } to every server: no answer reported an accepted value
 source-propose-unopposed = Helwer, attempt #3: the proposer assumes that the answers are still true
@@ -29,7 +29,7 @@ rule-count-acceptance = { $node } has { $have } of the { $need } acceptances nee
 source-count-acceptance = Helwer, slide 9: chosen means accepted by a majority
 rule-know-majority = { $node } knows that a majority has accepted { $value } ({ $have }, with { $need } needed)
 source-know-majority = Helwer, slide 9: chosen means accepted by a majority
-rule-idle-acceptance = { $node } ignores this reply from { $from }
+rule-idle-acceptance = { $node } ignores the reply from { $from }: it is a duplicate, or is not for the current value
 source-idle-acceptance = Helwer, slide 4: messages can be duplicated and delayed
 
 # Other messages specific to this protocol.

@@ -99,7 +99,7 @@ rule-must-resend = Before any new command, it must run phase 2 for { $count ->
    *[other] { $count } requests
     }
 source-must-resend = Meling, slide 76: the new leader resends accepts
-rule-late-round-promise = { $node } no longer needs { $from }’s promise
+rule-late-round-promise = { $node } ignores { $from }’s promise: phase 1 of that ballot is already over
 source-late-round-promise = Meling, slide 55: a majority is enough
 rule-resend-reported = { $node } adopts { $value } for slot { $slot } and proposes it in its own ballot
     .meling = { $node } resends { $value } for slot { $slot } in its own ballot

@@ -162,9 +162,7 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         ensure!(!page.holds(cut).await?, "a transport button is cut off");
         tap(page, &more).await?;
         tap_in(page, "In flight", "A prepares (1,A)").await?;
-        tap(page, &page.wait_for(".round-more > summary").await?).await?;
         names.extend(control_names(page).await?);
-        tap(page, &page.wait_for(".round-more > summary").await?).await?;
         tap_in(page, "Network", "prepare (1,A), A to A₁").await?;
         names.extend(control_names(page).await?);
         let card = page.card("acceptor A₃").await?;

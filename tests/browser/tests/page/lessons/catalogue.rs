@@ -212,8 +212,8 @@ async fn catalogue_lists_decks_chapters_and_scenarios() -> Result<()> {
         let mut fails = list_in_all_decks(page, marks).await?;
         page.key("o").await?;
         page.wait_for(".home a[href='#/scenarios']").await?.click().await?;
-        wait_for_text(page, ".what-if", "A majority crashes").await?;
-        wait_for_text(page, ".what-if", "Nine acceptors, split 3–3–3").await?;
+        wait_for_text(page, ".scenarios", "A majority crashes").await?;
+        wait_for_text(page, ".scenarios", "Nine acceptors, split 3–3–3").await?;
         fails.extend(page.list(marks).await?);
         ensure!(fails.contains(&"violates: 3 Durability (liveness)".to_owned()), "{fails:?}");
         Ok(())

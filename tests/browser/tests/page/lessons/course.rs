@@ -55,12 +55,12 @@ async fn task_is_solved_on_the_stage_and_its_score_survives_a_reload() -> Result
         )
         .await?;
         page.check_light_and_dark("a task").await?;
-        page.click("button", "Deliver all").await?;
+        page.click("button", "P₁: Deliver all").await?;
         wait_for_text(page, ".task-card", "Not this way.").await?;
         page.click("button", "Try again").await?;
         page.click("button", "P₂: Prepare 2").await?;
         wait_for_text(page, r#"[aria-label="Rounds in flight"]"#, "prepare 2").await?;
-        page.click("button", "Deliver all").await?;
+        page.click("button", "P₂: Deliver all").await?;
         wait_for_text(page, ".task-card", "Solved.").await?;
         page.goto_route("#/learn").await?;
         page.wait_until("localStorage.getItem('paxoscope.scores.1@/')?.includes('passed')").await?;

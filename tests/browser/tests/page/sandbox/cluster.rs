@@ -15,14 +15,15 @@ async fn acceptors(page: &Visit) -> Result<usize> {
 }
 
 #[tokio::test]
-async fn cluster_change_starts_a_new_run_and_can_be_undone() -> Result<()> {
+async fn cluster_change_replays_the_run_and_can_be_undone() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.keys(&["1", "ArrowRight"]).await?;
         let before = page.status().await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         page.click_in("Lesson", "button", "More acceptors").await?;
         assert_eq!(page.focus().await?, "More acceptors");
-        page.wait_for_status("to send the first messages").await?;
+        page.shows("Lesson", "Steps replayed with these settings: 2 of 2.").await?;
+        page.shows("In flight", "In flight · 5").await?;
         assert_eq!(acceptors(page).await?, 5);
         page.shows("Network", "quorum 3 of 5").await?;
         page.wait_until("location.hash.includes('acceptors=5')").await?;
@@ -31,6 +32,22 @@ async fn cluster_change_starts_a_new_run_and_can_be_undone() -> Result<()> {
         assert_eq!(acceptors(page).await?, 3);
         page.shows("In flight", "In flight · 3").await?;
         page.shows("Network", "quorum 2 of 3").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn protocol_menu_and_help_start_short() -> Result<()> {
+    const PROTOCOLS: &str = "document.querySelector('.cluster select').length";
+    visit(SANDBOX, async |page| {
+        assert_eq!(page.evaluate(PROTOCOLS).await?, 5);
+        page.click_in("Lesson", "checkbox", "More: the decks’ constructions").await?;
+        assert_eq!(page.evaluate(PROTOCOLS).await?, paxoscope::protocol::Setup::keys().count());
+        page.key("?").await?;
+        page.wait_until(
+            "[...document.querySelectorAll('.keys dd')].filter(it => it.checkVisibility()).length === 8",
+        )
+        .await
     })
     .await
 }

@@ -7,3 +7,5 @@ pub mod presentation;
 pub mod projector;
 pub mod slides;
 pub mod spacetime;
+mod by_hand;
+mod what_if;

@@ -100,8 +100,10 @@ async fn nothing_moves_with_reduced_motion() -> Result<()> {
         prepare(page).await?;
         page.client.execute(WATCH_PHASES, Vec::new()).await?;
         page.press("Shift+d").await?;
-        page.wait_until("document.querySelector('.last-step').textContent.includes('receive prepare')")
-            .await?;
+        page.wait_until(
+            "document.querySelector('.last-step').textContent.includes('The same holds for A₂ and A₃')",
+        )
+        .await?;
         assert_eq!(
             page.list("phases.map(it => it.phase).concat(document.getAnimations().map(it => it.id))").await?,
             [""; 0]

@@ -18,22 +18,21 @@ pub async fn wait_for_text(page: &Visit, selector: &str, text: &str) -> Result<(
 
 #[tokio::test]
 async fn three_ballots_of_a_duel_take_thirteen_clicks() -> Result<()> {
-    const ALL: &str = "Deliver all";
     first_visit("#/sandbox?numbers=plain", async |page| {
         let clicks: [&str; 13] = [
             "A: Prepare 1",
-            ALL,
-            ALL,
+            "A: Deliver all",
+            "A: Deliver all",
             "B: Prepare 2",
-            ALL,
-            ALL,
+            "B: Deliver all",
+            "B: Deliver all",
             "A: Propose foo",
-            ALL,
+            "A: Deliver all",
             "A: Prepare 3",
-            ALL,
-            ALL,
+            "A: Deliver all",
+            "A: Deliver all",
             "B: Propose bar",
-            ALL,
+            "B: Deliver all",
         ];
         for button in clicks {
             page.click_in("Network", "button", button).await?;
@@ -72,7 +71,7 @@ async fn keys_deliver_to_chosen_nodes_and_drop_a_round() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.evaluate("document.querySelector('.round button').focus()").await?;
-        page.keys(&["Tab", "Enter", "Tab", "Space", "Tab", "Tab", "Space", "Tab", "Enter"]).await?;
+        page.keys(&["Tab", "Enter", "Tab", "Tab", "Space"]).await?;
         page.wait_until("document.activeElement.matches('.round button')").await?;
         page.key("Shift+x").await?;
         assert_eq!(page.messages().await?, ["prepare (1,A), A to A₂"]);

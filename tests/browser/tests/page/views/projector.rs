@@ -7,7 +7,7 @@ use serde_json::json;
 use super::overview::{LAPTOP, press, wait_for_text};
 use crate::support::{PHONE, Visit, first_visit};
 
-const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
+pub const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
 const STAGE_SIZE: &str =
     "(stage => `${stage.clientWidth} × ${stage.clientHeight}`)(document.querySelector('.canvas'))";
 
@@ -65,6 +65,8 @@ async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
         wait_for_text(page, ".counters", "One request served").await?;
         press(page, ".card[data-role=server]").await?;
         assert_eq!(page.evaluate(TOOLS_OPACITY).await?, json!("1"));
+        ensure!(!page.holds("document.querySelector('.enlarged')").await?, "the state covers the stage");
+        page.choose("Show state").await?;
         wait_for_text(page, ".enlarged", "{1:(1,m1)}").await?;
         page.check_light_and_dark("an enlarged node").await
     })
@@ -81,8 +83,8 @@ async fn round_bar_folds_older_rounds_and_stays_above_the_stage() -> Result<()> 
             ensure!(page.holds(FITS).await?, "at {} px", viewport.width);
         }
         let before = page.messages().await?;
-        press(page, ".round-more > summary").await?;
-        press(page, ".round-more .round:nth-child(2) button").await?;
+        press(page, ".round-more:not([aria-disabled])").await?;
+        press(page, ".round:has(.round-more:not([aria-disabled])) .round-deliver").await?;
         ensure!(page.messages().await? != before, "an older round was not delivered");
         Ok(())
     })

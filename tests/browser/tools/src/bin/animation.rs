@@ -11,10 +11,19 @@ use serde_json::json;
 
 const ROUTE: &str = "/#/sandbox?proposers=x:1,y:2&numbers=plain&learners=0";
 const VIEWPORT: Viewport = Viewport { width: 1100, height: 640 };
-const ALL: &str = "Deliver all";
 /// The buttons to press. A loses its ballot to B, and then B has a value chosen.
-const BUTTONS: [&str; 10] =
-    ["A: Prepare 1", ALL, ALL, "B: Prepare 2", ALL, ALL, "A: Propose x", ALL, "B: Propose y", ALL];
+const BUTTONS: [&str; 10] = [
+    "A: Prepare 1",
+    "A: Deliver all",
+    "A: Deliver all",
+    "B: Prepare 2",
+    "B: Deliver all",
+    "B: Deliver all",
+    "A: Propose x",
+    "A: Deliver all",
+    "B: Propose y",
+    "B: Deliver all",
+];
 
 const FRAME_MS: u16 = 50;
 /// The time for which the result of a step stays, and the final result.

@@ -1,0 +1,263 @@
+//! *What if…*: a detour from a slide or a run, which Escape ends.
+//!
+//! The detour has two screens. One asks the question and compares the outcomes. The other is the ordinary sandbox, in
+//! which the lecturer steps through the replay and carries on. A further question starts from there.
+
+mod origin;
+mod view;
+
+pub use view::WhatIfView;
+
+use super::{
+    Alert, AppState, CheckAction, Jump, Location, Navigation, Page, Playback, PresentationAction, Request,
+    Sandbox, Session, ViewChange,
+};
+use crate::check::Bounds;
+use crate::scene::what_if::{Change, Topic};
+use crate::share::{OWN, Route, Run, write_link};
+use crate::sim::History;
+use crate::sim::replay::Replay;
+use crate::text::{Terms, say};
+use origin::Origin;
+use std::rc::Rc;
+
+/// A request about the detour.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub enum WhatIfAction {
+    /// Asks about the run on the screen.
+    Open,
+    /// Lists a topic's changes.
+    Show(Topic),
+    /// Replays the run under a change.
+    Ask(Change),
+    /// Shows the replay on the stage, at the first step that differs.
+    StepThrough,
+    /// Shows the replay on the stage, at its end.
+    CarryOn,
+    /// Has the checker search for a violation under the change.
+    Search,
+    /// Shows the run that the checker found.
+    Watch,
+    /// Returns to where the detour began.
+    Leave,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Screen {
+    Options(Topic),
+    Answer,
+    /// The answer, with the checker's progress or verdict.
+    Search,
+    Stage,
+}
+
+/// The run that a question is about.
+#[derive(Debug)]
+struct Subject {
+    run: History,
+    terms: Terms,
+    /// `None` if the run is too long for a link.
+    route: Option<Route>,
+    is_secret: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct WhatIf {
+    origin: Rc<Origin>,
+    subject: Rc<Subject>,
+    asked: Option<Rc<(Change, Replay)>>,
+    screen: Screen,
+}
+
+impl Subject {
+    fn of(page: &Page, is_secret: bool) -> Option<Self> {
+        let session = page.session()?;
+        let mut run = session.history.clone();
+        run.leave_line();
+        let route = match page {
+            Page::Lesson(lesson)
+                if run.cursor() == lesson.course.moment(lesson.stop) && lesson.course.lesson.slug != OWN =>
+            {
+                Some(page.route())
+            }
+            _ => linked(&run, session.terms).map(Route::Run),
+        };
+        Some(Subject { run, terms: session.terms, route, is_secret })
+    }
+}
+
+/// Returns a history's line, if it fits into a link.
+pub(super) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
+    Some(Box::new(Run::of_line(history, terms, None))).filter(|run| write_link(run).is_ok())
+}
+
+impl AppState {
+    fn what_if(&self) -> Option<&WhatIf> {
+        self.extension().what_if.as_ref()
+    }
+
+    pub(crate) fn is_in_what_if(&self) -> bool {
+        self.what_if().is_some()
+    }
+
+    /// Whether the question's screen covers the run.
+    pub(crate) fn is_asking_what_if(&self) -> bool {
+        self.what_if().is_some_and(|it| it.screen != Screen::Stage)
+    }
+
+    /// The lab and the editor replay the run themselves after every edit.
+    pub(crate) fn can_ask_what_if(&self) -> bool {
+        self.shows_cluster() && self.lab_stage().is_none() && !self.is_writing()
+    }
+
+    /// Handles a request that means something else during the detour. Returns whether it was consumed.
+    pub(super) fn divert_to_what_if(&mut self, request: &Request) -> bool {
+        let Some(screen) = self.what_if().map(|it| it.screen).filter(|_| !self.presentation().is_blank)
+        else {
+            return false;
+        };
+        let is_asking = screen != Screen::Stage;
+        let action = match request {
+            // The way back must not count as a move to another slide.
+            Request::WhatIf(action) => action.clone(),
+            // In full screen, the browser takes Escape for itself and only reports that full screen has ended.
+            Request::Presentation(PresentationAction::Leave) if self.presentation().is_on => {
+                WhatIfAction::Leave
+            }
+            Request::Navigation(Navigation::Return) => WhatIfAction::Leave,
+            Request::View(ViewChange::Close) if is_asking || !self.has_overlay() => WhatIfAction::Leave,
+            Request::Jump(Jump::Back) if is_asking => WhatIfAction::Leave,
+            Request::Playback(Playback::Step) if matches!(screen, Screen::Options(_)) => WhatIfAction::Leave,
+            Request::Playback(Playback::Step) if is_asking => WhatIfAction::StepThrough,
+            // A run that the checker finds waits until it is watched.
+            Request::Playback(Playback::Tick) if is_asking => return true,
+            Request::Navigation(Navigation::Go(_) | Navigation::Arrive(_)) => {
+                self.act_in_what_if(WhatIfAction::Leave);
+                return false;
+            }
+            _ => return false,
+        };
+        self.act_in_what_if(action);
+        true
+    }
+
+    /// Whether Escape has something smaller to close first.
+    fn has_overlay(&self) -> bool {
+        let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
+        has_menu || self.dialog().is_some() || self.layout().shows_rules || self.guess.is_some()
+    }
+
+    pub(super) fn act_in_what_if(&mut self, action: WhatIfAction) {
+        if self.what_if().is_some_and(|it| it.screen == Screen::Search) && action != WhatIfAction::Watch {
+            self.check(&CheckAction::Cancel);
+        }
+        match action {
+            WhatIfAction::Open => self.open_what_if(),
+            WhatIfAction::Show(topic) => self.show_what_if(Screen::Options(topic)),
+            WhatIfAction::Ask(change) => self.ask_what_if(change),
+            WhatIfAction::StepThrough => self.stage_replay(true),
+            WhatIfAction::CarryOn => self.stage_replay(false),
+            WhatIfAction::Search => self.search_under_change(),
+            WhatIfAction::Watch => {
+                self.check(&CheckAction::Play);
+                self.show_what_if(Screen::Stage);
+            }
+            WhatIfAction::Leave => {
+                if let Some(what_if) = self.extension_mut().what_if.take() {
+                    self.return_to(&what_if.origin);
+                }
+            }
+        }
+        self.after_change(false, false);
+    }
+
+    fn show_what_if(&mut self, screen: Screen) {
+        if let Some(what_if) = &mut self.extension_mut().what_if {
+            what_if.screen = screen;
+        }
+    }
+
+    fn open_what_if(&mut self) {
+        if self.is_asking_what_if() {
+            return self.act_in_what_if(WhatIfAction::Leave);
+        }
+        self.begin_what_if(Subject::of(&self.page, self.keeps_secret()));
+    }
+
+    fn begin_what_if(&mut self, subject: Option<Subject>) {
+        let Some(subject) = subject.filter(|_| self.can_ask_what_if()) else { return };
+        self.pause();
+        let origin = self.what_if().map_or_else(|| Rc::new(Origin::of(self)), |it| Rc::clone(&it.origin));
+        let topic = if subject.run.position() == 0 { Topic::Size } else { Topic::Lose };
+        self.extension_mut().what_if =
+            Some(WhatIf { origin, subject: Rc::new(subject), asked: None, screen: Screen::Options(topic) });
+    }
+
+    fn ask_what_if(&mut self, change: Change) {
+        let Some(what_if) = &mut self.extension_mut().what_if else { return };
+        let Some(replay) = Replay::under(&what_if.subject.run, &change) else {
+            let change = crate::share::shortened(&change.to_string());
+            return self.alert(Alert::Warning(say("what-if-not-applicable", &[("change", change.into())])));
+        };
+        what_if.asked = Some(Rc::new((change, replay)));
+        what_if.screen = Screen::Answer;
+        self.problem = None;
+    }
+
+    /// Opens the link to an answer.
+    pub(super) fn open_answer(&mut self, change: Change, route: &Route) {
+        self.go(route);
+        // The open page may have gone on from the link's run.
+        let Ok(page) = self.open(route) else { return };
+        self.begin_what_if(Subject::of(&page, self.keeps_secret()));
+        self.ask_what_if(change);
+    }
+
+    /// The address of the answer on the screen.
+    pub(super) fn what_if_location(&self) -> Option<Location> {
+        let what_if = self.what_if().filter(|it| it.screen != Screen::Stage)?;
+        Some(Location::WhatIf(what_if.asked.as_ref()?.0.clone(), what_if.subject.route.clone()?))
+    }
+
+    fn stage_replay(&mut self, is_at_difference: bool) {
+        let Some(WhatIf { origin, subject, asked: Some(asked), .. }) = self.what_if().cloned() else {
+            return;
+        };
+        let (_, replay) = &*asked;
+        let mut history = replay.history.clone();
+        if let Some(step) = replay.first_difference(&subject.run).filter(|_| is_at_difference) {
+            history.seek(step.position);
+        }
+        let link = linked(&history, subject.terms);
+        let lesson = origin.page.lesson().cloned().map(Rc::new).filter(|_| link.is_some());
+        self.save_open_run();
+        self.page = Page::Sandbox(Sandbox {
+            link,
+            ..Sandbox::new(Session::with_history(history, subject.terms), lesson)
+        });
+        self.guess = None;
+        self.checker.challenge = None;
+        self.checker.is_open = false;
+        self.show_what_if(Screen::Stage);
+    }
+
+    fn search_under_change(&mut self) {
+        let Some(topic) = self.what_if().and_then(|it| it.asked.as_ref()).map(|asked| Topic::of(&asked.0))
+        else {
+            return;
+        };
+        self.stage_replay(true);
+        if let Topic::Rule | Topic::Size = topic {
+            self.run_preset();
+        } else {
+            // A fault matters only from the step that it changes.
+            self.fit_checker();
+            self.checker.bounds =
+                self.view().map_or_else(Bounds::default, |view| Bounds::default().exercising(view.setup()));
+            self.checker.goal.clear();
+            self.check(&CheckAction::Begin { is_from_now: true });
+        }
+        self.show_what_if(Screen::Search);
+    }
+}

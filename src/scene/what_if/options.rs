@@ -1,0 +1,186 @@
+//! Lists the changes that a student may ask about.
+
+use crate::protocol::{NodeId, Setup};
+use crate::scene::controls::rounds::{messages_of_chip, round_name};
+use crate::scene::panels::caveats::NOT_RULES;
+use crate::scene::{View, event_words, rule_name};
+use crate::sim::replay::{Change, SIZE};
+use crate::sim::{Event, History, Packet, RoundId};
+use crate::text::{Terms, has, plural_role, say};
+
+/// The number of recent steps that a fault can be placed in. For an earlier one, the user goes back first.
+const STEPS_MAX: usize = 300;
+
+/// A kind of question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Topic {
+    Lose,
+    Crash,
+    Reboot,
+    Size,
+    Rule,
+}
+
+/// Related changes, each with the text of its button. A button without a change is disabled.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OptionRow {
+    pub label: String,
+    pub options: Vec<(String, Option<Change>)>,
+}
+
+impl Topic {
+    pub const ALL: &[Topic] = <Topic as strum::VariantArray>::VARIANTS;
+
+    pub(crate) fn of(change: &Change) -> Topic {
+        match change {
+            Change::Lose(_) => Topic::Lose,
+            Change::Crash(..) => Topic::Crash,
+            Change::Reboot(..) => Topic::Reboot,
+            Change::Settings(settings)
+                if settings.iter().all(|(key, _)| key == SIZE || key.ends_with("-quorum")) =>
+            {
+                Topic::Size
+            }
+            Change::Settings(_) => Topic::Rule,
+        }
+    }
+
+    pub fn label(self) -> String {
+        say(&format!("what-if-topic-{}", <&str>::from(self)), &[])
+    }
+
+    /// Lists the topic's changes to a run. Sizes build on the `current` change, so that both quorums can differ.
+    pub fn options(self, run: &History, terms: Terms, current: Option<&Change>) -> Vec<OptionRow> {
+        let mut rows = match self {
+            Topic::Lose => losses(run, terms),
+            Topic::Crash => crashes(run, terms, Change::Crash),
+            Topic::Reboot => crashes(run, terms, Change::Reboot),
+            Topic::Size => sizes(run, current.filter(|change| Topic::of(change) == Topic::Size)),
+            Topic::Rule => rules(run),
+        };
+        rows.retain(|row| row.options.iter().any(|(_, change)| change.is_some()));
+        rows
+    }
+}
+
+/// Names messages by their round, such as "promise 1 to A".
+fn round_label(view: &View<'_>, round: RoundId, packets: &[&Packet]) -> String {
+    let key = if round.is_reply { "round-to" } else { "round-from" };
+    say(
+        key,
+        &[
+            ("message", round_name(view, packets).into()),
+            ("node", view.notation().node(round.sender()).into()),
+        ],
+    )
+}
+
+/// Returns a row for each round, newest first.
+fn losses(run: &History, terms: Terms) -> Vec<OptionRow> {
+    let view = View::of(run, terms);
+    let deliveries = run
+        .steps()
+        .rev()
+        .filter(|(_, step)| matches!(step.event, Event::Deliver(_)) && step.notice.is_none());
+    let delivered = deliveries.filter_map(|(_, step)| step.consumed.as_ref());
+    let pending = view.world.in_flight().iter().rev();
+    let mut packets: Vec<&Packet> =
+        delivered.take(STEPS_MAX).chain(pending.take(STEPS_MAX)).map(|packet| &**packet).collect();
+    packets.sort_by_key(|packet| (run.round_of(packet), packet.id));
+    let row = |packets: &[&Packet]| {
+        let chip = |node| {
+            let messages = messages_of_chip(packets, node);
+            (view.notation().node(node), (!messages.is_empty()).then_some(Change::Lose(messages)))
+        };
+        let all =
+            (say("what-if-all", &[]), Some(Change::Lose(packets.iter().map(|packet| packet.id).collect())));
+        let label = round_label(&view, run.round_of(packets[0]), packets);
+        OptionRow {
+            label: numbered(packets[0].sent_at as usize, &label),
+            options: view.setup().nodes().map(chip).chain([all]).collect(),
+        }
+    };
+    packets.chunk_by(|a, b| run.round_of(a) == run.round_of(b)).rev().map(row).collect()
+}
+
+pub(super) fn numbered(step: usize, text: &str) -> String {
+    say("what-if-step", &[("step", step.to_string().into()), ("text", text.into())])
+}
+
+/// Returns a row for each moment, newest first.
+fn crashes(run: &History, terms: Terms, change: fn(NodeId, usize) -> Change) -> Vec<OptionRow> {
+    let view = View::of(run, terms);
+    let row = |after: usize, label: String| {
+        let world = &run.at(after).world;
+        let chip = |node| (view.notation().node(node), (!world.is_down(node)).then(|| change(node, after)));
+        OptionRow { label, options: view.setup().nodes().map(chip).collect() }
+    };
+    let earlier = run.steps().rev().take(STEPS_MAX).map(|(position, step)| {
+        let event = event_words(&run.at(position - 1).world, terms, &step.event);
+        row(
+            position - 1,
+            say("what-if-before", &[("step", position.to_string().into()), ("text", event.into())]),
+        )
+    });
+    [row(run.position(), say("what-if-now", &[]))].into_iter().chain(earlier).collect()
+}
+
+fn sizes(run: &History, current: Option<&Change>) -> Vec<OptionRow> {
+    let original = run.world().setup();
+    let setup = current.and_then(|change| change.cluster(run)).unwrap_or_else(|| Setup::clone(original));
+    let kept = if let Some(Change::Settings(settings)) = current { &settings[..] } else { &[] };
+    let role = setup.replicated_role();
+    let size = setup.with_role(role).count();
+    let row = |key: &str, name: String, now: usize, most: usize| {
+        let option = |number: usize| {
+            // Another size starts with the run's own quorums again.
+            let mut settings: Vec<_> =
+                kept.iter().filter(|(other, _)| other != key && key != SIZE).cloned().collect();
+            settings.push((key.to_owned(), number.to_string()));
+            (
+                number.to_string(),
+                Some(Change::Settings(settings)).filter(|it| number != now && it.cluster(run).is_some()),
+            )
+        };
+        let label = say("what-if-instead", &[("name", name.into()), ("now", now.to_string().into())]);
+        OptionRow { label, options: (1..=most).map(option).collect() }
+    };
+    let mut rows = vec![row(SIZE, plural_role(role), size, 9)];
+    if let Some(quorums) = setup.quorums() {
+        for (key, now) in [("promise-quorum", quorums.promise), ("accept-quorum", quorums.accept)] {
+            rows.push(row(key, say(&format!("cluster-{key}"), &[]), now as usize, size));
+        }
+    }
+    rows
+}
+
+fn rules(run: &History) -> Vec<OptionRow> {
+    let setup = run.world().setup();
+    let row = |(key, now): (&str, String)| {
+        let option = |option: &&str| {
+            let change = Change::Settings(vec![(key.to_owned(), (*option).to_owned())]);
+            change.cluster(run).map(|_| (option_name(setup, key, option), Some(change)))
+        };
+        let options = setup.cluster().options(key).iter().filter(|option| **option != now);
+        OptionRow { label: setting_name(setup, key), options: options.filter_map(option).collect() }
+    };
+    let is_rule = |key: &str| !NOT_RULES.contains(&key) || ["gaps", "termination"].contains(&key);
+    let settings = setup.all_settings().into_iter();
+    settings.filter(|(key, _)| is_rule(key) && !setup.cluster().options(key).is_empty()).map(row).collect()
+}
+
+pub(super) fn setting_name(setup: &Setup, key: &str) -> String {
+    rule_name(setup, key).unwrap_or_else(|| say(&format!("cluster-{key}"), &[]))
+}
+
+pub(super) fn option_name(setup: &Setup, key: &str, option: &str) -> String {
+    let options = setup.cluster().options(key);
+    let text_key = match rule_name(setup, key) {
+        Some(_) if options.first() == Some(&option) => "what-if-on".to_owned(),
+        Some(_) if options.len() == 2 => "what-if-off".to_owned(),
+        Some(_) => format!("option-switch-{key}-{option}"),
+        None => format!("option-{key}-{option}"),
+    };
+    if has(&text_key) { say(&text_key, &[]) } else { option.to_owned() }
+}

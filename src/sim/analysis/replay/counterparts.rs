@@ -1,0 +1,93 @@
+//! Finds the message of a replay that plays the part of a message of the original run.
+//!
+//! A counterpart travels between nodes of the same names. Its content may differ, which is the point of a replay: an
+//! accept may carry another value, and a rejection may stand for a promise.
+
+use crate::protocol::{Ballot, Map, NodeId, Set, Setup};
+use crate::sim::{MsgId, Packet, World};
+use std::rc::Rc;
+
+pub(super) struct Counterparts {
+    /// Each original node's id in the replay, if it exists there.
+    nodes: Vec<Option<NodeId>>,
+    messages: Map<MsgId, MsgId>,
+    /// The replay's messages that have a part.
+    taken: Set<MsgId>,
+    /// A server's ballots depend on the size of the cluster.
+    ballots: Map<Ballot, Ballot>,
+}
+
+/// Ways in which two messages of one step can be alike, from the strictest to the loosest.
+const LIKENESSES: [fn(&Packet, &Packet) -> bool; 3] = [
+    |a, b| has_same_purpose(a, b) && a.message.request() == b.message.request(),
+    |a, b| {
+        has_same_purpose(a, b)
+            || a.message.kind() == b.message.kind() && a.message.request() == b.message.request()
+    },
+    |a, b| a.message.kind().is_answer() && b.message.kind().is_answer(),
+];
+
+fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
+    a.message.kind() == b.message.kind() && a.message.slot() == b.message.slot()
+}
+
+impl Counterparts {
+    pub fn new(original: &Setup, replayed: &Setup) -> Self {
+        let nodes = original.nodes().map(|node| replayed.node_named(original.name(node))).collect();
+        Counterparts { nodes, messages: Map::default(), taken: Set::default(), ballots: Map::default() }
+    }
+
+    pub fn node(&self, original: NodeId) -> Option<NodeId> {
+        self.nodes[original.index()]
+    }
+
+    /// Whether a node of the replay does not exist in the original.
+    pub fn is_new(&self, replayed: NodeId) -> bool {
+        !self.nodes.contains(&Some(replayed))
+    }
+
+    /// Pairs up the messages that one step sent in both runs.
+    pub fn pair(&mut self, original: &[Rc<Packet>], replayed: &[Rc<Packet>]) {
+        for is_alike in LIKENESSES {
+            for packet in original {
+                let other =
+                    replayed.iter().find(|other| self.may_pair(packet, other) && is_alike(packet, other));
+                if let Some(other) = other.filter(|_| self.messages.get(&packet.id).is_none()) {
+                    self.record(packet, other);
+                }
+            }
+        }
+    }
+
+    /// Returns a message's counterpart. That may have been sent by another step, for example because a quorum was
+    /// complete only one reply later.
+    pub fn find(&mut self, packet: &Packet, replayed: &World) -> Option<MsgId> {
+        if let Some(&id) = self.messages.get(&packet.id) {
+            return Some(id);
+        }
+        let ballot = packet.message.ballot().map(|ballot| *self.ballots.get(&ballot).unwrap_or(&ballot));
+        let is_alike = |other: &&Rc<Packet>| {
+            self.may_pair(packet, other)
+                && has_same_purpose(packet, other)
+                && other.message.ballot() == ballot
+        };
+        let candidates = replayed.in_flight().iter().filter(is_alike);
+        let other = candidates.min_by_key(|other| other.message.request() != packet.message.request())?;
+        self.record(packet, other);
+        Some(other.id)
+    }
+
+    fn may_pair(&self, packet: &Packet, other: &Packet) -> bool {
+        self.node(packet.from) == Some(other.from)
+            && self.node(packet.to) == Some(other.to)
+            && !self.taken.contains(&other.id)
+    }
+
+    fn record(&mut self, packet: &Packet, other: &Packet) {
+        self.messages.insert(packet.id, other.id);
+        self.taken.insert(other.id);
+        if let Some((original, replayed)) = packet.message.ballot().zip(other.message.ballot()) {
+            self.ballots.get_or_insert(original, replayed);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! *What if…*: the changes to choose from, and then the run beside its replay.
+
+use super::presentation::blank_screen;
+use crate::app::{WhatIfAction, WhatIfView};
+use crate::protocol::saturating_u32;
+use crate::scene::what_if::{Answer, OptionRow, Side, Topic};
+use crate::text::say;
+use crate::ui::components::common::slow_check::SlowCheckNotice;
+use crate::ui::components::common::words::{button, flag, folded_list, leaf, localized, nothing};
+use crate::ui::components::companion::grid::static_grid;
+use crate::ui::platform::{dom, system, url};
+use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use yew::prelude::*;
+
+#[component]
+pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let view = state.what_if_view();
+    // The pressed option is gone, and a screen reader should read the answer from its top.
+    use_effect_with(view.as_ref().map(|view| view.answer.is_some()), |_| {
+        if dom::is_focus_lost() {
+            dom::focus_first(".what-if h1");
+        }
+    });
+    let Some(view) = view else { return nothing() };
+    let tab = |&topic: &Topic| {
+        html! { <button type="button" class="line" aria-pressed={flag(topic == view.topic)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ topic.label() }</button> }
+    };
+    html! {
+        <main class="what-if">
+            <header>
+                <h1 tabindex="-1">{ &view.title }</h1>
+                { button("line", format!("{} (Esc)", state.return_label()), send(dispatch, WhatIfAction::Leave)) }
+            </header>
+            <p class="what-if-topics">{ for Topic::ALL.iter().map(tab) }</p>
+            if let Some(answer) = &view.answer {
+                <div class="what-if-sides" tabindex="0">
+                    { side("what-if-original", &answer.original) }
+                    { side("what-if-changed", &answer.changed) }
+                </div>
+                { conclusion(dispatch, &view, answer) }
+            } else if view.options.is_empty() {
+                { leaf("p", "", localized("what-if-no-options")) }
+            } else {
+                <ul class="what-if-options" key={<&str>::from(view.topic)} data-topic={<&str>::from(view.topic)}>
+                    { for view.options.iter().map(|row| option_row(dispatch, row)) }
+                </ul>
+            }
+            if state.presentation().is_blank { { blank_screen(dispatch) } }
+        </main>
+    }
+}
+
+fn option_row(dispatch: &Dispatch, row: &OptionRow) -> Html {
+    html! {
+        <li>
+            { leaf("span", "", &row.label) }
+            <span>
+                for (name, change) in &row.options {
+                    <button type="button" class="line" aria-label={format!("{}: {name}", row.label)} disabled={change.is_none()}
+                        onclick={change.clone().map(|change| send(dispatch, WhatIfAction::Ask(change)))}>{ name }</button>
+                }
+            </span>
+        </li>
+    }
+}
+
+fn side(title: &str, side: &Side) -> Html {
+    let nodes = || leaf("ul", "", side.nodes.iter().map(|node| leaf("li", "", node)).collect::<Html>());
+    html! {
+        <section>
+            { leaf("h2", "", localized(title)) }
+            { leaf("p", "", &side.step) }
+            <div class="what-if-state">{ leaf("h3", "", localized("what-if-final")) }{ side.grid.clone().map_or_else(nodes, static_grid) }</div>
+            <div class="what-if-outcome" data-holds={flag(side.outcome.violation.is_none())}>
+                { leaf("b", "", side.outcome.facts.join(" · ")) }
+                { for side.outcome.violation.iter().map(|violation| leaf("p", "", violation)) }
+                { for side.remarks.iter().chain([&side.outlook]).map(|remark| leaf("p", "", remark)) }
+            </div>
+        </section>
+    }
+}
+
+fn conclusion(dispatch: &Dispatch, view: &WhatIfView, answer: &Answer) -> Html {
+    let action = |class, label: Html, action: WhatIfAction| button(class, label, send(dispatch, action));
+    let step_through =
+        answer.parting.map(|step| say("what-if-step-from", &[("step", step.to_string().into())]));
+    let skipped = say("what-if-skipped-count", &[("count", saturating_u32(answer.skipped_count).into())]);
+    let verdict = view.finding.as_ref().filter(|_| !view.is_searching);
+    html! {
+        <div class="what-if-conclusion">
+            <div role="status">
+                { leaf("p", "", &answer.conclusion) }
+                if view.is_searching { { leaf("b", "", localized("verdict-searching")) }<SlowCheckNotice /> }
+                if let Some(verdict) = verdict {
+                    { folded_list(&verdict.title, verdict.note.lines().chain(verdict.within.lines())) }
+                }
+            </div>
+            if answer.skipped_count > 0 { { folded_list(&skipped, answer.skipped.iter().map(String::as_str)) } }
+            <p class="actions">
+                { for step_through.map(|label| action("solid", label.into(), WhatIfAction::StepThrough)) }
+                { action("line", localized("what-if-carry-on"), WhatIfAction::CarryOn) }
+                if verdict.is_some_and(|verdict| verdict.can_play) {
+                    { action("solid", localized("quiz-watch"), WhatIfAction::Watch) }
+                } else if answer.is_same || answer.changed.outcome.violation.is_none() {
+                    { action("line", localized("what-if-search"), WhatIfAction::Search) }
+                }
+                if let Some(link) = &view.link { <CopyLink key={link.as_str()} hash={link.clone()} /> }
+            </p>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CopyLinkProps {
+    hash: AttrValue,
+}
+
+#[component]
+fn CopyLink(CopyLinkProps { hash }: &CopyLinkProps) -> Html {
+    let label = use_state(|| "what-if-copy");
+    let link = format!("{}{hash}", url::address_without_hash());
+    let setter = label.setter();
+    let copy = Callback::from(move |_| {
+        let setter = setter.clone();
+        system::copy(&link, move |is_copied| {
+            setter.set(if is_copied { "share-copied" } else { "what-if-copy-by-hand" });
+        });
+    });
+    button("line what-if-link", localized(*label), copy)
+}

@@ -1,0 +1,59 @@
+//! "What if…" on a projector, and the other pages that a lecture may lead to.
+
+use anyhow::{Result, ensure};
+
+use super::overview::{press, wait_for_text};
+use super::projector::PROJECTOR;
+use crate::support::{PHONE, first_visit};
+
+#[tokio::test]
+async fn slide_is_three_clicks_from_an_answer_and_escape_returns() -> Result<()> {
+    const SLIDE: &str = "#/lesson/two-proposers/45";
+    first_visit(&format!("?present{SLIDE}"), async |page| {
+        page.resize(PROJECTOR).await?;
+        page.click("button", "What if…").await?;
+        page.click("button", "Turn off a rule").await?;
+        page.check_accessibility("the options").await?;
+        press(page, ".what-if-options button").await?;
+        wait_for_text(page, ".what-if-outcome[data-holds=false]", "Agreement").await?;
+        page.wait_for_hash("#/what-if/adoption=own/lesson/two-proposers/45").await?;
+        page.check_light_and_dark("an answer").await?;
+        page.key("PageDown").await?;
+        wait_for_text(page, ".hall-band", "although a promise reports").await?;
+        page.key("Escape").await?;
+        page.wait_for_hash(SLIDE).await?;
+        page.wait_for(".hall").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn comparison_is_presented_with_all_its_buttons() -> Result<()> {
+    const CLIPPED: &str = "[...document.querySelectorAll('.compare :is(button, a)')].filter(it => it.getBoundingClientRect().bottom > innerHeight)
+        .concat([...document.querySelectorAll('.compare-sides')].filter(it => it.scrollHeight > it.clientHeight + 2)).map(it => it.textContent)";
+    first_visit("?present#/compare", async |page| {
+        page.resize(PROJECTOR).await?;
+        for place in ["old-entry/12?lang=de", "learning/7?lang=de", "who-leads/9?lang=en"] {
+            page.goto_route(&format!("#/compare/{place}")).await?;
+            assert_eq!(page.list(CLIPPED).await?, [""; 0], "{place}");
+        }
+        ensure!(!page.holds("document.querySelector('.banner')").await?, "the banner is shown");
+        page.key("PageDown").await?;
+        page.wait_for_hash("#/compare/learning/0?lang=en").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn phone_shows_a_question_with_its_logs() -> Result<()> {
+    const BOTH_IN_VIEW: &str = "['.grid table', '.question .quiz'].map(it => document.querySelector(it).getBoundingClientRect())
+        .every(box => box.top >= 0 && box.right <= innerWidth && box.bottom <= document.querySelector('.transport').getBoundingClientRect().top)";
+    first_visit("#/lesson/course-raft-repair", async |page| {
+        page.resize(PHONE).await?;
+        while !page.holds("document.querySelector('.question .quiz')").await? {
+            page.key("PageDown").await?;
+        }
+        page.wait_until(BOTH_IN_VIEW).await
+    })
+    .await
+}
