@@ -11,6 +11,7 @@ impl AppState {
         if !self.divert_to_what_if(&request) && !self.lead_class(&request) && !self.turn_slide(&request) {
             self.apply_request(request);
         }
+        self.follow_what_if();
         self.follow_class();
     }
 

@@ -12,13 +12,15 @@ use crate::text::{Arg, Notation, say};
 const WAVES_MAX: usize = 3;
 /// The maximum number of distinct rules described per wave.
 const RULES_MAX: usize = 5;
+/// The rules that merely follow from a commit in the same step.
+const AFTEREFFECTS: [&str; 2] = ["raft-apply", "raft-answer"];
 
 /// How much a sentence adds to the picture, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Weight {
     /// A delivery, which the sentence about the receiver's reaction implies.
     Implied,
-    /// A reaction that the node follows with another.
+    /// One of several reactions of a node, and not the main one.
     Detail,
     Fault,
     /// The reason why a surplus message was ignored.
@@ -152,10 +154,17 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     for run in applied.chunk_by(|a, b| (a.1, a.2) == (b.1, b.2)) {
         let (_, first, others) = run[0];
-        let mut texts: Vec<String> = run.iter().map(|(rule, ..)| notation.rule(first, rule)).collect();
-        let last = texts.pop().unwrap_or_default();
-        sentences.extend(texts.into_iter().map(|text| Weight::Detail.of(text)));
-        sentences.push(Weight::Reaction.of(with_others(notation, last, "step-likewise", others)));
+        // The last rule is usually the point of a step. The sentence about the other nodes must follow all rules.
+        let main =
+            run.iter().rposition(|(rule, ..)| !others.is_empty() || !AFTEREFFECTS.contains(&rule.key()));
+        for (index, (rule, ..)) in run.iter().enumerate() {
+            let text = notation.rule(first, rule);
+            sentences.push(if Some(index) == main {
+                Weight::Reaction.of(with_others(notation, text, "step-likewise", others))
+            } else {
+                Weight::Detail.of(text)
+            });
+        }
     }
     sentences
 }

@@ -48,7 +48,10 @@ use yew::prelude::*;
 pub fn App() -> Html {
     let store = use_reducer(initial_state);
     let dispatch = Dispatch(store.dispatcher());
-    use_address(&store.0, (page_key(&store.0), slug(&store.0)), &dispatch);
+    // A detour has one entry in the browser's history, so that Back ends it.
+    let page =
+        if store.is_in_what_if() { ("what-if", String::new()) } else { (page_key(&store), slug(&store)) };
+    use_address(&store.0, page, &dispatch);
     use_clock(&store.0, &dispatch);
     use_keys(&store, &dispatch);
     use_saving(&store, &dispatch);

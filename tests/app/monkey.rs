@@ -4,12 +4,13 @@ use crate::common::fault_profile::Rng;
 use crate::common::seeds;
 use paxoscope::app::{
     AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Location, Navigation, Playback, PresenterReport,
-    Progress, Request, Transfer, ViewChange, commands,
+    Progress, Request, Transfer, ViewChange, WhatIfAction, WhatIfView, commands,
 };
 use paxoscope::check::lab::Requirement;
 use paxoscope::lesson::{index, starts};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::Stage;
+use paxoscope::scene::what_if::Topic;
 use paxoscope::scene::{Target, safety, table};
 use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
 use std::rc::Rc;
@@ -29,6 +30,11 @@ impl Monkey {
     }
 
     fn next_request(&mut self) -> Option<Request> {
+        if let Some(view) = self.state.what_if_view()
+            && self.rng.below(4) > 0
+        {
+            return self.what_if_request(view).map(Request::from);
+        }
         match self.rng.below(100) {
             0..4 => self.address().map(|address| Navigation::Arrive(address).into()),
             4..12 => {
@@ -56,6 +62,21 @@ impl Monkey {
                 paxoscope::app::request_for(&self.state, &key_press(chord), None)
             }
         }
+    }
+
+    fn what_if_request(&mut self, view: WhatIfView) -> Option<WhatIfAction> {
+        let topic = WhatIfAction::Show(*self.pick(Topic::ALL)?);
+        if view.answer.is_some() {
+            return self.pick([
+                topic,
+                WhatIfAction::StepThrough,
+                WhatIfAction::CarryOn,
+                WhatIfAction::Search,
+            ]);
+        }
+        let changes = view.options.into_iter().flat_map(|row| row.options).filter_map(|(_, change)| change);
+        let ask = self.pick(changes).map(WhatIfAction::Ask);
+        self.pick(ask.into_iter().chain([topic]))
     }
 
     fn address(&mut self) -> Option<String> {
@@ -193,7 +214,11 @@ fn every_command_has_the_same_effect_as_its_released_intent() {
     let mut start = AppState::new(Progress::default());
     start.handle(Navigation::Arrive("#/lesson/duel/3".into()));
     // A command that was added after the release has no intent.
-    for chord in commands().iter().filter(|command| command.id != "finish").flat_map(|command| command.keys) {
+    for chord in commands()
+        .iter()
+        .filter(|command| !["finish", "what-if"].contains(&command.id))
+        .flat_map(|command| command.keys)
+    {
         let press = key_press(chord);
         let request = paxoscope::app::request_for(&start, &press, None);
         let intent = paxoscope::app::intent_for(&start, &press, None);

@@ -67,6 +67,28 @@ fn ignoring_the_reported_vote_chooses_two_values() {
 }
 
 #[test]
+fn step_with_several_rules_is_told_by_the_one_that_differs() {
+    let answer = ask(&mut at("#/lesson/course-raft-figure-8/60"), "commit=any-term");
+    assert!(answer.changed.step.contains("S₁ commits index 2"), "{}", answer.changed.step);
+}
+
+#[test]
+fn reboot_that_no_later_step_notices_makes_no_difference() {
+    let answer = ask(&mut at("#/lesson/course-raft-figure-8/60"), "reboot=1,51");
+    assert_eq!(answer.parting, None);
+    assert!(answer.is_same);
+}
+
+#[test]
+fn answer_states_what_it_assumes_about_added_and_removed_nodes() {
+    let smaller = ask(&mut at("#/lesson/course-takeover/34"), "size=2");
+    assert_eq!(smaller.changed.step, "Step 3: Skipped: there is no S₃.");
+    assert!(smaller.conclusion.ends_with("Nobody takes over the part of S₃."));
+    let larger = ask(&mut at("#/lesson/course-quorums/13"), "size=5");
+    assert!(larger.conclusion.contains("larger side of the partition"), "{}", larger.conclusion);
+}
+
+#[test]
 fn lost_vote_lets_the_other_value_win() {
     // Message 6 is A's accept to Y.
     let answer = ask(&mut adoption(), "lose=6");

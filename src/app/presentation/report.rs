@@ -191,7 +191,7 @@ impl AppState {
 
     /// Describes the next step of a review, a task, or scripted moves that were made in another order.
     fn describe_way_on(&self) -> Option<String> {
-        let page = self.page.lesson()?;
+        let page = self.page.shown_lesson()?;
         if let Some(words) = self.describe_review_step() {
             return Some(words);
         }

@@ -10,7 +10,7 @@ pub use view::WhatIfView;
 
 use super::{
     Alert, AppState, CheckAction, Jump, Location, Navigation, Page, Playback, PresentationAction, Request,
-    Sandbox, Session, ViewChange,
+    Sandbox, Session, Simulation, Transfer, ViewChange,
 };
 use crate::check::Bounds;
 use crate::scene::what_if::{Change, Topic};
@@ -132,14 +132,30 @@ impl AppState {
             Request::Playback(Playback::Step) if is_asking => WhatIfAction::StepThrough,
             // A run that the checker finds waits until it is watched.
             Request::Playback(Playback::Tick) if is_asking => return true,
-            Request::Navigation(Navigation::Go(_) | Navigation::Arrive(_)) => {
+            Request::Navigation(Navigation::Go(_) | Navigation::Arrive(_))
+            | Request::Transfer(Transfer::Import(_) | Transfer::ImportFile { .. }) => {
                 self.act_in_what_if(WhatIfAction::Leave);
+                return false;
+            }
+            // The run is about to stop being the answer to its question.
+            Request::Simulation(
+                Simulation::Rebuild(_) | Simulation::Reconfigure(_) | Simulation::Climb { .. },
+            ) => {
+                self.extension_mut().what_if.iter_mut().for_each(|what_if| what_if.asked = None);
                 return false;
             }
             _ => return false,
         };
         self.act_in_what_if(action);
         true
+    }
+
+    /// Ends the detour where it is, if the user has recorded it as a lesson. Its origin becomes a recent page.
+    pub(super) fn follow_what_if(&mut self) {
+        let is_elsewhere = !self.is_asking_what_if() && !matches!(self.page, Page::Sandbox(_));
+        if let Some(what_if) = self.extension_mut().what_if.take_if(|_| is_elsewhere) {
+            self.kept.put(what_if.origin.page.clone());
+        }
     }
 
     /// Whether Escape has something smaller to close first.

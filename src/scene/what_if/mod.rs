@@ -3,9 +3,12 @@
 mod answer;
 mod options;
 mod outcome;
+mod question;
+mod steps;
 
 pub use crate::sim::replay::Change;
 pub use answer::{Answer, Side};
-pub(crate) use answer::{question, skipped_steps};
 pub use options::{OptionRow, Topic};
 pub use outcome::Outcome;
+pub(crate) use question::question;
+pub(crate) use steps::skipped_steps;

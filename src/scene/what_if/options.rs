@@ -140,7 +140,8 @@ fn sizes(run: &History, current: Option<&Change>) -> Vec<OptionRow> {
             settings.push((key.to_owned(), number.to_string()));
             (
                 number.to_string(),
-                Some(Change::Settings(settings)).filter(|it| number != now && it.cluster(run).is_some()),
+                Some(Change::Settings(settings))
+                    .filter(|it| number != now && it.cluster(run).is_some_and(|it| it != **original)),
             )
         };
         let label = say("what-if-instead", &[("name", name.into()), ("now", now.to_string().into())]);

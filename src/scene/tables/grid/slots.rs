@@ -201,7 +201,7 @@ impl Cells<'_> {
                     .collect(),
                 votes: None,
                 step: Some(step_that_made(self.history, is_chosen)),
-                emphasis: other.map(|_| Emphasis::Conflict),
+                emphasis: other.filter(|_| !self.is_safe()).map(|_| Emphasis::Conflict),
             });
         }
         let tally = page.votes.iter().max_by_key(|(proposal, voters)| (proposal.ballot, voters.len()))?;

@@ -65,14 +65,13 @@ impl Replay {
         Replayer::new(run, setup, None).run()
     }
 
-    /// Returns the first step that goes differently. The steps of removed nodes count only if no other does.
+    /// Returns the first step that goes differently.
     pub fn first_difference(&self, run: &History) -> Option<ReplayedStep> {
-        let differs = |step: &&ReplayedStep| match step.fate {
-            Fate::Taken => behaviour(run, step.original) != behaviour(&self.history, step.position),
-            Fate::NodeAbsent(_) => false,
-            Fate::Delayed | Fate::NeverSent | Fate::Refused(_) => true,
+        let differs = |step: &ReplayedStep| {
+            step.fate != Fate::Taken
+                || behaviour(run, step.original) != behaviour(&self.history, step.position)
         };
-        self.steps.iter().find(differs).or_else(|| self.skipped().next()).copied()
+        self.steps.iter().copied().find(differs)
     }
 
     pub fn skipped(&self) -> impl Iterator<Item = &ReplayedStep> {
@@ -90,7 +89,7 @@ fn behaviour(history: &History, position: usize) -> Option<impl PartialEq> {
         (message.kind(), value.cloned(), message.slot(), message.reported_slots().count())
     };
     let sent: Set<_> = step.sent.iter().chain(&step.lost).map(content).collect();
-    Some((step.notice, step.chosen, rules, sent))
+    Some((step.notice, step.chosen > 0, rules, sent))
 }
 
 struct Replayer<'a> {

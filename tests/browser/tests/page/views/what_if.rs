@@ -28,6 +28,20 @@ async fn slide_is_three_clicks_from_an_answer_and_escape_returns() -> Result<()>
 }
 
 #[tokio::test]
+async fn back_button_returns_to_the_original_run() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        page.keys(&["1", "Shift+d", "Shift+w"]).await?;
+        page.click("button", "Resize the cluster or a quorum").await?;
+        page.click("button", "acceptors (now 3): 5").await?;
+        page.click("button", "Carry on by hand").await?;
+        wait_for_text(page, ".place", "6 / 6").await?;
+        page.client.back().await?;
+        wait_for_text(page, ".place", "4 / 4").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn comparison_is_presented_with_all_its_buttons() -> Result<()> {
     const CLIPPED: &str = "[...document.querySelectorAll('.compare :is(button, a)')].filter(it => it.getBoundingClientRect().bottom > innerHeight)
         .concat([...document.querySelectorAll('.compare-sides')].filter(it => it.scrollHeight > it.clientHeight + 2)).map(it => it.textContent)";

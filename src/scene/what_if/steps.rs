@@ -1,0 +1,98 @@
+//! Describes the steps that a replay changes or skips.
+
+use super::options::numbered;
+use crate::protocol::{NodeId, Rule};
+use crate::scene::{StepGroup, View, caption, event_words};
+use crate::sim::replay::{Fate, Replay, ReplayedStep};
+use crate::sim::{History, NotEnabled};
+use crate::text::{Label as _, Terms, say};
+
+/// The length of two lines in half of a slide.
+const STEP_CHARS_MAX: usize = 105;
+const SKIPPED_LISTED_MAX: usize = 100;
+
+/// Describes the replay's last step, if that is a fault after all original steps.
+pub(super) fn describe_last_fault(replay: &Replay, terms: Terms) -> Option<String> {
+    let end = replay.history.position();
+    let is_added = replay.steps.last().is_none_or(|step| step.position < end);
+    let is_fault = replay.history.current().step.as_ref()?.notice.is_some();
+    (is_added && is_fault).then(|| describe(&replay.history, end, None, terms))
+}
+
+/// Describes a step as it happened, and as it goes in the replay.
+pub(super) fn describe_both(run: &History, replay: &Replay, step: ReplayedStep, terms: Terms) -> [String; 2] {
+    let before = describe(run, step.original, first_other_rule(run, replay, step), terms);
+    let after = describe_replayed(run, replay, step, terms);
+    // The same rule may send another message.
+    let sent = |history: &History, position| {
+        let packet = history.at(position).step.as_ref()?.sent.first().filter(|_| before == after)?;
+        let message = View::of(history, terms).notation().describe(&packet.message);
+        Some(format!(" {}", say("what-if-sends", &[("message", message.into())])))
+    };
+    let sides = [(&before, sent(run, step.original)), (&after, sent(&replay.history, step.position))];
+    sides.map(|(text, sent)| numbered(step.original, text) + &sent.unwrap_or_default())
+}
+
+/// Describes the first steps that a replay skipped.
+pub(crate) fn skipped_steps(run: &History, replay: &Replay, terms: Terms) -> Vec<String> {
+    let describe = |&step: &ReplayedStep| {
+        let event = &run.at(step.original).step.as_ref()?.event;
+        let event = event_words(&run.at(step.original - 1).world, terms, event);
+        Some(numbered(step.original, &format!("{event} ({})", obstacle(run, step.fate, terms))))
+    };
+    replay.skipped().take(SKIPPED_LISTED_MAX).filter_map(describe).collect()
+}
+
+fn rules_at(history: &History, position: usize) -> &[(NodeId, Rule)] {
+    history.at(position).step.as_ref().map_or(&[], |step| &step.rules)
+}
+
+/// Returns the index of the first rule in which a step differs from its replay.
+fn first_other_rule(run: &History, replay: &Replay, step: ReplayedStep) -> Option<usize> {
+    let both = [rules_at(run, step.original), rules_at(&replay.history, step.position)];
+    let differs = |&index: &usize| {
+        let [original, replayed] = both.map(|rules| rules.get(index).map(|(_, rule)| rule.key()));
+        original != replayed
+    };
+    (0..=both[0].len()).find(differs).filter(|_| step.fate == Fate::Taken)
+}
+
+/// Describes a step, or only one of its rules.
+fn describe(history: &History, position: usize, rule: Option<usize>, terms: Terms) -> String {
+    if let Some((node, rule)) = rule.and_then(|index| rules_at(history, position).get(index)) {
+        return format!("{}.", View::of(history, terms).notation().rule(*node, rule));
+    }
+    let mut history = history.clone();
+    history.seek(position);
+    caption(&View::of(&history, terms), &StepGroup::last(&history), &|text| {
+        text.chars().count() <= STEP_CHARS_MAX
+    })
+}
+
+fn describe_replayed(run: &History, replay: &Replay, step: ReplayedStep, terms: Terms) -> String {
+    if step.fate == Fate::Taken {
+        let text = describe(&replay.history, step.position, first_other_rule(run, replay, step), terms);
+        let chooses =
+            |history: &History, position| history.at(position).step.as_ref().is_some_and(|it| it.chosen > 0);
+        let lacks_quorum = chooses(run, step.original) && !chooses(&replay.history, step.position);
+        let need = |history: &History| history.world().setup().quorums().map_or(0, |quorums| quorums.accept);
+        if lacks_quorum && need(&replay.history) > need(run) {
+            return format!("{text} {}", say("what-if-no-quorum", &[("need", need(&replay.history).into())]));
+        }
+        return text;
+    }
+    let key = if step.fate == Fate::Delayed { "what-if-delayed" } else { "what-if-skipped" };
+    say(key, &[("reason", obstacle(run, step.fate, terms).into())])
+}
+
+/// Says why a step could not be taken in its turn.
+fn obstacle(run: &History, fate: Fate, terms: Terms) -> String {
+    match fate {
+        Fate::NodeAbsent(node) => {
+            say("what-if-absent", &[("node", View::of(run, terms).notation().node(node).into())])
+        }
+        Fate::NeverSent => say("what-if-never-sent", &[]),
+        Fate::Refused(reason) => reason.label(),
+        Fate::Taken | Fate::Delayed => NotEnabled::ActNotAllowed.label(),
+    }
+}
