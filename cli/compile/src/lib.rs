@@ -74,14 +74,14 @@ impl Compilation {
     }
 }
 
-/// Incremental compilation slows down the first build, so it begins with the first edit. Returns the compiler's
+/// Incremental compilation and lints slow down the first build, so they begin with the first edit. Returns the compiler's
 /// argument for that. It names a file of flags, because Cargo would rebuild an unchanged page if it saw new flags.
 fn incremental_after_first_build(module: &Path) -> Result<String> {
     let folder = std::path::absolute(module.with_file_name("incremental"))?;
     let flags = if module.exists() {
         format!("-Ccodegen-units=256\n-Cincremental={}", folder.display())
     } else {
-        "-Ccodegen-units=1".to_owned()
+        "-Ccodegen-units=1\n--cap-lints=allow".to_owned()
     };
     let file = folder.join("flags.txt");
     fs::create_dir_all(&folder)

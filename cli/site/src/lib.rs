@@ -19,7 +19,6 @@ pub mod serve;
 mod watch;
 
 use anyhow::{Context, Result};
-use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -103,7 +102,7 @@ pub fn is_article(name: &str) -> bool {
 
 /// The SHA-256 of some bytes, in hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {
-    hex::encode(Sha256::digest(bytes))
+    hex::encode(hmac_sha256::Hash::hash(bytes))
 }
 
 /// The short digest that `static/offline.js` verifies.

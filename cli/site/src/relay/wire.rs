@@ -27,8 +27,7 @@ impl Secret {
 
     /// Returns 48 bits that depend on the secret and the context, and reveal neither. They fit a JavaScript number.
     pub fn derive(&self, context: u64) -> u64 {
-        use sha2::{Digest as _, Sha256};
-        let digest = Sha256::new().chain_update(self.0).chain_update(context.to_be_bytes()).finalize();
+        let digest = hmac_sha256::Hash::hash(&[&self.0[..], &context.to_be_bytes()].concat());
         digest[..6].iter().fold(0, |bits, &byte| bits << 8 | u64::from(byte))
     }
 }

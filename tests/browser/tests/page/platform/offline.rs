@@ -7,7 +7,6 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use paxoscope_browser::{PageServer, SUB_PATH, Session};
 use serde_json::json;
-use sha2::{Digest as _, Sha256};
 use tempfile::TempDir;
 
 use crate::support::{DESKTOP, PHONE};
@@ -57,7 +56,7 @@ impl Build {
 
 /// Returns the first 16 hex digits of the text's SHA-256, which is enough to distinguish files.
 fn digest(text: &str) -> String {
-    let hash = Sha256::digest(text);
+    let hash = hmac_sha256::Hash::hash(text.as_ref());
     format!("{:016x}", hash[..8].iter().fold(0, |all: u64, byte| all << 8 | u64::from(*byte)))
 }
 
