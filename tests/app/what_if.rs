@@ -89,6 +89,12 @@ fn answer_states_what_it_assumes_about_added_and_removed_nodes() {
 }
 
 #[test]
+fn new_participants_time_out_like_the_others() {
+    let answer = ask(&mut at("#/lesson/two-phase-commit/22"), "size=3");
+    assert!(format!("{:?}", answer.changed).contains("P₃ wait"), "{answer:?}");
+}
+
+#[test]
 fn lost_vote_lets_the_other_value_win() {
     // Message 6 is A's accept to Y.
     let answer = ask(&mut adoption(), "lose=6");
@@ -141,7 +147,7 @@ fn proposer_waits_for_a_larger_quorum() {
         deliver promise X -> A; deliver promise Y -> A; A sends accept; deliver promise Z -> A; deliver accept A -> X; deliver accept A -> Y";
     let answer = ask(&mut opened(&played(DUEL, script)), "promise-quorum=3");
     assert_eq!(answer.skipped_count, 0);
-    assert!(answer.conclusion.ends_with("The outcome is the same."));
+    assert!(answer.conclusion.ends_with("In this run, the outcome is the same."));
 }
 
 #[test]
@@ -154,7 +160,7 @@ fn outcome_says_what_stands_in_the_way_of_progress() {
     let gap = ask(&mut at("#/lesson/course-gaps/49"), "no-ops=no").changed;
     assert_eq!(gap.outcome.facts[1], "the gap in slot 2 blocks execution");
     let candidate = ask(&mut at("#/lesson/course-takeover/34"), "crash=1,17").changed;
-    assert_eq!(candidate.outcome.facts[1], "no leader can get a quorum (outranked: S₁)");
+    assert_eq!(candidate.outcome.facts[1], "a new leader is needed (outranked: S₁)");
 }
 
 #[test]

@@ -169,6 +169,7 @@ impl Frame {
 }
 
 struct Arrangement {
+    medium: Medium,
     style: Style,
     rects: Vec<Rect>,
     columns: Vec<(Role, f32)>,
@@ -177,14 +178,14 @@ struct Arrangement {
 
 impl Arrangement {
     fn best(setup: &Setup, groups: &[Group], size: Size, medium: Medium) -> Self {
-        let attempt = |style| Arrangement::new(setup, groups, size, style);
+        let attempt = |style| Arrangement::new(setup, groups, size, medium, style);
         let fitting = styles(size, medium).map(attempt).find(|it| it.fits);
         fitting.or_else(|| styles(size, medium).last().map(attempt)).expect("there is at least one style")
     }
 
-    fn new(setup: &Setup, groups: &[Group], size: Size, style: Style) -> Self {
+    fn new(setup: &Setup, groups: &[Group], size: Size, medium: Medium, style: Style) -> Self {
         let rects = vec![Rect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 }; setup.size()];
-        let mut this = Arrangement { style, rects, columns: Vec::new(), fits: true };
+        let mut this = Arrangement { medium, style, rects, columns: Vec::new(), fits: true };
         let margin = MARGIN * style.unit;
         let area =
             Rect { x: margin, y: HEADER, width: size.width - 2.0 * margin, height: size.height - HEADER };
@@ -255,6 +256,22 @@ impl Arrangement {
             self.fits = true;
             self.warped_ring(group, area, |down| down * down.sqrt());
         }
+        if self.fits && self.medium == Medium::Projector && self.crowds_buttons(group) {
+            let crowded = self.rects.clone();
+            self.warped_ring(group, area, |down| down * down * down);
+            if !self.fits {
+                self.rects = crowded;
+                self.fits = true;
+            }
+        }
+    }
+
+    /// Whether two stacked cards lack the room for a button each, and for the line by which a leader's card grows.
+    fn crowds_buttons(&self, group: &Group) -> bool {
+        let room = 3.0 * BUTTON * self.style.unit;
+        let cards = || group.nodes.iter().map(|node| self.rects[node.index()]);
+        let space_below = |card: Rect| Rect { y: card.bottom(), height: room, ..card };
+        cards().any(|upper| cards().any(|lower| lower != upper && lower.overlap(&space_below(upper)) > 0.0))
     }
 
     /// `warp` maps a card's depth in a regular ring, from 0 to 1, to its actual depth.

@@ -38,22 +38,35 @@ const TOUCH_TARGET: f32 = 24.0;
 const LOOP_REACH: f32 = 30.0;
 
 impl Frame {
-    /// Estimates the bounds of all buttons, as `cards.css` places them.
     pub(super) fn button_rects(&self) -> Vec<Rect> {
+        (0..self.rects.len()).flat_map(|card| self.buttons_around(card)).flatten().collect()
+    }
+
+    /// Estimates the bounds of the buttons above and below a card, as `cards.css` places them.
+    fn buttons_around(&self, index: usize) -> [Option<Rect>; 2] {
         let height = (BUTTON_SIZE.height * self.unit).max(TOUCH_TARGET);
-        let mut rects = Vec::new();
-        for (card, buttons) in self.rects.iter().zip(&self.buttons) {
-            let edges =
-                [(&buttons.above, card.y - 0.82 * height), (&buttons.below, card.bottom() - 0.22 * height)];
-            for (offer, y) in edges {
-                let Some(offer) = offer else { continue };
-                let width = (BOLD * text_width(&offer.label) + BUTTON_SIZE.width) * self.unit;
-                // A button that is wider than its card reaches towards the middle of the stage.
-                let share = if width > card.width { card.centre().x / self.size.width } else { 0.5 };
-                rects.push(Rect { x: card.x + share * (card.width - width), y, width, height });
+        let card = self.rects[index];
+        let CardButtons { above, below } = &self.buttons[index];
+        [(above, card.y - 0.82 * height), (below, card.bottom() - 0.22 * height)].map(|(offer, y)| {
+            let width = (BOLD * text_width(&offer.as_ref()?.label) + BUTTON_SIZE.width) * self.unit;
+            // A button that is wider than its card reaches towards the middle of the stage.
+            let share = if width > card.width { card.centre().x / self.size.width } else { 0.5 };
+            Some(Rect { x: card.x + share * (card.width - width), y, width, height })
+        })
+    }
+
+    /// Removes each button whose text another card's next step would cover. The node's menu still has the action.
+    pub(super) fn remove_covered_buttons(&mut self) {
+        let rects: Vec<_> = (0..self.rects.len()).map(|card| self.buttons_around(card)).collect();
+        let is_covered = |button: Rect| {
+            let text = Rect::around(button.centre(), button.width, 0.3 * button.height);
+            rects.iter().filter_map(|[above, _]| *above).any(|other| other.overlap(&text) > 0.0)
+        };
+        for (buttons, [_, below]) in self.buttons.iter_mut().zip(&rects) {
+            if below.is_some_and(is_covered) {
+                buttons.below = None;
             }
         }
-        rects
     }
 
     /// Returns the areas other than cards that tokens must avoid: the column titles and everything outside the stage.
@@ -79,8 +92,9 @@ impl Frame {
         let stacked =
             || self.rects.iter().filter(|it| it.x < rect.x + rect.width && rect.x < it.x + it.width);
         let floor = stacked().map(|it| it.y).filter(|&y| y > rect.y).fold(self.size.height, f32::min);
+        let between = if self.is_ring && self.medium == Medium::Projector { 1.8 * button } else { button };
         let ceiling =
-            stacked().filter(|it| it.y < rect.y).map(|it| it.bottom() + button).fold(self.top, f32::max);
+            stacked().filter(|it| it.y < rect.y).map(|it| it.bottom() + between).fold(self.top, f32::max);
         let (below, above) = ((floor - rect.bottom() - button).max(0.0), (rect.y - ceiling).max(0.0));
         let lines =
             (1..=wanted).rfind(|&lines| count(lines) * line <= below + above).unwrap_or(wanted.min(1));

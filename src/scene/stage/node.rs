@@ -92,11 +92,17 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),
             countdown: countdown(view.world, node),
-            buttons: frame.buttons[node.index()].clone(),
+            buttons: CardButtons::default(),
             is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
     };
-    view.shown().map(layout).collect()
+    let mut layouts: Vec<NodeLayout> = view.shown().map(layout).collect();
+    // The buttons have their places only once all cards have grown.
+    frame.remove_covered_buttons();
+    for (layout, node) in layouts.iter_mut().zip(view.shown()) {
+        layout.buttons = frame.buttons[node.index()].clone();
+    }
+    layouts
 }
 
 fn countdown(world: &World, node: NodeId) -> Option<Countdown> {

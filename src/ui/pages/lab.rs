@@ -21,6 +21,9 @@ use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
 use yew::prelude::*;
 
+/// The width of the caption below the stage, in em.
+const CAPTION_WIDTH: f32 = 45.0;
+
 #[component]
 pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
@@ -37,7 +40,7 @@ pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
                 }
                 <Below state={deferred.clone()} />
                 <Network state={state.clone()} />
-                <p class="lab-step" tabindex="0">{ deferred.describe_step() }</p>
+                <p class="lab-step" tabindex="0">{ deferred.caption(CAPTION_WIDTH) }</p>
             </main>
             if let Some(guess) = &state.guess {
                 <section class="guess" aria-label={localized_attr("quiz-label")}>{ quiz::of_guess(&dispatch, guess, &Met::default(), Vec::new()) }</section>

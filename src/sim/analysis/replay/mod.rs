@@ -11,7 +11,7 @@ pub use change::Change;
 pub(crate) use change::SIZE;
 
 use super::transpose::translate_event;
-use crate::protocol::{Act, Map, NodeId, Set, Setup};
+use crate::protocol::{Act, Map, NodeId, Set, Setup, Timer};
 use crate::sim::{Event, History, NotEnabled, Packet, Step};
 use broadcasts::{Batch, batch_of, completing_steps};
 use counterparts::Counterparts;
@@ -125,6 +125,7 @@ impl<'a> Replayer<'a> {
             }
             self.update_waiting(original, step, fate);
         }
+        self.time_out_new_nodes();
         self.inject_crash(self.run.position());
         for packet in self.run.world().in_flight() {
             if self.loses(packet)
@@ -140,14 +141,18 @@ impl<'a> Replayer<'a> {
         matches!(self.change, Some(Change::Lose(messages)) if messages.contains(&packet.id))
     }
 
-    /// Applies an event that the original run does not have, if it is possible.
-    fn apply(&mut self, event: &Event) {
-        self.replay.history.act(event).ok();
+    /// Applies an event that the original run does not have, if it is possible. Returns the messages that it sends.
+    fn apply(&mut self, event: &Event) -> Vec<Rc<Packet>> {
+        let history = &mut self.replay.history;
+        let is_taken = history.act(event).is_ok();
+        history.current().step.iter().filter(|_| is_taken).flat_map(|step| step.sent.clone()).collect()
     }
 
     fn inject_crash(&mut self, position: usize) {
         match self.change {
-            Some(&Change::Crash(node, after)) if after == position => self.apply(&Event::Crash(node)),
+            Some(&Change::Crash(node, after)) if after == position => {
+                self.apply(&Event::Crash(node));
+            }
             Some(&Change::Reboot(node, after)) if after == position => {
                 self.apply(&Event::Crash(node));
                 self.apply(&Event::Restart(node));
@@ -229,6 +234,26 @@ impl<'a> Replayer<'a> {
             .collect();
         for event in due {
             self.apply(&event);
+        }
+    }
+
+    /// If all running nodes of a role have timed out and asked around, a new one that still waits does so too.
+    fn time_out_new_nodes(&mut self) {
+        let run = self.run;
+        let setup = Rc::clone(self.replay.history.world().setup());
+        let has_timed_out = |node| run.events().any(|event| *event == Event::Fire(node, Timer::Timeout));
+        for node in setup.nodes() {
+            let peers = || run.world().setup().with_role(setup.role(node));
+            let is_due = self.counterparts.is_new(node)
+                && peers().any(has_timed_out)
+                && peers().all(|peer| has_timed_out(peer) || run.world().is_down(peer));
+            if is_due {
+                for question in self.apply(&Event::Fire(node, Timer::Timeout)) {
+                    for answer in self.apply(&Event::Deliver(question.id)) {
+                        self.apply(&Event::Deliver(answer.id));
+                    }
+                }
+            }
         }
     }
 
