@@ -32,7 +32,7 @@ const REGIONS = {
     ],
     [
       [/^#(\s.*|$)/, "comment"],
-      [/^(prepares|sends|wants|asks|proposes|resends|executes|replies|every)\b/i, "keyword"],
+      [/^(prepares|sends|wants|retries|asks|proposes|resends|executes|replies|every)\b/i, "keyword"],
       [/^(prepare|promise|ready|accept|accepted|reject|success|learn|commit|abort|request|p[12][ab])\b/i, "typeName"],
       [/^(->|→|=)/, "operator"],
       [/^\d+/, "number"],

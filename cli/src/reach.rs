@@ -4,18 +4,16 @@ use crate::arguments::Reach;
 use anyhow::{Error, Result};
 use paxoscope::scene::{raft_reach_view, reach_view};
 use paxoscope::share::{Run, write_link};
-use paxoscope::text::Terms;
+use paxoscope::text::{Terms, say};
 
 pub fn run(options: &Reach) -> Result<()> {
     // A cell may be `-`, so clap takes everything after the first cell for a cell.
     let (flags, cells): (Vec<&str>, _) =
         options.cells.iter().map(String::as_str).partition(|it| *it == "--raft");
+    let text = table_text(&cells);
     let view = if options.raft || !flags.is_empty() {
-        // Several quoted arguments, such as "1 1 2" "1 1", are one log each.
-        let is_quoted = cells.len() > 1 && cells.iter().any(|it| it.trim().contains(' '));
-        raft_reach_view(&cells.join(if is_quoted { " / " } else { " " }))
+        raft_reach_view(&text)
     } else {
-        let text = cells.join(" ");
         let with_hint = |error| match raft_reach_view(&text) {
             Ok(_) => format!("{error}. For Raft logs, add --raft"),
             Err(_) => error,
@@ -23,7 +21,9 @@ pub fn run(options: &Reach) -> Result<()> {
         reach_view(&text).map_err(with_hint)
     };
     let view = view.map_err(Error::msg)?;
-    let mut lines = view.explanation;
+    let mut lines = vec![say("table-as-read", &[]) + ":"];
+    lines.extend(view.table.iter().map(|(name, cells)| format!("  {name}: {}", cells.join(" "))));
+    lines.extend(view.explanation);
     if let Some(run) = &view.run {
         lines.extend(
             view.quorums
@@ -35,4 +35,15 @@ pub fn run(options: &Reach) -> Result<()> {
     }
     lines.push(if view.run.is_some() { "reachable\n" } else { "unreachable\n" }.to_owned());
     crate::files::write("-".as_ref(), &lines.join("\n"))
+}
+
+/// Joins the arguments. Several quoted ones, such as "1 1 2" "1 1", are one row each.
+fn table_text(arguments: &[&str]) -> String {
+    if let [table] = arguments {
+        return (*table).to_owned();
+    }
+    let arguments: Vec<&str> =
+        arguments.iter().map(|it| if it.trim().is_empty() { "-" } else { it }).collect();
+    let is_quoted = arguments.iter().any(|it| it.trim().contains([' ', '\t']));
+    arguments.join(if is_quoted && !arguments.contains(&"/") { "\n" } else { " " })
 }

@@ -134,6 +134,9 @@ pub enum Jump {
 pub enum Simulation {
     /// Apply an event.
     Do(Event),
+    /// Give a node a new request with this text.
+    #[doc(hidden)]
+    Submit(crate::protocol::NodeId, String),
     /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
     Choose(usize),
     /// Apply a verb to this target, or else to the selection.

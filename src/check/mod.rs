@@ -11,6 +11,8 @@ mod ballots;
 pub mod cross_checks;
 mod experiments;
 pub mod lab;
+#[cfg(feature = "full")]
+pub(crate) mod local_states;
 pub(crate) mod logs;
 mod preset;
 mod properties;
@@ -20,6 +22,7 @@ mod search;
 mod shrink;
 pub mod spec;
 mod standard;
+pub(crate) mod typed_table;
 
 #[doc(hidden)]
 pub use ballots::{BallotCoverage, BallotSearch};
@@ -28,9 +31,13 @@ pub use logs::{LogTable, log_problems};
 pub use preset::Preset;
 pub use properties::invariants::Invariant;
 pub use properties::quorums::{QuorumPair, quorum_pairs};
+#[cfg(feature = "full")]
+pub(crate) use properties::standstill::reached_voters;
 pub use properties::standstill::{Lack, lack};
 pub use properties::{Property, Verdict, judge, properties};
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
+#[cfg(feature = "full")]
+pub(crate) use protocols::raft::outlook as raft_outlook;
 #[doc(hidden)]
 #[cfg(feature = "full")]
 pub(crate) use protocols::raft::reach as raft_reach;

@@ -68,7 +68,8 @@ impl Preset {
     pub fn check(&self) -> Result<StandardCheck, NotEnabled> {
         let exhaustive = Finder::new(World::clone(self.start()?.world()), self.bounds, self.goals());
         let roots = RandomSearch::roots(&self.sampled);
-        let random = RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS);
+        let random =
+            RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS).with_progress_checks();
         Ok(StandardCheck::new(exhaustive, random).with_ballot_search(BallotSearch::new(&self.by_ballot, &[])))
     }
 

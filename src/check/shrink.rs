@@ -129,6 +129,11 @@ impl Move {
             let packet = choose(&similar, |it| it.message == original.message, matching)?;
             return Some(self.event.with_message(packet.id));
         }
+        if let Event::Request(node, command) = &self.event
+            && command.request_id().is_some()
+        {
+            return Some(world.new_request(*node, command.as_str()));
+        }
         let Event::Act(node, act) = self.event else { return Some(self.event.clone()) };
         let similar: Vec<Act> =
             world.acts(node).into_iter().filter(|other| discriminant(other) == discriminant(&act)).collect();

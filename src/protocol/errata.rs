@@ -2,7 +2,7 @@
 //! may depend on it.
 
 use super::synod::Layout;
-use super::{Numbering, Setup, synod};
+use super::{Numbering, SettingError, Setup, synod};
 use strum::VariantArray;
 
 /// An incorrect rule from a released version.
@@ -20,6 +20,10 @@ pub(crate) enum Erratum {
     SharedBallots,
     /// Ties between ballots are broken by the order in which the proposers are listed, not by their names.
     ListedRanks,
+    /// Raft and textbook Multi-Paxos: a wiped server remembers the election with which the run began.
+    RememberedStart,
+    /// Textbook Multi-Paxos: a server with a higher ballot never learns of a reconfiguration.
+    IgnoredHeartbeats,
 }
 
 impl Erratum {
@@ -36,11 +40,44 @@ impl Erratum {
             Erratum::MergedCommands => ("commands", "merged"),
             Erratum::SharedBallots => ("server-ballots", "shared"),
             Erratum::ListedRanks => ("ties", "listed"),
+            Erratum::RememberedStart => ("wiped", "as-at-start"),
+            Erratum::IgnoredHeartbeats => ("old-heartbeats", "ignored"),
         }
+    }
+
+    /// Parses the value of a setting that only stored runs need. Returns whether it enables the erratum.
+    pub fn parse(self, value: &str) -> Result<bool, SettingError> {
+        (value == self.setting().1).then_some(true).ok_or(SettingError::Bad)
+    }
+
+    /// Returns such a setting for a cluster's rules, if it is enabled.
+    pub fn rule(self, is_enabled: bool) -> Option<(&'static str, String)> {
+        let (key, value) = self.setting();
+        is_enabled.then(|| (key, value.to_owned()))
     }
 }
 
 impl Setup {
+    /// Returns a node's state after the loss of its disk. If the run began with a leader, that election is forgotten too.
+    #[cfg(feature = "full")]
+    pub(crate) fn blank_node(&self, node: super::NodeId) -> super::Node {
+        let mut blank = self.clone();
+        if self.begins_after_election() && !self.errata().contains(&Erratum::RememberedStart) {
+            blank.cluster_mut().set("begins", "nobody").expect("the protocol has this setting");
+        }
+        blank.start().swap_remove(node.index())
+    }
+
+    /// On the deck's rungs, the first leader is not elected but configured.
+    fn begins_after_election(&self) -> bool {
+        match self {
+            Setup::Ladder(config) => config.is_textbook() && config.begins_led,
+            #[cfg(feature = "full")]
+            Setup::Raft(config) => config.begins_led,
+            _ => false,
+        }
+    }
+
     /// Returns the errata enabled in this cluster.
     pub(crate) fn errata(&self) -> Vec<Erratum> {
         let rules = self.cluster().rules();
@@ -63,6 +100,9 @@ impl Setup {
             _ => (self.clone().ranked() != *self).then_some(Erratum::ListedRanks),
         };
         let erratum = match self {
+            Setup::Ladder(config) if config.is_textbook() => {
+                (config.new_servers() > 0).then_some(Erratum::IgnoredHeartbeats)
+            }
             Setup::Ladder(config) => config.keeps_executed().then_some(Erratum::OverwrittenSlots),
             Setup::Commit(config) => config.has_termination().then_some(Erratum::StaleReports),
             Setup::Pmmc(_) => Some(Erratum::MergedCommands),
@@ -70,9 +110,14 @@ impl Setup {
             Setup::Election(config) => synod_erratum(&config.paxos),
             _ => None,
         };
-        let (key, value) = erratum?.setting();
         let mut released = self.clone();
-        (released.cluster_mut().set(key, value).is_ok() && released != *self).then_some(released)
+        for erratum in
+            erratum.into_iter().chain(self.begins_after_election().then_some(Erratum::RememberedStart))
+        {
+            let (key, value) = erratum.setting();
+            released.cluster_mut().set(key, value).ok()?;
+        }
+        (released != *self).then_some(released)
     }
 
     /// Returns the cluster with its proposers in the order that their names imply. Node ids break ties between ballots,

@@ -1,8 +1,10 @@
 //! Basic types shared by all protocols: nodes, ballots, values and proposals.
 
 use super::is_plain;
+use super::sequence::RequestId;
 use std::cmp::Ordering;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// A node's index in its cluster. If roles are separate, proposers come first, then acceptors, then learners.
@@ -187,8 +189,17 @@ impl Numbering {
 }
 
 /// A value to be chosen, as short text. Cloning shares the text.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Value(Rc<str>);
+///
+/// A command for a log can also carry its client and sequence number. Two requests with the same text are then different
+/// values, and a retry is the same value (Raft, §8).
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Value(Rc<Contents>);
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Contents {
+    text: Box<str>,
+    request: Option<RequestId>,
+}
 
 impl Value {
     /// The maximum length of a value, in characters, so that its label fits on the stage.
@@ -196,23 +207,58 @@ impl Value {
 
     /// Creates a value from its text.
     pub fn new(text: &str) -> Self {
-        Value(Rc::from(text))
+        Value(Rc::new(Contents { text: text.into(), request: None }))
+    }
+
+    /// Creates a command that a node issues, with its sequence number if it has one.
+    pub(crate) fn issued_by(client: NodeId, number: Option<u32>, text: &str) -> Self {
+        Value(Rc::new(Contents { text: text.into(), request: number.map(|number| (client, number)) }))
+    }
+
+    /// The client and sequence number of a numbered command.
+    pub(crate) fn request_id(&self) -> Option<RequestId> {
+        self.0.request
+    }
+
+    pub(crate) fn sequence_number(&self) -> Option<u32> {
+        self.request_id().map(|(_, number)| number)
     }
 
     /// Whether the value is within [`Value::LENGTH_MAX`] and is plain, visible text.
     pub fn is_sound(&self) -> bool {
-        self.0.chars().count() <= Self::LENGTH_MAX && is_plain(&self.0)
+        self.as_str().chars().count() <= Self::LENGTH_MAX && is_plain(self.as_str())
     }
 
     /// The text of the value.
     pub fn as_str(&self) -> &str {
-        &self.0
+        &self.0.text
     }
 }
 
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(self.as_str())
+    }
+}
+
+impl fmt::Debug for Value {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut tuple = f.debug_tuple("Value");
+        tuple.field(&self.as_str());
+        if let Some(request) = self.request_id() {
+            tuple.field(&request);
+        }
+        tuple.finish()
+    }
+}
+
+/// The searches hash values all the time, and most have no sequence number.
+impl Hash for Value {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.as_str().hash(hasher);
+        if let Some(request) = self.request_id() {
+            request.hash(hasher);
+        }
     }
 }
 

@@ -33,7 +33,7 @@ impl Sequence {
 
     /// Like [`Self::then`], but also records the request's id. Comparisons of sequences ignore ids.
     pub(crate) fn then_command(&self, value: Value, id: Option<RequestId>) -> Sequence {
-        let (length, digest) = (self.len() + 1, mix(self.digest(), value.as_str()));
+        let (length, digest) = (self.len() + 1, mix(self.digest(), &value));
         let members = self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default();
         let members = members.insert((value.clone(), id));
         Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest, members })))
@@ -114,10 +114,14 @@ impl Sequence {
 }
 
 /// Adds a value to an FNV-1a digest. The value's length is included, so that boundaries between values matter.
-fn mix(digest: u64, text: &str) -> u64 {
+fn mix(digest: u64, value: &Value) -> u64 {
+    let text = value.as_str();
+    let request =
+        value.request_id().map(|(client, number)| number.to_le_bytes().into_iter().chain([client.0]));
     let length = u8::try_from(text.len() & 0xff).expect("the length is masked to one byte");
     text.bytes()
         .chain([length])
+        .chain(request.into_iter().flatten())
         .fold(digest, |digest, byte| (digest ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3))
 }
 

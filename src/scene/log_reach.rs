@@ -7,7 +7,7 @@ use crate::check::{LogTable, ReachError, VoteTable};
 use crate::protocol::{NodeId, NodeSet};
 use crate::text::say;
 
-const SERVERS: Names = Names('S');
+pub(super) const SERVERS: Names = Names('S');
 
 pub(super) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
     let (run, explanation) = match reach_logs(table)? {
@@ -31,7 +31,7 @@ pub(super) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
             (None, [verdict].into_iter().chain(objections(table, ballot)).collect())
         }
     };
-    Ok(ReachView { run, explanation, quorums: Vec::new() })
+    Ok(ReachView { run, explanation, quorums: Vec::new(), table: SERVERS.label(table.cells()) })
 }
 
 fn names(servers: NodeSet) -> String {

@@ -34,7 +34,7 @@ pub(crate) use restrictions::{Ban, MoveKind};
 pub use schedule::Schedule;
 pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
-pub(crate) use schedule::routine::{completion, routine_steps};
+pub(crate) use schedule::routine::{completion, is_client_waiting, routine_steps};
 pub use step::{Notice, Step};
 pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{

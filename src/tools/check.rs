@@ -65,7 +65,7 @@ impl SearchJob {
                 let goal = match violation {
                     Violation::Goal(goal) => goal.clone(),
                     Violation::Invariant(invariant) => Goal::Breaks(invariant.supports()),
-                    Violation::Stall => Goal::Stuck,
+                    Violation::Stall | Violation::NoProgress => Goal::Stuck,
                 };
                 (SearchState::Found(goal), self.packed(History::new(Rc::clone(root.setup())), events))
             }

@@ -158,7 +158,11 @@ fn narrower_search_does_not_solve_an_impossible_challenge() {
     let assert_unsolved = |state: &mut AppState, begin: CheckAction| {
         act(state, begin);
         serve(state);
-        assert!(state.finding().expect("a verdict").title.starts_with("No violation found"));
+        let title = state.finding().expect("a verdict").title;
+        assert!(
+            title.starts_with("No violation found") || title.starts_with("Inconclusive: nothing"),
+            "{title}"
+        );
         assert_eq!(state.progress.solved.get("two-orders"), None);
         assert!(state.checker.challenge.as_ref().is_some_and(|taken_up| taken_up.hint.is_none()));
     };

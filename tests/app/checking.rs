@@ -114,13 +114,18 @@ fn search_can_start_from_the_current_moment() {
 
 #[test]
 fn verdict_states_its_bounds_and_caveats() {
+    let mut state = sandbox("two-phase-commit");
+    act(&mut state, CheckAction::Begin { is_from_now: false });
+    serve(&mut state, 50);
+    let view = state.finding().expect("a verdict");
+    assert!(view.title.starts_with("No violation found") && view.note.contains("64-bit"), "{view:?}");
     let mut state = sandbox("paxos");
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 50);
     let view = state.finding().expect("a verdict");
-    assert!(view.title.starts_with("No violation found"), "{}", view.title);
+    assert!(view.title.starts_with("Inconclusive"), "{}", view.title);
     assert!(view.within.contains("proposals per node 1"), "{}", view.within);
-    assert!(view.note.contains("64-bit"));
+    assert!(view.note.contains("Raise the bound “time"), "{}", view.note);
     assert_eq!(view.figures[0].0, "4");
     assert!(view.note.starts_with("Warning: no run chose a value."), "{}", view.note);
     act(&mut state, CheckAction::Bound("depth", "1".into()));

@@ -233,3 +233,16 @@ fn other_files_are_refused_with_their_cause() {
         assert!(matches!(cause(damaged), Some(HandInError::Damaged(_))), "{damaged}");
     }
 }
+
+/// The file has the solutions of commit b6d5466f for the tasks that have changed since.
+#[test]
+fn solutions_of_earlier_tasks_keep_their_points() {
+    let mut file = hand_in(&mut at("#/"));
+    file["lessons"] = serde_json::from_str(include_str!("../compat/earlier-task-runs.json")).expect("JSON");
+    let mut syllabus = Syllabus::default();
+    syllabus.order = file["lessons"].as_object().expect("lessons").keys().cloned().collect();
+    let key = key(Some(syllabus));
+    assert_eq!(points(&mark(&key, &file)), (0, 16));
+    file["lessons"]["course-gaps"][0]["latest"]["run"].as_array_mut().expect("moves").truncate(3);
+    assert_eq!(points(&mark(&key, &file)), (0, 15));
+}

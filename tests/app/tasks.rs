@@ -4,7 +4,9 @@ use crate::common::student::{at, at_task, make, page};
 use paxoscope::app::{
     AppState, Fate, Jump, Playback, Problem, Simulation, TaskAction, TaskStatus, is_enabled,
 };
-use paxoscope::sim::Event;
+use paxoscope::protocol::Act;
+use paxoscope::sim::{Event, World};
+use std::rc::Rc;
 
 fn status(state: &AppState) -> TaskStatus {
     state.task().expect("a task is open").status
@@ -185,4 +187,95 @@ fn task_without_a_fail_line_ends_when_another_value_is_chosen() {
     assert_eq!(status(&state), TaskStatus::Begun);
     make(&mut state, "P1>A1 accept");
     assert_eq!(status(&state), TaskStatus::OutOfReach);
+}
+
+fn world(state: &AppState) -> Rc<World> {
+    Rc::clone(page(state).session.history.world())
+}
+
+/// Returns the state at the start of each task of the course, after the first `skipped` lessons.
+fn task_starts(skipped: usize) -> Vec<AppState> {
+    const LESSONS: usize = 30;
+    let mut starts = Vec::new();
+    for entry in paxoscope::lesson::index().skip(1).take(LESSONS).skip(skipped) {
+        let mut state = at(&format!("#/lesson/{}", entry.slug));
+        while page(&state).stop < page(&state).course.last_stop() {
+            if state.task().is_some_and(|task| task.status == TaskStatus::New) {
+                starts.push(state.clone());
+            }
+            state.handle(Playback::Step);
+        }
+    }
+    starts
+}
+
+fn is_initiative(event: &Event) -> bool {
+    matches!(event, Event::Fire(..) | Event::Act(_, Act::Prepare { .. } | Act::Ask))
+}
+
+/// Makes a first move, and then delivers every message in order and takes every routine step.
+fn is_solved_by_default(mut state: AppState, first: Option<Event>) -> bool {
+    if let Some(event) = first {
+        state.handle(Simulation::Do(event));
+    }
+    while matches!(status(&state), TaskStatus::New | TaskStatus::Begun) {
+        let routine = world(&state).progress().into_iter().filter(|event| !is_initiative(event));
+        let Some(next) = routine.min_by_key(|event| event.message().is_none()) else { break };
+        state.handle(Simulation::Do(next));
+    }
+    status(&state) == TaskStatus::Solved
+}
+
+#[test]
+fn later_tasks_need_a_decision() {
+    let mut early = task_starts(0).into_iter().take(6);
+    assert!(early.any(|state| is_solved_by_default(state, None)), "some early tasks only teach the controls");
+    let starts = task_starts(6);
+    assert!(starts.len() >= 24);
+    let mut trivial = Vec::new();
+    for state in starts {
+        let buttons: Vec<Event> = world(&state).progress().into_iter().filter(is_initiative).collect();
+        let solving = buttons
+            .iter()
+            .filter(|&button| is_solved_by_default(state.clone(), Some(button.clone())))
+            .count();
+        // Picking the one right button among several is a decision.
+        if is_solved_by_default(state.clone(), None) || solving > usize::from(buttons.len() > 2) {
+            trivial.push(state.address());
+        }
+    }
+    assert_eq!(trivial, [""; 0]);
+}
+
+#[test]
+fn hopeless_attempt_is_reported_until_it_is_undone() {
+    let mut state = at_task("possible-logs");
+    state.handle(Simulation::Round(Fate::Drop, None));
+    assert_eq!(status(&state), TaskStatus::OutOfReach);
+    state.handle(Playback::Undo);
+    assert_eq!(status(&state), TaskStatus::New);
+    let mut state = at("#/lesson/course-raft-figure-8/57");
+    state.handle(Simulation::Round(Fate::Drop, None));
+    assert_eq!(status(&state), TaskStatus::Begun, "a heartbeat resends the entry");
+    make(&mut state, "suspect S4; S4>S5 prepare");
+    assert!(matches!(status(&state), TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach));
+}
+
+/// Holding a message leaves the script, but the rest of the solution still works.
+#[test]
+fn solvable_attempt_is_never_called_hopeless() {
+    for mut state in task_starts(0) {
+        let solution = page(&state).course.run.events[page(&state).session.history.position()..].to_vec();
+        for event in solution {
+            if let Some(packet) = world(&state).in_flight().first().filter(|packet| !packet.is_held) {
+                let mut aside = state.clone();
+                aside.handle(Simulation::Do(Event::Hold(packet.id)));
+                assert_ne!(status(&aside), TaskStatus::OutOfReach, "{}", state.address());
+            }
+            state.handle(Simulation::Do(event));
+            if status(&state) == TaskStatus::Solved {
+                break;
+            }
+        }
+    }
 }

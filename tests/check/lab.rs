@@ -264,3 +264,11 @@ fn change_to_a_copy_is_named_as_the_cause() {
     let (_, failure) = first_failure(&source, Stage::Whole).unwrap();
     assert!(failure.sentence.contains("Line 8: `d` is a copy"), "{failure:?}");
 }
+
+#[test]
+fn stall_after_a_made_up_ballot_blames_that_ballot() {
+    let source = case("lab/unsafe-reject-picks-next-ballot.rhai");
+    let (requirement, failure) = first_failure(&source, Stage::Whole).unwrap();
+    assert_eq!(requirement, Requirement::LaterProposer);
+    assert!(failure.sentence.contains("which it was not given"), "{}", failure.sentence);
+}

@@ -101,7 +101,7 @@ fn unreachable_logs_get_their_reason() {
         ("33 34 1 12", "Each of these leaders needs 3 votes"),
         ("121 1 1", "fall at index 3"),
         ("12 112 1", "S₁ and S₂ have different entries before their first entry of term 2"),
-        ("1 2", "The leader of term 2 was elected with an empty log"),
+        ("1 / 2", "The leader of term 2 was elected with an empty log"),
     ] {
         let (is_reachable, text) = answer(table);
         assert!(!is_reachable && text.contains(reason), "{table}: {text}");
@@ -114,7 +114,7 @@ fn bad_tables_name_the_cause() {
         ("1x 1", "\"1x\""),
         ("10 1", "\"10\""),
         ("", "Invalid log"),
-        ("1 1 1 1 1 1 1 1", "at most 7"),
+        ("11 1 1 1 1 1 1 1", "at most 7"),
         ("[99]", "up to 30"),
     ] {
         assert!(raft_reach_view(table).err().is_some_and(|error| error.contains(cause)), "{table}");

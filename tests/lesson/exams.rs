@@ -98,7 +98,10 @@ fn possible_searches_for_other_facts_but_never_claims_a_proof() {
     assert_fails(script(SYNOD, &format!("{chosen}; expect possible: agreement broken")), "random runs");
     assert_fails(script(SYNOD, &format!("{chosen}; expect impossible: agreement broken")), "can be proved");
     continued("chosen-slot", "expect possible: chosen slot 3 = C").unwrap();
-    assert_fails(continued("chosen-slot", "expect possible: chosen slot 2 = C"), "random runs");
+    assert_fails(
+        continued("chosen-slot", "expect possible: chosen slot 2 = C"),
+        "no continuation leads there",
+    );
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Parsing and running lessons.
 
+mod answers;
 mod ballots;
 mod consequences;
 mod errors;

@@ -1,4 +1,4 @@
-//! Runs that were stored before a rule was corrected. Commit 6214ef0 wrote the files in `tests/cases/errata`.
+//! Runs that were stored before a rule was corrected. Versions with those rules wrote the files in `tests/cases/errata`.
 
 use crate::common::cases::{case, setup};
 use crate::common::runs::tree;
@@ -13,7 +13,8 @@ use paxoscope::share::{
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
-const AFFECTED: [(&str, &str, Option<Property>); 4] = [
+const AFFECTED: [(&str, &str, Option<Property>); 5] = [
+    ("remembered-start", "remembers the first election", None),
     ("overwritten-slots", "an executed slot can be overwritten", Some(Property::SlotAgreement)),
     ("stale-reports", "trusts stale reports", Some(Property::SameDecision)),
     ("shared-ballots", "servers share their ballots", Some(Property::Consistency)),
@@ -98,5 +99,39 @@ fn new_runs_reopen_unchanged() {
             let run = Run::of(&tree(&setup, seed, 120), Terms::usual(&setup), None);
             assert_round_trips(&run, &format!("{query}, seed {seed}"));
         }
+    }
+}
+
+#[test]
+fn stalled_reconfiguration_opens_under_the_corrected_rule() {
+    let run = parse_link(case("errata/ignored-heartbeats.link").trim()).expect("a link");
+    let history = run.history().expect("valid");
+    assert_eq!(erratum_notice(&run.setup), None);
+    assert!(
+        history
+            .world()
+            .in_flight()
+            .iter()
+            .any(|it| it.message.kind() == paxoscope::protocol::MessageKind::Inquire)
+    );
+    assert_round_trips(&run, "ignored-heartbeats");
+}
+
+#[test]
+fn stored_runs_tell_new_requests_from_retries() {
+    for (settings, script) in [
+        (
+            "protocol: raft\nbegins: first",
+            "S1 wants x; S1 wants x; S1 retries x; C1 wants x; deliver every request",
+        ),
+        (
+            "protocol: textbook-multi-paxos",
+            "C1 wants x; C2 wants x; C2 retries x; deliver every request; S1 proposes 2nd x",
+        ),
+    ] {
+        let history = crate::common::lessons::played(settings, script);
+        assert_round_trips(&Run::of_line(&history, Terms::Standard, None), script);
+        let recorded = paxoscope::lesson::record("T", &history, Terms::Standard).expect(script);
+        assert!(run(&parse("t", &recorded).expect(script)).expect(script).events.iter().eq(history.events()));
     }
 }

@@ -31,7 +31,7 @@ enum Ending {
     Nothing = 0,
     /// A goal was reached.
     Found = 3,
-    /// The search reached its memory or depth limit, so the result is unknown.
+    /// The search reached its memory or depth limit, or its bounds let nothing be decided, so the result is unknown.
     Stopped = 4,
 }
 
@@ -94,7 +94,7 @@ impl Exploration<'_> {
         let Problem { sampled, sampled_goals, .. } = &self.problem;
         let (seed, runs) =
             (self.options.seed.unwrap_or(RandomSearch::SEED), self.options.runs.unwrap_or(default_runs));
-        RandomSearch::new(sampled.clone(), sampled_goals, seed, runs)
+        RandomSearch::new(sampled.clone(), sampled_goals, seed, runs).with_progress_checks()
     }
 
     #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
@@ -137,6 +137,7 @@ impl Exploration<'_> {
             Violation::Goal(goal) => goal.write(),
             Violation::Invariant(invariant) => invariant.key().to_owned(),
             Violation::Stall => "stall".to_owned(),
+            Violation::NoProgress => "no-progress".to_owned(),
             _ => "violation".to_owned(),
         };
         self.line(&format!("{name} in {} steps ({search})", events.len()));
@@ -213,8 +214,15 @@ impl Exploration<'_> {
         let within =
             if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
         self.line(&format!("within {within}"));
+        let coverage = finder.coverage().filter(|_| sampled.is_empty());
+        let bound_to_raise = coverage.and_then(|it| it.bound_to_raise(self.root(), bounds, goals));
         let (ending, verdict) = match finder.outcome() {
             Some(Outcome::Found(goal, events)) => return self.found(goal, events, finder.progress()),
+            Some(Outcome::Complete) if let Some(key) = bound_to_raise => {
+                let higher = bounds.get(key).unwrap_or(0) + 1;
+                let advice = format!("raise `{key}`, for example with --bounds {key}={higher}");
+                (Ending::Stopped, format!("inconclusive: nothing can be decided within the bounds; {advice}"))
+            }
             Some(Outcome::Complete) => {
                 (Ending::Nothing, "complete: nothing found within the bounds".to_owned())
             }

@@ -76,6 +76,20 @@ fn reach_ends_with_its_verdict() {
 }
 
 #[test]
+fn reach_shows_several_arguments_as_one_log_each() {
+    let output = paxoscope(&["reach", "1:x 1:y", "1:x 2:z", "- 2:z"]);
+    assert!(String::from_utf8_lossy(&output.stdout).contains("S₂: 1:x 2:z\n  S₃: - 2:z\n"));
+    assert_eq!(last_line(&output), "reachable");
+}
+
+#[test]
+fn search_that_can_decide_nothing_names_the_bound() {
+    let output = paxoscope(&["explore", "raft", "--set", "votes=any-log"]);
+    assert!(String::from_utf8_lossy(&output.stdout).contains("--bounds timers=1"));
+    assert_eq!(output.status.code(), Some(4));
+}
+
+#[test]
 fn export_reads_a_lesson_file() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/lessons/duel.md");
     let [from_file, built_in] =
@@ -86,7 +100,7 @@ fn export_reads_a_lesson_file() {
 #[test]
 fn preset_gives_a_verdict_and_options_override_it() {
     for (arguments, code, expected) in [
-        ("paxos", 0, "Warning: no run chose a value."),
+        ("paxos", 4, "Warning: no run chose a value."),
         ("paxos --preset", 0, "Some changed leader and filled 1 slot."),
         ("two-phase-commit --preset", 3, "non-blocking in 7 steps"),
         ("two-phase-commit --preset --goal same-decision", 0, "Some runs reached a decision."),

@@ -133,7 +133,7 @@ mod tests {
     use crate::app::{Navigation, Progress};
     use crate::check::{judge, properties};
     use crate::protocol::{NodeId, NodeSet};
-    use crate::scene::protocols::raft::comparison::Comparison;
+    use crate::scene::protocols::raft::comparison::{Comparison, server_name};
     use crate::sim::SeededRng;
 
     fn sentences(name: &str, position: usize) -> String {
@@ -174,6 +174,11 @@ mod tests {
     fn own_scripts_are_explained() {
         for (script, expected) in [
             ("split-1,lead-1", "S₁ loses, because it reaches no majority."),
+            (
+                "lead-1,split-45,request-1,heal,lead-5,split-15,lead-5",
+                "S₅ loses, because it reaches no majority. | S₅ has heard of no higher ballot",
+            ),
+            ("lead-1,split-1,lead-2,heal,heartbeat-1", "S₁ still considers itself the leader."),
             ("lead-1,split-1,lead-1", "it remains a leader"),
             ("lead-1,split-45,request-1,crash-1,heal,lead-5,request-5,lead-2", "b is chosen in slot 2."),
         ] {
@@ -182,8 +187,42 @@ mod tests {
         }
     }
 
+    fn assert_sentences_fit_states(moves: &[Move]) {
+        let Comparison { sides, differences, apart, .. } = Comparison::after(moves);
+        let worlds = sides.each_ref().map(crate::sim::side_by_side::Side::world);
+        let servers = || (0..5).map(NodeId);
+        let [raft, paxos] = worlds.map(|world| {
+            let command = |id, slot| world.node(id).log_entry(world.setup(), id, slot).map(|it| it.command);
+            let logs: Vec<_> = (1..=25).flat_map(|slot| servers().map(move |id| command(id, slot))).collect();
+            (world.leaders(), logs)
+        });
+        assert!(raft == paxos || !differences.is_empty(), "{moves:?}");
+        for (sentence, world) in differences.iter().flat_map(|it| it.sentences.iter().zip(worlds)) {
+            assert!(!sentence.contains("compare-"), "{moves:?}: {sentence}");
+            let Some(subject) = servers().find(|&id| sentence.starts_with(&server_name(id))) else {
+                continue;
+            };
+            let near =
+                servers().filter(|&id| !world.is_down(id) && apart.contains(id) == apart.contains(subject));
+            let has_majority = near.count() >= 3;
+            let leads = world.node(subject).leads();
+            for (claim, is_true) in [
+                ("wins", leads && has_majority),
+                ("loses", !leads),
+                ("loses: ", has_majority && sentence.contains("loses: S")),
+                ("no majority", !has_majority),
+                ("remains a leader", leads),
+                ("considers itself", leads),
+                ("does not lead.", !leads),
+                ("no longer leads", !leads),
+            ] {
+                assert!(is_true || !sentence.contains(claim), "{moves:?}: {sentence}");
+            }
+        }
+    }
+
     #[test]
-    fn random_scripts_keep_both_runs_safe_and_settled() {
+    fn random_scripts_are_safe_settled_and_truly_described() {
         for seed in 0..60 {
             let mut rng = SeededRng::for_search(seed);
             let mut draw = |_| {
@@ -207,6 +246,9 @@ mod tests {
                 position: 60,
             };
             assert_eq!(Section::parse(&script.address()), Some(Section::Compare(script.clone())));
+            for length in 1..=25 {
+                assert_sentences_fit_states(&script.moves[..length]);
+            }
             for side in Comparison::after(script.past()).sides {
                 let world = side.world();
                 assert!(world.in_flight().is_empty(), "{}", script.address());

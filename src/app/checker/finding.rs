@@ -79,20 +79,29 @@ impl AppState {
     /// Returns the result of the last search, if it ran on the current cluster.
     pub fn finding(&self) -> Option<FindingView> {
         let finding = self.checker.finding.as_ref()?;
-        let setup = self.session()?.history.world().setup();
-        (**setup == *finding.setup).then(|| finding.view(&self.checker))
+        let world = self.session()?.history.world();
+        (**world.setup() == *finding.setup).then(|| finding.view(&self.checker, world))
     }
 }
 
 impl Finding {
-    fn view(&self, checker: &Checker) -> FindingView {
+    fn view(&self, checker: &Checker, world: &crate::sim::World) -> FindingView {
         let sample = checker.sample();
         if let (SearchState::Found(goal), Some(sample @ Sample { has_found: true, .. })) =
             (&self.state, sample)
         {
             return self.random_view(goal, sample);
         }
-        let (title, note) = self.title_and_note(checker.sought.as_ref());
+        let is_whole_verdict = self.state == SearchState::Complete && sample.is_none() && !self.is_loop;
+        let coverage = checker.coverage().filter(|_| is_whole_verdict);
+        let (title, note) =
+            match coverage.and_then(|it| it.bound_to_raise(world, &self.bounds, checker.sought.as_slice())) {
+                Some(bound) => (
+                    say("verdict-vacuous", &[]),
+                    say("verdict-vacuous-note", &[("bound", say(&format!("bound-{bound}"), &[]).into())]),
+                ),
+                None => self.title_and_note(checker.sought.as_ref()),
+            };
         let is_clear = matches!(self.state, SearchState::Complete | SearchState::Stopped(_)) && !self.is_loop;
         let untried = if is_clear { untried_faults(&self.bounds) } else { String::new() };
         let changed = changed_rules(&self.setup);
@@ -136,11 +145,15 @@ impl Finding {
     fn random_view(&self, goal: &Goal, sample: Sample) -> FindingView {
         let violation = match sample.invariant {
             Some(invariant) => Violation::Invariant(invariant),
-            None if *goal == Goal::Stuck => Violation::Stall,
+            None if *goal == Goal::Stuck && sample.is_by_ballot => Violation::Stall,
+            None if *goal == Goal::Stuck => Violation::NoProgress,
             None => Violation::Goal(goal.clone()),
         };
         let (title, failure) = match violation {
             Violation::Stall => ("verdict-found-stall", ballot_failure_words(&violation, &self.setup)),
+            Violation::NoProgress => {
+                ("verdict-found-no-progress", random_failure_words(&violation, &self.setup))
+            }
             _ if sample.is_by_ballot => {
                 ("verdict-found-ballots", ballot_failure_words(&violation, &self.setup))
             }

@@ -16,10 +16,15 @@ pub fn random_search_words(clusters: &[Setup]) -> String {
         }
     }
     let has_assumptions = clusters.iter().any(RandomSearch::assumes_accurate_timeouts);
-    say(
+    let plan = say(
         if has_assumptions { "random-plan-accurate" } else { "random-plan" },
         &[("clusters", names.join("; ").into())],
-    )
+    );
+    if clusters.iter().any(RandomSearch::checks_progress) {
+        format!("{plan} {}", say("random-plan-progress", &[]))
+    } else {
+        plan
+    }
 }
 
 /// Describes the clusters that the ballot search covers.
@@ -46,7 +51,8 @@ pub fn random_pass_words(runs: u64) -> String {
 
 /// Describes the violation that a random search found, and its cluster.
 pub fn random_failure_words(violation: &Violation, setup: &Setup) -> String {
-    failure_words(violation, say("random-found", &[("cluster", describe_cluster(setup).into())]))
+    let key = if *violation == Violation::NoProgress { "random-found-stall" } else { "random-found" };
+    failure_words(violation, say(key, &[("cluster", describe_cluster(setup).into())]))
 }
 
 fn failure_words(violation: &Violation, cluster: String) -> String {
@@ -55,6 +61,7 @@ fn failure_words(violation: &Violation, cluster: String) -> String {
         Violation::Goal(Goal::Breaks(property)) => {
             format!("{} {cluster}", say("random-property", &[("property", property.label().into())]))
         }
+        Violation::NoProgress => format!("{} {cluster}", say("random-no-progress", &[])),
         Violation::Goal(_) => cluster,
         Violation::Invariant(invariant) => {
             let invariant = invariant.label();

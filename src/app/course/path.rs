@@ -75,11 +75,12 @@ pub(crate) const PATH: &[Listing] = &[
 
 /// The optional part. It counts towards neither the course's progress nor a grade.
 pub(crate) const RAFT_PATH: &[Listing] = &[
-    raft("course-raft-elections", 7),
-    raft("course-raft-repair", 8),
-    raft("course-raft-restriction", 7),
+    raft("course-raft-elections", 10),
+    raft("course-raft-repair", 9),
+    raft("course-raft-restriction", 8),
     raft("course-raft-figure-8", 9),
     raft("course-raft-and-paxos", 8),
+    raft("course-raft-lost-state", 8),
 ];
 
 /// A lesson of the Learn Paxos course.

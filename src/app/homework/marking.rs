@@ -1,13 +1,13 @@
 //! Marks the answers in a hand-in file, and replays its runs.
 
-use super::HandIn;
 use super::responses::{Answer, ItemId, Response};
+use super::{HandIn, earlier_tasks};
 use crate::app::lesson::task::Graded;
 use crate::app::{PlayedLesson, exam};
 use crate::lesson::task::Ending;
-use crate::lesson::{Catalogue, LessonError, Syllabus};
+use crate::lesson::{Catalogue, LessonError, Syllabus, Task};
 use crate::share::read_event;
-use crate::sim::World;
+use crate::sim::{Restrictions, World};
 
 /// A longer run is not replayed.
 const MOVES_MAX: usize = 5_000;
@@ -141,14 +141,14 @@ impl KeyLesson {
     fn mark(&self, responses: &[Response]) -> Vec<Option<ItemMark>> {
         let mark = |(item, response): (&KeyItem, Option<&Response>)| {
             let Response { item: id, first, latest } = response?;
-            let is_right = self.is_right(item.place, latest);
+            let is_right = self.is_right(item, latest);
             let caveat = match latest {
                 Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
                 Answer::Choice(_) if id.checksum != item.id.checksum => Some(Caveat::Reworded),
                 _ => None,
             };
             Some(ItemMark {
-                first: self.is_right(item.place, first),
+                first: self.is_right(item, first),
                 latest: is_right,
                 first_choice: if let Answer::Choice(choice) = first { Some(*choice) } else { None },
                 caveat,
@@ -176,19 +176,41 @@ impl KeyLesson {
         paired
     }
 
-    fn is_right(&self, place: Graded, answer: &Answer) -> bool {
+    fn is_right(&self, item: &KeyItem, answer: &Answer) -> bool {
         match answer {
             Answer::Skipped => false,
-            Answer::Choice(choice) => self.played.right_answer(place.part, place.item) == Some(*choice),
-            Answer::Run(moves) => self.replay(place, moves) == Some(Ending::Solved),
+            Answer::Choice(choice) => {
+                self.played.right_answer(item.place.part, item.place.item) == Some(*choice)
+            }
+            Answer::Run(moves) => self.solves(item, moves),
         }
     }
 
-    /// Plays moves from the start of a task until it ends. Returns `None` if it stays open, or a move is impossible.
-    fn replay(&self, place: Graded, moves: &[serde_json::Value]) -> Option<Ending> {
+    /// Whether moves solve a task, or an earlier version of a built-in one.
+    fn solves(&self, &KeyItem { id, place, .. }: &KeyItem, moves: &[serde_json::Value]) -> bool {
+        let Some((task, restrictions)) = self.played.task(place).zip(self.played.restrictions(place)) else {
+            return false;
+        };
+        let solves = |start, task: &Task, restrictions| {
+            self.replay(start, task, &restrictions, moves) == Some(Ending::Solved)
+        };
+        let is_built_in = id.checksum.is_none();
+        let mut earlier = earlier_tasks::versions(&self.played.lesson, id.position);
+        solves(self.played.run.stops[place.start].events, task, restrictions)
+            || is_built_in && earlier.any(|(start, task)| solves(start, &task, task.all_restrictions(&[])))
+    }
+
+    /// Plays moves after the lesson's first `start` events, until the task ends. Returns `None` if it stays open, or a move
+    /// is impossible.
+    fn replay(
+        &self,
+        start: usize,
+        task: &Task,
+        restrictions: &Restrictions,
+        moves: &[serde_json::Value],
+    ) -> Option<Ending> {
         let PlayedLesson { lesson, history, .. } = &self.played;
-        let (task, restrictions) = (self.played.task(place)?, self.played.restrictions(place)?);
-        let mut world = World::clone(&history.moment(self.played.moment(place.start)).world);
+        let mut world = World::clone(&history.moment(*history.line().get(start)?).world);
         for json in moves.iter().take(MOVES_MAX) {
             let event = read_event(json, &lesson.setup).ok().filter(|event| !restrictions.forbid(event))?;
             let step = world.apply(&event).ok()?;

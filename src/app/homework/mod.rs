@@ -4,6 +4,7 @@
 //! browser's storage gains nothing that the student could not have entered.
 
 mod file;
+mod earlier_tasks;
 mod marking;
 pub(super) mod responses;
 mod student;

@@ -58,6 +58,15 @@ impl LessonPage {
         moments.filter_map(|moment| Some((moment.step.as_deref()?, &*moment.world)))
     }
 
+    fn is_hopeless(&self, place: Graded) -> bool {
+        let Some((task, restrictions)) = self.course.task(place).zip(self.course.restrictions(place)) else {
+            return false;
+        };
+        !self.is_on_path()
+            && self.ending(place).is_none()
+            && task.is_hopeless(&restrictions, self.course.lesson.terms, self.session.history.world())
+    }
+
     /// Judges the moves from the start of a task to the cursor. Returns `None` while the task is open.
     pub(crate) fn ending(&self, place: Graded) -> Option<Ending> {
         let task = self.course.task(place)?;
@@ -73,6 +82,8 @@ pub(crate) struct Attempt {
     /// The number of hints shown.
     hints: usize,
     credit: Credit,
+    /// Whether the goal can no longer be reached from the cursor. That is too costly to find out in every render.
+    is_hopeless: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,6 +172,7 @@ impl AppState {
             Some(Ending::ForbiddenMove) => TaskStatus::Forbidden,
             None if page.session.history.cursor() == page.course.moment(place.start) => TaskStatus::New,
             None if credit == Credit::Helped && page.is_on_path() => TaskStatus::Showing,
+            None if attempt.is_some_and(|attempt| attempt.is_hopeless) => TaskStatus::OutOfReach,
             None => TaskStatus::Begun,
         };
         Some(TaskView { item: place.item, status, hints: attempt.map_or(0, |attempt| attempt.hints) })
@@ -226,8 +238,11 @@ impl AppState {
         }
         let Some(page) = self.page.shown_lesson() else { return };
         let attempt = page.task().map(|place| {
-            let new = Attempt { slug, place, hints: 0, credit: Credit::Helped };
-            let attempt = attempt.filter(|attempt| attempt.place == place).unwrap_or(new);
+            let new = Attempt { slug, place, hints: 0, credit: Credit::Helped, is_hopeless: false };
+            let mut attempt = attempt.filter(|attempt| attempt.place == place).unwrap_or(new);
+            if origin != Some(cursor) {
+                attempt.is_hopeless = page.is_hopeless(place);
+            }
             if cursor == page.course.moment(place.start) {
                 Attempt { credit: Credit::Open, ..attempt }
             } else {

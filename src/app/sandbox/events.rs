@@ -19,6 +19,13 @@ impl AppState {
         );
         match simulation {
             Simulation::Do(event) => self.act(&event),
+            Simulation::Submit(node, text) => {
+                if let Some(event) =
+                    self.session().map(|session| session.history.world().new_request(node, &text))
+                {
+                    self.act(&event);
+                }
+            }
             Simulation::Choose(number) => self.choose(number),
             Simulation::Act(verb, target) => self.act_on(verb, target),
             Simulation::ActOnAll(verb, messages) => self.act_on_all(verb, &messages),

@@ -6,6 +6,10 @@ use crate::sim::{Packet, World};
 
 /// Follows the run's last ballot through both phases, and returns the first thing that is missing.
 pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis> {
+    // The rest assumes that the last ballot is new and the highest, which a made-up ballot can undo.
+    if let Some(diagnosis) = made_up_ballot(actions) {
+        return Some(diagnosis);
+    }
     if !end.in_flight().is_empty() {
         return Some(actions.last()?.blame(Mistake::Endless));
     }
@@ -60,4 +64,17 @@ pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis>
         }
     }
     waits(MessageKind::Accepted)
+}
+
+/// Finds the first request in a ballot that its sender was not given, and that is not below the run's last ballot.
+fn made_up_ballot(actions: &[Action<'_>]) -> Option<Diagnosis> {
+    let last = actions.iter().rev().find_map(Action::proposes)?;
+    actions.iter().find_map(|action| {
+        let earlier = || actions.iter().filter(|it| it.node == action.node && it.number <= action.number);
+        let requests = action.sent(MessageKind::Prepare).chain(action.sent(MessageKind::Accept));
+        let mut ballots = requests.filter_map(|packet| packet.message.ballot());
+        let ballot =
+            ballots.find(|&ballot| ballot >= last && earlier().all(|it| it.proposes() != Some(ballot)))?;
+        Some(action.blame(Mistake::ForeignBallot(ballot)))
+    })
 }

@@ -2,6 +2,7 @@
 
 use super::LogTarget;
 use crate::check::protocols::synod::reach::parse::{Renumbering, cells, votes};
+use crate::check::typed_table::split_at_slashes;
 use crate::check::{LastVote, ReachError};
 use crate::protocol::synod::Config;
 use crate::protocol::{NodeId, Quorums};
@@ -15,13 +16,13 @@ pub struct LogTable(pub(super) Vec<Vec<Option<LastVote>>>);
 impl LogTable {
     /// Whether a text lists logs, and not one vote per acceptor.
     pub(crate) fn is_meant(text: &str) -> bool {
-        has_braces(text) || rows(text).len() > 1
+        has_braces(text) || split_at_slashes(text).len() > 1
     }
 
-    /// Parses logs that are separated by slashes or line breaks. Each has a cell per slot, or is written as in an
+    /// Parses logs that are separated by slashes. Each has a cell per slot, or is written as in an
     /// expectation: `{1:(1,x), 3:(2,y)}`.
     pub(crate) fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
-        let mut rows = rows(text);
+        let mut rows = split_at_slashes(text);
         if rows.last().is_some_and(|row| row.trim().is_empty()) {
             return Err(ReachError::TrailingSeparator);
         }
@@ -48,7 +49,7 @@ impl LogTable {
     /// Rewrites one log with a single space between its cells. Text that cannot be split into cells stays as it is.
     #[cfg(feature = "ui")]
     pub(crate) fn normalized_row(text: &str) -> String {
-        let Ok(mut cells) = row_cells(text.trim()) else { return text.to_owned() };
+        let Ok(mut cells) = row_cells(text) else { return text.to_owned() };
         cells.resize(cells.len().max(1), String::new());
         cells.iter().map(|cell| if cell.is_empty() { "-" } else { cell }).collect::<Vec<_>>().join(" ")
     }
@@ -73,29 +74,6 @@ impl LogTable {
 
 fn has_braces(text: &str) -> bool {
     text.trim_start_matches(|c: char| c.is_whitespace() || "-/".contains(c)).starts_with('{')
-}
-
-/// Splits a text at each slash that is not inside a value such as `a/b`. Without one, lines that all have the same
-/// number of several cells are logs.
-fn rows(text: &str) -> Vec<&str> {
-    let starts_cell = |rest: &str| {
-        let after_ballot = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
-        !rest.starts_with(char::is_alphanumeric)
-            || after_ballot.len() < rest.len() && after_ballot.starts_with(':')
-    };
-    let (mut rows, mut start) = (Vec::new(), 0);
-    for (at, _) in
-        text.match_indices('/').filter(|&(at, _)| starts_cell(&text[at + 1..]) || text[..at].ends_with(' '))
-    {
-        rows.push(&text[start..at]);
-        start = at + 1;
-    }
-    rows.push(&text[start..]);
-    let lines: Vec<&str> = text.trim().lines().collect();
-    let width = |line: &&str| cells(line).map_or(0, |cells| cells.len());
-    let is_table =
-        lines.first().map(width).is_some_and(|first| first > 1 && lines.iter().all(|it| width(it) == first));
-    if rows.len() == 1 && is_table { lines } else { rows }
 }
 
 fn row_cells(row: &str) -> Result<Vec<String>, ReachError> {

@@ -22,6 +22,12 @@ pub enum Invariant {
     ExactlyOnce,
     /// In three-phase commit, no operational node is still READY after a commit, or in PRECOMMIT after an abort.
     AdjacentStates,
+    /// All proposals in one ballot have the same value.
+    OneValuePerBallot,
+    /// A promise reports the acceptor's last vote.
+    PromiseReportsVote,
+    /// An acceptor casts no vote below its promise.
+    NoVoteBelowPromise,
 }
 
 impl Invariant {
@@ -40,6 +46,9 @@ impl Invariant {
         match self {
             Invariant::ExecutedIsFinal => Property::ServersAgree,
             Invariant::PromiseOnlyGrows => Property::PromisesKept,
+            Invariant::OneValuePerBallot | Invariant::PromiseReportsVote | Invariant::NoVoteBelowPromise => {
+                Property::Agreement
+            }
             Invariant::ExactlyOnce => Property::Linearizable,
             Invariant::AdjacentStates => Property::SameDecision,
         }

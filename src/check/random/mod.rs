@@ -2,10 +2,12 @@
 //!
 //! Each run is a short random walk from a saved state (`walk.rs`). A state is saved if its summary is new or was reached
 //! in fewer steps (`summary.rs`, `corpus.rs`), so rare situations become starting points. A failing run is shrunk before
-//! it is reported (`check/shrink.rs`). The same seed gives the same result on every platform.
+//! it is reported (`check/shrink.rs`). Some runs go on to check progress (`recovery.rs`).
+//! The same seed gives the same result on every platform.
 
 mod corpus;
 mod path;
+mod recovery;
 mod summary;
 mod walk;
 pub(crate) mod workload;
@@ -18,6 +20,7 @@ use crate::protocol::Setup;
 use crate::sim::{Event, SeededRng, World};
 use corpus::Corpus;
 use path::{Move, Path};
+use recovery::{Recovery, shrink_stall};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use summary::Summary;
@@ -27,12 +30,23 @@ use walk::Walk;
 const WALK_STEPS: u32 = 30;
 /// The walks on one cluster after which its corpus starts afresh. The states saved first can crowd out those that lead to a bug.
 const RESTART_WALKS: u64 = 10_000;
+/// Progress is checked after one walk in this many on each cluster.
+const WALKS_PER_RECOVERY: u64 = 100;
+/// The number of times that such a run recovers, with another walk in between.
+const RECOVERIES: u32 = 3;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
     targets: Vec<Target>,
+    seed: u64,
     rng: SeededRng,
     runs_max: u64,
+    /// Chooses the faults of the progress checks, if there are any. They leave the other runs as they are.
+    recovery_rng: Option<SeededRng>,
+    /// Whether a violated invariant is only a lead, and no finding by itself. That is so for a student's code.
+    needs_property: bool,
+    /// The run that found the latest violated invariant.
+    last_lead: Option<u64>,
     progress: RandomProgress,
     /// A violated invariant from which the search is trying to reach a violated property.
     suspect: Option<Suspect>,
@@ -76,6 +90,9 @@ pub enum Violation {
     Invariant(Invariant),
     /// The run ends with a ballot above all others that does not decide, although a quorum is up and no message is lost.
     Stall,
+    /// After the run, a request stays unanswered or a server stays behind, although a quorum is connected, no more faults
+    /// occur and the schedule is fair.
+    NoProgress,
 }
 
 /// One cluster under test.
@@ -114,6 +131,8 @@ impl RandomSearch {
     /// attempts.
     const FOLLOW_UP_RUNS: u32 = 4_000;
     const FOLLOW_UPS_MAX: usize = 5;
+    /// The number of runs spent on a lead. Safe code may break an invariant all the time, so as many other runs follow.
+    const LEAD_RUNS: u32 = 300;
 
     /// Creates a search that divides its runs among these states. Without goals, it checks every property and
     /// invariant.
@@ -129,9 +148,11 @@ impl RandomSearch {
             let open = setup.first_slot().map(|first| first + root.served());
             let slots = [Some(open), open.map(|slot| Some(slot + 1))].into_iter().flatten();
             let corpora = slots.map(|slot| Corpus::new(root.clone(), Path::default(), slot)).collect();
+            let checks_invariants = checks_invariants || setup.script().is_some();
             Target { root, goals, checks_invariants, corpora, walks: 0 }
         };
         let targets: Vec<Target> = roots.into_iter().map(target).collect();
+        let needs_property = targets.iter().any(|target| target.root.setup().script().is_some());
         let found = targets.iter().find_map(|Target { root, goals, .. }| {
             let goal = goals.iter().find(|goal| goal.is_reached(root))?;
             Some(Counterexample {
@@ -143,13 +164,29 @@ impl RandomSearch {
         RandomSearch {
             runs_max: if targets.is_empty() { 0 } else { runs },
             targets,
+            seed,
             rng: SeededRng::for_search(seed),
             progress: RandomProgress::default(),
+            recovery_rng: None,
+            needs_property,
+            last_lead: None,
             suspect: None,
             dead_ends: Vec::new(),
             latest: None,
             found,
         }
+    }
+
+    /// Also checks progress, in the protocols that promise it. This has no effect on a search with goals.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_progress_checks(self) -> Self {
+        RandomSearch { recovery_rng: Some(SeededRng::for_search(!self.seed)), ..self }
+    }
+
+    /// Whether [progress checks](Self::with_progress_checks) apply to a cluster.
+    pub(crate) fn checks_progress(setup: &Setup) -> bool {
+        checks(setup).workload.promises_progress(&World::new(Rc::new(setup.clone())), setup.nodes().collect())
     }
 
     /// Returns this cluster and larger ones with the same rules, which expose rare bugs.
@@ -197,6 +234,7 @@ impl RandomSearch {
             }
             self.progress.runs += 1;
             if self.found.is_none()
+                && !self.needs_property
                 && (self.has_ended() || self.dead_ends.len() == Self::FOLLOW_UPS_MAX)
                 && let Some((target, path, invariant)) = self.dead_ends.first().cloned()
             {
@@ -247,10 +285,22 @@ impl RandomSearch {
         // Most bugs show in the first slot, so the next one gets a quarter of the runs.
         let focus = usize::from(self.rng.up_to(3) == 0).min(corpora.len() - 1);
         let corpus = &mut corpora[focus];
-        match walk(corpus, goals, *checks_invariants, &mut self.rng, &mut self.progress.steps) {
+        let is_resting =
+            self.last_lead.is_some_and(|run| self.progress.runs < run + 2 * u64::from(Self::LEAD_RUNS));
+        let mut ending =
+            walk(corpus, goals, *checks_invariants && !is_resting, &mut self.rng, &mut self.progress.steps);
+        if let Some(rng) = &mut self.recovery_rng
+            && *checks_invariants
+            && walks.is_multiple_of(WALKS_PER_RECOVERY)
+            && Self::checks_progress(root.setup())
+        {
+            ending = recover_repeatedly(ending, goals, rng, &mut self.progress.steps);
+        }
+        match ending {
             Ending { world, path, violation: Some(Violation::Invariant(invariant)) } => {
                 let successors = Corpus::new(world, path.clone(), corpus.slot);
-                let runs_left = Self::FOLLOW_UP_RUNS;
+                let runs_left = if self.needs_property { Self::LEAD_RUNS } else { Self::FOLLOW_UP_RUNS };
+                self.last_lead = Some(self.progress.runs);
                 self.suspect = Some(Suspect { target: index, path, invariant, successors, runs_left });
             }
             Ending { path, violation: Some(violation), .. } => self.report(index, &path, violation),
@@ -273,9 +323,34 @@ impl RandomSearch {
 
     fn report(&mut self, target: usize, path: &Path, violation: Violation) {
         let root = self.targets[target].root.clone();
-        let events = shrink(&root, &path.events(&root), &violation);
+        let events = path.events(&root);
+        let events = if violation == Violation::NoProgress {
+            shrink_stall(&root, &events)
+        } else {
+            shrink(&root, &events, &violation)
+        };
         self.found = Some(Counterexample { root, events, violation });
     }
+}
+
+/// Lets a run recover from its faults several times. Each recovery extends the log, so the later ones reach states that no
+/// short walk does, such as a server that returns after a reconfiguration.
+fn recover_repeatedly(mut ending: Ending, goals: &[Goal], rng: &mut SeededRng, steps: &mut u64) -> Ending {
+    for _ in 0..RECOVERIES {
+        let Ending { world, path, violation: None } = ending else { return ending };
+        let mut recovery = Recovery::new(world, path);
+        recovery.inject_last_faults(rng);
+        let faults = recovery.path.share();
+        let has_stalled = recovery.stalls();
+        let Recovery { world, path, .. } = recovery;
+        *steps += (path.len() - faults.len()) as u64;
+        ending = match goals.iter().find(|goal| goal.is_reached(&world)) {
+            Some(goal) => Ending { world, path, violation: Some(Violation::Goal(goal.clone())) },
+            None if has_stalled => Ending { world, path: faults, violation: Some(Violation::NoProgress) },
+            None => walk(&mut Corpus::new(world, path, None), goals, true, rng, steps),
+        };
+    }
+    ending
 }
 
 /// Runs one walk from a saved state, saving new states along the way.

@@ -6,11 +6,13 @@
 
 use super::path::{Move, Path};
 use super::workload::Workload;
-use crate::protocol::{Act, MessageKind, NodeId, Value};
+use crate::protocol::{Act, MessageKind, NodeId, Role, Value};
 use crate::sim::{Event, MsgId, Packet, SeededRng, Step, World};
+use std::rc::Rc;
 
 /// The maximum number of crashed nodes. Crashing more rarely leads to new states.
 const DOWN_MAX: u32 = 3;
+const ECHO_RATE: u32 = 150;
 
 pub(super) struct Walk<'a> {
     workload: &'a dyn Workload,
@@ -19,6 +21,13 @@ pub(super) struct Walk<'a> {
     delays: Delays,
     /// The deliveries and local steps that are not slow.
     prompt: Vec<Event>,
+    /// The rate of echoes, per thousand deliveries. In an echo, a node gets the same message again, usually after a reboot.
+    /// A student's code often treats repetitions specially, and independent faults would rarely test that.
+    echo_rate: u32,
+    /// The message that the last step delivered.
+    delivered: Option<Rc<Packet>>,
+    /// The remaining moves of an echo, last first.
+    echo: Vec<Move>,
 }
 
 /// An event other than a prompt delivery or a follow-up step.
@@ -83,7 +92,16 @@ impl Disturbance {
 impl<'a> Walk<'a> {
     pub fn new(world: &World, workload: &'a dyn Workload, rng: &mut SeededRng) -> Self {
         let rates = Disturbance::ALL.map(|it| rng.pick(it.rates()).copied().unwrap_or(0));
-        let mut walk = Walk { workload, rates, delays: Delays::draw(world, rng), prompt: Vec::new() };
+        let has_echoes = world.setup().script().is_some() && rng.up_to(3) == 0;
+        let mut walk = Walk {
+            workload,
+            rates,
+            delays: Delays::draw(world, rng),
+            prompt: Vec::new(),
+            echo_rate: if has_echoes { ECHO_RATE } else { 0 },
+            delivered: None,
+            echo: Vec::new(),
+        };
         for packet in world.in_flight() {
             walk.add_message(packet);
         }
@@ -96,6 +114,18 @@ impl<'a> Walk<'a> {
     /// Returns the next move, or `None` if repeated attempts find no possible one.
     pub fn next(&mut self, world: &World, path: &Path, rng: &mut SeededRng) -> Option<Move> {
         const ATTEMPTS: usize = 20;
+        if let Some(packet) =
+            self.delivered.take().filter(|_| self.echo_rate > 0 && rng.up_to(999) < self.echo_rate)
+        {
+            let reboot = [Event::Restart(packet.to), Event::Crash(packet.to)];
+            self.echo.push(Move::Redelivery(packet));
+            if rng.up_to(2) > 0 {
+                self.echo.extend(reboot.map(|event| Move::Event(event, None)));
+            }
+        }
+        if let Some(step) = self.echo.pop() {
+            return Some(step);
+        }
         for _ in 0..ATTEMPTS {
             let mut roll = rng.up_to(999);
             let drawn = Disturbance::ALL.into_iter().zip(self.rates).find_map(|(disturbance, rate)| {
@@ -121,6 +151,8 @@ impl<'a> Walk<'a> {
 
     /// Adds the deliveries and local steps that a step has enabled.
     pub fn update(&mut self, world: &World, step: &Step) {
+        self.delivered =
+            step.consumed.clone().filter(|packet| step.notice.is_none() && packet.copy_of.is_none());
         for packet in &step.sent {
             self.add_message(packet);
         }
@@ -182,7 +214,12 @@ impl<'a> Walk<'a> {
                 let commands = self.workload.commands(world);
                 let command = Value::new(rng.pick(&commands)?);
                 let recipients = nodes().filter(|&node| world.node(node).takes_requests());
-                recipients.map(|node| Event::Request(node, command.clone())).collect()
+                // A client's command is a new request even if its text is not, whereas a server may get a retry.
+                let request = |node| match world.setup().role(node) {
+                    Role::Client => world.new_request(node, command.as_str()),
+                    _ => Event::Request(node, command.clone()),
+                };
+                recipients.map(request).collect()
             }
             Disturbance::Straggler if self.delays.slow_nodes != 0 && rng.up_to(3) == 0 => {
                 acts(|act| !act.starts_proposal()).collect()

@@ -2,7 +2,7 @@
 
 use crate::check::properties::invariants::Invariant;
 use crate::check::{Property, properties};
-use crate::protocol::{Member, NodeId, Role, Setup, Value};
+use crate::protocol::{Member, NodeId, NodeSet, Role, Setup, Value};
 use crate::sim::{Event, Step, World};
 
 pub(crate) trait Workload {
@@ -20,6 +20,16 @@ pub(crate) trait Workload {
     /// Returns the properties that the protocol claims under its assumptions.
     fn properties(&self, setup: &Setup) -> Vec<Property> {
         properties(setup).to_vec()
+    }
+
+    /// Whether the protocol promises to serve requests from this state on, if these nodes run and no more faults occur.
+    fn promises_progress(&self, _world: &World, _running: NodeSet) -> bool {
+        false
+    }
+
+    /// Whether that promise includes executing every chosen command without a further request.
+    fn catches_up_when_idle(&self) -> bool {
+        false
     }
 
     /// Whether the protocol assumes that a silent node has crashed.

@@ -1,6 +1,6 @@
 //! Tracks the progress made by the explored runs. A search in which nothing is chosen passes vacuously.
 
-use crate::check::checks;
+use crate::check::{Bounds, Goal, Lack, checks, lack};
 use crate::protocol::{FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
 use crate::sim::{Ledger, World};
 use serde::{Deserialize, Serialize};
@@ -43,6 +43,23 @@ impl Coverage {
     pub fn is_adequate(&self) -> bool {
         (self.milestone.is_none() || self.slots > 0)
             && (!self.can_change_leader || self.slots_with_leader_change.is_some())
+    }
+
+    /// A complete search for violations shows nothing if no run reached a result. Returns the key of the bound that is
+    /// then in the way.
+    #[doc(hidden)]
+    pub fn bound_to_raise(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<&'static str> {
+        let is_vacuous = self.milestone.is_some() && self.slots == 0 && goals.iter().all(Goal::is_safety);
+        is_vacuous.then(|| match lack(root) {
+            Some((Lack::Voters(_) | Lack::Proposers, _))
+                if u32::from(bounds.restarts) < root.down().len() =>
+            {
+                "restarts"
+            }
+            Some((Lack::Links(_), _)) if bounds.partitions == 0 => "partitions",
+            _ if bounds.proposals == 0 || root.timers().is_empty() => "proposals",
+            _ => "timers",
+        })
     }
 
     /// Records a state, given the nodes that were leader on the path to it.

@@ -127,7 +127,9 @@ impl Goal {
         match self {
             Goal::Breaks(property) => judge(*property, world).is_violated(),
             Goal::Chosen(None) => world.ledger().all_chosen().next().is_some(),
-            Goal::Chosen(Some(value)) => world.ledger().all_chosen().any(|proposal| proposal.value == *value),
+            Goal::Chosen(Some(value)) => {
+                world.ledger().all_chosen().any(|proposal| proposal.value.as_str() == value.as_str())
+            }
             Goal::Stuck | Goal::Livelock(_) => false,
         }
     }

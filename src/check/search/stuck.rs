@@ -11,8 +11,9 @@ use super::goal::Goal;
 use super::interner::{Cause, Interner, Kind};
 use super::outcome::Limit;
 use super::visited::VisitedSet;
-use crate::check::{checks, lack};
-use crate::protocol::{Act, MessageKind, Node};
+use crate::check::checks;
+use crate::check::properties::standstill::{lack_for_new_ballot, reached_voters};
+use crate::protocol::{Act, MessageKind, Node, saturating_u32};
 use crate::sim::{Event, SeededRng, World};
 
 const ATTEMPTS: u32 = 30;
@@ -103,11 +104,11 @@ impl StuckCheck {
             return Ok(true);
         }
         let copies_max = if checks(world.setup()).backlog.counts_copies() { world.setup().size() } else { 1 };
-        let mut continuation =
-            Continuation { interner, start: code, round_max: round_max(&world), copies_max };
+        let mut continuation = Continuation { interner, start: code, round_max: u32::MAX, copies_max };
         if (0..ATTEMPTS + HASTY_ATTEMPTS).any(|number| self.attempt(&mut continuation, number)) {
             return Ok(false);
         }
+        continuation.round_max = round_max(&world);
         Ok(!continuation.search(bytes_used)?)
     }
 
@@ -235,12 +236,18 @@ fn round_max(world: &World) -> u32 {
     let nodes = || world.setup().nodes();
     let mut executors = nodes().filter(|&id| world.node(id).executed().is_some()).peekable();
     let has_no_executor = executors.peek().is_some() && executors.all(|id| world.is_down(id));
-    if lack(world).is_none() && !has_no_executor {
+    if lack_for_new_ballot(world).is_none() && !has_no_executor {
         return u32::MAX;
     }
-    nodes()
-        .filter_map(|id| world.node(id).last_ballot(id).or(world.node(id).promised()))
-        .map(|it| it.round)
-        .max()
-        .unwrap_or(0)
+    // A leader that can get nothing chosen can still spread what it knows, so each node gets one more ballot.
+    let promise_quorum = world.setup().quorums().map_or(u32::MAX, |quorums| quorums.promise);
+    let can_be_elected = |id| !world.is_down(id) && reached_voters(world, id).len() >= promise_quorum;
+    let can_spread = has_laggard(world) && world.setup().proposers().any(can_be_elected);
+    let further = if can_spread { saturating_u32(world.setup().size()) } else { 0 };
+    further
+        + nodes()
+            .filter_map(|id| world.node(id).last_ballot(id).or(world.node(id).promised()))
+            .map(|it| it.round)
+            .max()
+            .unwrap_or(0)
 }

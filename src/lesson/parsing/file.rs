@@ -4,6 +4,8 @@ use super::markdown::{Findings, Piece};
 use super::structure::Fence;
 use super::{ask, comments, front, lint, markdown, task};
 use crate::lesson::playing::run;
+#[cfg(feature = "full")]
+use crate::lesson::script::earlier::{is_election_claim, readings as earlier_readings};
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
@@ -58,6 +60,12 @@ pub(crate) fn could_be_repaired(text: &str) -> bool {
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
 }
 
+#[cfg(not(feature = "full"))]
+fn earlier_readings(_: &Lesson) -> Vec<(Lesson, Vec<LessonError>)> {
+    Vec::new()
+}
+
+/// Parses a lesson. If it holds only as an earlier release played it, it is read that way, with a warning.
 fn read_stored(
     slug: &str,
     source: &str,
@@ -71,9 +79,26 @@ fn read_stored(
     };
     let current = read(slug, source, catalogue, cluster, warnings);
     let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
-    let released = released.filter(|_| !current.as_ref().is_ok_and(holds));
+    let mut readings = current.as_ref().map(earlier_readings).unwrap_or_default();
+    if released.is_none() && readings.is_empty() {
+        return current;
+    }
+    match current.as_ref().map(|lesson| (lesson, run_stored(lesson))) {
+        Ok((_, Ok(_))) => return current,
+        #[cfg(feature = "full")]
+        Ok((lesson, Err(failure))) if is_election_claim(lesson, &failure) => return current,
+        _ => {}
+    }
     let released = released.and_then(|setup| read(slug, source, catalogue, |_| setup, &mut Vec::new()).ok());
-    let Some(lesson) = released.filter(holds) else { return current };
+    if let Some(lesson) = released {
+        let both = earlier_readings(&lesson);
+        readings.push((lesson, Vec::new()));
+        readings.extend(both);
+    }
+    let Some((lesson, remarks)) = readings.into_iter().find(|(lesson, _)| holds(lesson)) else {
+        return current;
+    };
+    warnings.extend(remarks);
     for erratum in lesson.setup.errata() {
         let ((key, option), bug) = (erratum.setting(), erratum.label());
         let args = [("bug", bug.into()), ("setting", format!("{key}: {option}").into())];

@@ -83,6 +83,17 @@ pub(super) fn parse(
     Ok(task)
 }
 
+impl Task {
+    /// Parses a task that has only a goal and restrictions.
+    pub(crate) fn bare(notation: &Notation<'_>, goal: &str, forbidden: &str) -> Result<Task, LessonError> {
+        Ok(Task {
+            goal: draft::facts(notation, Span::within(goal, 0..goal.len()))?,
+            restrictions: restrictions(notation, Span::within(forbidden, 0..forbidden.len()))?,
+            ..Task::default()
+        })
+    }
+}
+
 /// Parses a list such as `crash, drop, prepare P1`.
 fn restrictions(notation: &Notation<'_>, list: Span<'_>) -> Result<Restrictions, LessonError> {
     let mut bans = Vec::new();

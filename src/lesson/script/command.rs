@@ -34,6 +34,10 @@ pub enum Command {
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
     #[cfg(feature = "full")]
     Wipe(NodeId),
+    /// Repeats a node's latest request with this text. A request in [`Command::Happen`] is a new one.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Retry(NodeId, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
     #[cfg(feature = "full")]
     Together,
@@ -181,6 +185,10 @@ impl Command {
     /// Resolves a command that has exactly one event.
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
+            #[cfg(feature = "full")]
+            Command::Happen(Event::Request(node, value)) => Ok(world.new_request(*node, value.as_str())),
+            #[cfg(feature = "full")]
+            Command::Retry(node, value) => Ok(world.retried_request(*node, value.as_str())),
             Command::Happen(event) => Ok(event.clone()),
             #[cfg(feature = "full")]
             Command::Reboot(node) => Ok(Event::Restart(*node)),
@@ -198,21 +206,20 @@ impl Command {
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }
             Command::Act(node, about, value) => {
-                let value_of = |act| world.node(*node).act_value(world.setup(), *node, act);
+                let value_of = |act| request_name(world, *node, act);
                 // A leader of textbook Multi-Paxos also "proposes" the commands that it adopts.
                 let adopts = *about == About::Propose && world.setup().textbook().is_some();
                 let is_meant =
                     |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
                 let acts: Vec<Act> = world.acts(*node).into_iter().filter(is_meant).collect();
-                match acts.iter().find(|act| value_of(**act).as_ref() == Some(value)) {
+                match acts.iter().find(|act| value_of(**act).as_deref() == Some(value.as_str())) {
                     Some(act) => Ok(Event::Act(*node, *act)),
                     None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),
                     None if acts.is_empty() => {
                         Err(say(about.unmet(), &[("node", notation.setup.name(*node).into())]))
                     }
                     None => {
-                        let values: Vec<String> =
-                            acts.into_iter().filter_map(value_of).map(|it| it.to_string()).collect();
+                        let values: Vec<String> = acts.into_iter().filter_map(value_of).collect();
                         Err(say(
                             "lesson-no-such-step",
                             &[
@@ -233,6 +240,20 @@ impl Command {
             },
         }
     }
+}
+
+/// Names the request of a local step. Of several with the same text, the later ones get an ordinal.
+pub(super) fn request_name(world: &World, node: NodeId, act: Act) -> Option<String> {
+    let text_of = |act| Some(world.node(node).act_value(world.setup(), node, act)?.to_string());
+    let text = text_of(act)?;
+    let is_alike = |other: &Act| {
+        std::mem::discriminant(other) == std::mem::discriminant(&act)
+            && text_of(*other).as_ref() == Some(&text)
+    };
+    Some(match world.acts(node).into_iter().filter(is_alike).position(|other| other == act) {
+        None | Some(0) => text,
+        Some(earlier) => format!("{} {text}", pattern::format_ordinal(earlier + 1)),
+    })
 }
 
 /// Lists the messages in flight in script syntax.

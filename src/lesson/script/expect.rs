@@ -4,6 +4,10 @@
 mod claim;
 #[cfg(feature = "full")]
 mod continuation;
+#[cfg(feature = "full")]
+pub(in crate::lesson) mod refutation;
+#[cfg(feature = "full")]
+mod takeovers;
 
 #[cfg(feature = "full")]
 pub use claim::Claim;
@@ -109,7 +113,7 @@ impl Expectation {
 
     /// Whether the expectation holds.
     pub(in crate::lesson) fn holds(&self, evidence: &Evidence<'_>) -> bool {
-        self.check(evidence).is_ok()
+        self.applies_to(evidence.notation.setup) && evidence.mismatch(self).is_none()
     }
 
     /// Whether the checker can neither confirm nor refute the expectation.
@@ -140,6 +144,8 @@ impl Expectation {
                 .slots
                 .page(*slot)
                 .is_some_and(|page| page.chosen.iter().any(|it| is_unlisted(values, it))),
+            #[cfg(feature = "full")]
+            Wish::Claim(Claim::Messages(count)) => world.costs().messages > *count,
             Wish::Property(property, true) => {
                 property.is_permanent() && judge(*property, world).is_violated()
             }

@@ -10,3 +10,5 @@ pub(super) mod predicate;
 pub(super) mod record;
 pub(super) mod synonyms;
 pub(super) mod syntax;
+#[cfg(feature = "full")]
+pub(super) mod earlier;

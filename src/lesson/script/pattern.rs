@@ -76,7 +76,8 @@ impl Pattern {
         message.kind() == self.kind
             && self.number.is_none_or(|number| message.ballot().is_some_and(|ballot| number.matches(ballot)))
             && (self.index.is_none() || self.index == message.slot())
-            && (self.request.is_none() || self.request.as_ref() == value)
+            && (self.request.is_none()
+                || self.request.as_ref().map(Value::as_str) == value.map(Value::as_str))
     }
 
     /// The pattern's content as a normalized label.

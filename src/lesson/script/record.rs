@@ -123,6 +123,10 @@ impl Recorder<'_> {
     fn script_line(&self, world: &World, event: &Event) -> Option<String> {
         let name = |node: NodeId| self.notation.setup.name(node);
         let line = match event {
+            #[cfg(feature = "full")]
+            Event::Request(node, value) if *event != world.new_request(*node, value.as_str()) => {
+                format!("{} retries {value}", name(*node))
+            }
             Event::Request(node, value) => format!("{} wants {value}", name(*node)),
             // Scripts cannot name round 0, so the line asks for the node's next ballot.
             Event::Act(node, Act::Prepare { round: 0 }) => format!("{} prepares", name(*node)),
@@ -153,7 +157,7 @@ impl Recorder<'_> {
 
     fn action_text(&self, world: &World, node: NodeId, act: Act) -> Option<String> {
         let about = |verb: &str| {
-            let value = world.node(node).act_value(world.setup(), node, act)?;
+            let value = super::command::request_name(world, node, act)?;
             Some(format!("{verb} {value}"))
         };
         let sends = |kind: MessageKind| Some(format!("sends {}", in_english(|| self.notation.kind(kind))));

@@ -65,6 +65,15 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
     if let Some(command) = fault(verb).filter(|_| object.text.is_empty()) {
         return pattern::node(notation, name).map(command);
     }
+    #[cfg(feature = "full")]
+    if verb == "retries" && notation.setup.numbers_requests() && !object.text.is_empty() {
+        let node = pattern::node(notation, name)?;
+        return Ok(match notation.setup {
+            // Its client would give any request a new number.
+            crate::protocol::Setup::Pmmc(_) => Command::Happen(Event::Fire(node, Timer::Retry)),
+            _ => Command::Retry(node, Value::new(object.text)),
+        });
+    }
     if !["prepares", "sends", "wants", "asks"].contains(&verb) && About::named(verb).is_none() {
         return Err(text.quoting_error("lesson-unknown-line"));
     }

@@ -6,7 +6,7 @@ use crate::protocol::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Seq
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
-    /// The request's text, which identifies it uniquely.
+    /// The command, which identifies the request: it has a sequence number or a unique name.
     pub value: Value,
     /// The client to reply to; `None` if the user gave the request directly to a server.
     pub client: Option<NodeId>,

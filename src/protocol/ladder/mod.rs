@@ -194,9 +194,9 @@ impl Config {
         self.takeover == Takeover::Prepare
     }
 
-    /// Whether this command fills a gap and has no effect.
+    /// Whether this command fills a gap and has no effect. A client's `no-op` is a request like any other.
     fn is_no_op(&self, command: &Value) -> bool {
-        (self.fills_gaps || self.is_textbook()) && command.as_str() == NO_OP
+        (self.fills_gaps || self.is_textbook()) && command.as_str() == NO_OP && command.request_id().is_none()
     }
 
     pub(crate) fn fills_gaps(&self) -> bool {

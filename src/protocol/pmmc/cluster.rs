@@ -158,7 +158,7 @@ impl Cluster for Config {
     }
 
     fn is_filler(&self, command: &Value) -> bool {
-        command.as_str() == Command::NOTHING
+        command.as_str() == Command::NOTHING && command.request_id().is_none()
     }
 
     /// The quorums of the first configuration. All configurations have the same size and share no acceptor.

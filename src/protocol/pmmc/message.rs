@@ -28,7 +28,7 @@ impl Command {
 
     /// Whether the command is a no-op.
     pub(super) fn is_nothing(&self) -> bool {
-        self.value.as_str() == Self::NOTHING
+        self.value.as_str() == Self::NOTHING && self.value.request_id().is_none()
     }
 
     pub(crate) const NOTHING: &str = "no-op";

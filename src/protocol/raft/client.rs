@@ -1,4 +1,5 @@
-//! Clients, and how servers handle their commands (§8). A command's text serves as its serial number.
+//! Clients, and how servers handle their commands (§8). Commands are equal only if they are the same request,
+//! because each has a sequence number or a unique name.
 
 use super::{Context, Entry, Message, Out, Rule, Server, State};
 use crate::protocol::{NodeId, Observation, Timer, Value};

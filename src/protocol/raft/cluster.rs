@@ -1,5 +1,6 @@
 //! Raft's clusters and their settings, including the deliberate bugs.
 
+use crate::protocol::errata::Erratum;
 use crate::protocol::settings::option;
 use crate::protocol::{
     Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, Set, SettingError,
@@ -54,6 +55,7 @@ pub struct Config {
     pub(crate) batch: u8,
     has_equal_timeouts: bool,
     bugs: Set<Bug>,
+    remembers_start: bool,
 }
 
 impl Config {
@@ -89,7 +91,16 @@ impl Config {
 impl Default for Config {
     fn default() -> Self {
         let (has_equal_timeouts, bugs) = Default::default();
-        Config { servers: 3, clients: 1, requests: 3, begins_led: false, batch: 20, has_equal_timeouts, bugs }
+        Config {
+            servers: 3,
+            clients: 1,
+            requests: 3,
+            begins_led: false,
+            batch: 20,
+            has_equal_timeouts,
+            bugs,
+            remembers_start: false,
+        }
     }
 }
 
@@ -167,13 +178,17 @@ impl Cluster for Config {
             ("timeouts", TIMEOUTS[usize::from(self.has_equal_timeouts)].to_owned()),
             ("batch", self.batch.to_string()),
         ];
-        let bugs = self.rules().into_iter().filter(|(key, value)| value != self.options(key)[0]);
+        let bugs = self
+            .rules()
+            .into_iter()
+            .filter(|(key, value)| self.options(key).first() != Some(&value.as_str()));
         settings.into_iter().chain(bugs).collect()
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
         let chosen = |bugs: &[Bug]| bugs.iter().position(|&bug| self.has(bug)).map_or(0, |at| at + 1);
-        RULES.map(|(key, options, bugs)| (key, options[chosen(bugs)].to_owned())).into()
+        let rules = RULES.map(|(key, options, bugs)| (key, options[chosen(bugs)].to_owned()));
+        rules.into_iter().chain(Erratum::RememberedStart.rule(self.remembers_start)).collect()
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -184,6 +199,7 @@ impl Cluster for Config {
             "servers" => self.servers = within(1..=SERVERS.len())?,
             "clients" => self.clients = within(0..=CLIENTS.len())?,
             "requests" => self.requests = value.parse::<u16>().map_err(|_| SettingError::Bad)?.into(),
+            "wiped" => self.remembers_start = Erratum::RememberedStart.parse(value)?,
             "batch" => self.batch = within(1..=99)?,
             "begins" => self.begins_led = option(&BEGINS, value)? == 1,
             "timeouts" => self.has_equal_timeouts = option(&TIMEOUTS, value)? == 1,

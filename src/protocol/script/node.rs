@@ -4,8 +4,8 @@ use super::call::{Call, Effect, Input, Reaction, State, fingerprint};
 use super::message::Payload;
 use super::{Config, Data, Message, Rule, ScriptError};
 use crate::protocol::{
-    self, Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, NodeId, Observation, Phase, Proposal,
-    Role, Value, synod,
+    self, Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, MessageKind, NodeId, Observation, Phase,
+    Proposal, ProtocolMessage, Role, Value, synod,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -132,9 +132,14 @@ impl Node {
         };
         let reactions = inputs.map(|input| self.react(config, input?));
         let reactions = reactions.each_ref().map(Option::as_deref);
+        // Remarks about earlier ballots, such as a warning to the previous leader, would multiply the classes.
+        let is_remark = |effect: &Effect| matches!(effect, Effect::Send(_, message) if message.kind() == MessageKind::Reject);
+        let essential = |reaction: &Reaction| {
+            reaction.effects.iter().filter(|it| !is_remark(it)).fold(0, |key, it| fingerprint(&(key, it)))
+        };
         (
-            fingerprint(&reactions.map(|it| it.map(|it| &it.effects))),
-            fingerprint(&reactions.map(|it| it.map(|it| &it.state))),
+            fingerprint(&reactions.map(|it| it.map(essential))),
+            fingerprint(&reactions.map(|it| it.map(|it| (&it.state, &it.effects)))),
         )
     }
 

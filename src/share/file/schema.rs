@@ -230,6 +230,11 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
     if let Some(id) = event.node() {
         json["node"] = node(id);
     }
+    if let Event::Request(_, value) = event
+        && let Some(number) = value.sequence_number()
+    {
+        json["sequence"] = json!(number);
+    }
     let (key, value) = match event {
         Event::Request(_, value) => ("value", json!(value.as_str())),
         Event::Act(_, Act::Prepare { round }) => ("number", json!(round)),
@@ -303,7 +308,7 @@ pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
     Ok(match json.get("event").and_then(Json::as_str).unwrap_or_default() {
         "request" => {
             let value = member(json, "value", |value| short_text(value, Value::LENGTH_MAX))?;
-            Event::Request(node()?, Value::new(&value))
+            Event::Request(node()?, Value::issued_by(node()?, optional(json, "sequence", as_number)?, &value))
         }
         "prepare" => Event::Act(node()?, Act::Prepare { round: member(json, "number", as_number)? }),
         "send-accept" => Event::Act(node()?, Act::SendAccept),

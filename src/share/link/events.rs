@@ -23,6 +23,8 @@ mod kind {
     pub const WIPE: u64 = 12;
     /// A partition in which some clients belong to a group.
     pub const PARTITION_WITH_CLIENTS: u64 = 13;
+    /// A request with a sequence number.
+    pub const NUMBERED_REQUEST: u64 = 14;
     /// The width of a kind code, in bits.
     pub const WIDTH: u32 = 5;
 }
@@ -64,6 +66,7 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     match event {
         Event::Deliver(_) => bits.bit(true),
         Event::Act(..) => bits.bits(1, 2),
+        Event::Request(_, value) if value.request_id().is_some() => kind(kind::NUMBERED_REQUEST),
         Event::Request(..) => kind(kind::REQUEST),
         Event::Drop(_) => kind(kind::DROP),
         Event::Duplicate(_) => kind(kind::DUPLICATE),
@@ -90,6 +93,9 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     match event {
         Event::Request(id, value) => {
             node(bits, *id);
+            if let Some(number) = value.sequence_number() {
+                bits.number(number.into(), 1);
+            }
             bits.text(value.as_str());
         }
         Event::Act(id, step) => {
@@ -174,6 +180,11 @@ pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Even
     }
     Ok(match bits.bits(kind::WIDTH)? {
         kind::REQUEST => Event::Request(read_node(bits, world)?, Value::new(&bits.text(Value::LENGTH_MAX)?)),
+        kind::NUMBERED_REQUEST => {
+            let client = read_node(bits, world)?;
+            let number = u32::try_from(bits.number(1)?).map_err(|_| LinkError::Damaged)?;
+            Event::Request(client, Value::issued_by(client, Some(number), &bits.text(Value::LENGTH_MAX)?))
+        }
         kind::DROP => Event::Drop(read_message(bits, world)?),
         kind::DUPLICATE => Event::Duplicate(read_message(bits, world)?),
         kind::HOLD => Event::Hold(read_message(bits, world)?),

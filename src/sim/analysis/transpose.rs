@@ -82,9 +82,15 @@ pub(crate) fn translate_event(
     let node = |id: NodeId| target.setup().node_named(source.setup().name(id));
     let link = |link: &Link| Some(Link::new(node(link.low)?, node(link.high)?));
     Some(match event {
-        Event::Request(id, value) => Event::Request(node(*id)?, value.clone()),
+        Event::Request(id, value) => {
+            let number = value.sequence_number().filter(|_| target.setup().numbers_requests());
+            Event::Request(node(*id)?, Value::issued_by(node(*id)?, number, value.as_str()))
+        }
         Event::Act(id, act) => {
-            let request_value = source.node(*id).act_value(source.setup(), *id, *act);
+            let request_value = source.node(*id).act_value(source.setup(), *id, *act).and_then(|value| {
+                let Some((client, number)) = value.request_id() else { return Some(value) };
+                Some(Value::issued_by(node(client)?, Some(number), value.as_str()))
+            });
             Event::Act(node(*id)?, same_act(target, node(*id)?, *act, request_value.as_ref())?)
         }
         Event::Deliver(id)

@@ -68,6 +68,11 @@ impl TermBook {
         self.committed.get(index).map(|(entry, _)| entry)
     }
 
+    /// The highest index that any server has ever applied.
+    pub fn last_applied(&self) -> Index {
+        self.applied.highest()
+    }
+
     fn elect(&mut self, id: NodeId, server: &Server) {
         let term = server.current_term;
         if let Some(&(_, other)) = self.leaders.keys().find(|it| it.0 == term && it.1 != id) {

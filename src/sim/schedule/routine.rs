@@ -65,7 +65,7 @@ fn first_act(world: &World, is_wanted: impl Fn(Act) -> bool) -> Option<Event> {
     nodes.find_map(|node| Some(Event::Act(node, world.acts(node).into_iter().find(|&act| is_wanted(act))?)))
 }
 
-fn is_client_waiting(world: &World) -> bool {
+pub(crate) fn is_client_waiting(world: &World) -> bool {
     let clients = world
         .setup()
         .nodes()

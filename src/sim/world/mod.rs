@@ -10,6 +10,7 @@ pub(super) mod fingerprint;
 
 mod clock;
 mod parts;
+mod requests;
 
 pub use parts::Parts;
 
@@ -32,6 +33,8 @@ pub struct World {
     nodes: Vec<Rc<Node>>,
     down: NodeSet,
     wiped: NodeSet,
+    /// The requests that came with a sequence number.
+    numbered: Sequence,
     in_flight: Vec<Rc<Packet>>,
     timers: Vec<PendingTimer>,
     cuts: Set<Link>,
@@ -82,6 +85,7 @@ impl World {
             setup,
             down: NodeSet::default(),
             wiped: NodeSet::default(),
+            numbered: Sequence::default(),
             in_flight: Vec::new(),
             timers: Vec::new(),
             cuts: Set::default(),
@@ -111,8 +115,12 @@ impl World {
     /// overlooked a step.
     #[must_use]
     pub fn with_node_of(&self, node: NodeId, other: &World) -> World {
+        self.with_node(node, other.node(node).clone())
+    }
+
+    pub(crate) fn with_node(&self, id: NodeId, node: Node) -> World {
         let mut world = self.clone();
-        world.nodes[node.index()] = Rc::clone(&other.nodes[node.index()]);
+        world.nodes[id.index()] = Rc::new(node);
         world
     }
 
@@ -252,7 +260,12 @@ impl World {
         let mut step = Step::of(event.clone());
         let chosen_before = self.ledger.chosen.len();
         match event {
-            Event::Request(node, value) => self.run(*node, Input::Request(value.clone()), &mut step),
+            Event::Request(node, value) => {
+                if value.request_id().is_some() {
+                    self.numbered = self.numbered.then(value.clone());
+                }
+                self.run(*node, Input::Request(value.clone()), &mut step);
+            }
             Event::Act(node, act) => self.run(*node, Input::Act(*act), &mut step),
             Event::Fire(node, timer) => self.fire(*node, *timer, &mut step),
             Event::Crash(node) => self.crash(*node, &mut step),
@@ -340,7 +353,7 @@ impl World {
     fn wipe(&mut self, node: NodeId, step: &mut Step) {
         self.record_divergence();
         self.wiped.insert(node);
-        self.nodes[node.index()] = Rc::new(self.setup.start().swap_remove(node.index()));
+        self.nodes[node.index()] = Rc::new(self.setup.blank_node(node));
         // The node will restart after a crash, and not as at the start of the run, where it may be the leader.
         self.handle(node, Input::Crash, step);
         step.notice = Some(Notice::Wiped);

@@ -1,7 +1,7 @@
 //! Splits a `World` into parts and reassembles it, so that the model checker can share parts between states.
 
 use super::{Clock, Packet, PendingTimer, World};
-use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Set, Setup};
+use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Sequence, Set, Setup};
 use crate::sim::analysis::costs::CostBook;
 use crate::sim::schedule::turn::Turn;
 use crate::sim::{Divergence, Event, Ledger, MsgId, Step};
@@ -38,6 +38,7 @@ impl World {
             nodes,
             down,
             wiped,
+            numbered: Sequence::default(),
             in_flight,
             timers,
             cuts,

@@ -3,6 +3,7 @@
 use super::section::link;
 use crate::app::{Location, Navigation, Section};
 use crate::check::LogTable;
+use crate::check::typed_table::{Layout, without_label};
 use crate::protocol::synod::Config;
 use crate::scene::{ReachView, reach_view};
 use crate::share::{Run, write_link};
@@ -11,7 +12,8 @@ use crate::ui::components::common::words::{flag, localized};
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use wasm_bindgen::JsCast as _;
+use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 /// What the form asks about.
@@ -35,15 +37,15 @@ impl TableKind {
         match self {
             Self::Votes => reach_view(&cells.join(" ")),
             Self::Logs => reach_view(&cells.join(" / ")),
-            // The last separator keeps a single log with spaces in one piece.
+            // A final semicolon keeps a single log with spaces in one piece.
             #[cfg(feature = "full")]
-            Self::Terms => crate::scene::raft_reach_view(&(cells.join(";") + ";")),
+            Self::Terms => crate::scene::raft_reach_view(&(cells.join(" / ") + ";")),
         }
     }
 
     /// Returns the page that answers the question for these typed fields.
     fn section(self, typed: &[String]) -> Section {
-        let typed = typed.iter().map(|it| it.trim());
+        let typed = typed.iter().map(|it| without_label(it.trim_matches(' ')));
         match self {
             Self::Votes => Section::Reach(typed.map(cell).collect()),
             Self::Logs => Section::Logs(typed.map(LogTable::normalized_row).collect()),
@@ -52,6 +54,19 @@ impl TableKind {
                 Section::RaftLogs(typed.map(|it| if it.is_empty() { "-" } else { it }.to_owned()).collect())
             }
         }
+    }
+
+    /// Returns the fields for a pasted text, if that is a whole table.
+    fn pasted(self, text: &str) -> Option<Vec<String>> {
+        let rows: Vec<String> = match (self, Layout::of(text)) {
+            (_, Ok(Layout::Rows(rows))) => rows.iter().map(|cells| cells.join(" ")).collect(),
+            (Self::Votes, Ok(Layout::List(cells))) if text.contains([':', '(']) => cells,
+            #[cfg(feature = "full")]
+            (Self::Terms, Ok(Layout::List(cells))) if cells.iter().any(|log| log.len() > 2) => cells,
+            // The browser would run the lines together.
+            _ => text.trim().lines().map(str::to_owned).collect(),
+        };
+        (2..=2 * Config::ACCEPTORS_MAX).contains(&rows.len()).then_some(rows)
     }
 
     /// Returns the key of the introduction, an example, the most nodes and the problem sheet.
@@ -115,6 +130,10 @@ fn verdict(view: &ReachView) -> Html {
     html! {
         <>
             <div role="alert"><h2>{ localized(if view.run.is_some() { "reach-yes" } else { "reach-no" }) }</h2></div>
+            <table class="plain-table as-read">
+                <caption>{ localized("table-as-read") }</caption>
+                <tbody>for (name, cells) in &view.table { <tr><th scope="row">{ name }</th>for cell in cells { <td>{ cell }</td> }</tr> }</tbody>
+            </table>
             for sentence in &view.explanation { <p>{ sentence }</p> }
             if let Some(run) = &view.run {
                 <p><a class="button solid" href={write_link(&Run::of_line(run, Terms::Standard, None)).ok()}>{ localized("reach-continue") }</a></p>
@@ -155,13 +174,20 @@ fn VoteForm(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
         cells.resize(count, String::new());
         html! { <button type="button" class="line small" {disabled} onclick={move |_| draft.set(cells.clone())}>{ localized(label) }</button> }
     };
+    let setter = draft.setter();
+    let onpaste = move |event: Event| {
+        if let Some(rows) = clipboard_text(&event).and_then(|text| kind.pasted(&text)) {
+            event.prevent_default();
+            setter.set(rows);
+        }
+    };
     let asked = kind.section(&draft);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         dispatch.dispatch(Navigation::Go(Location::Section(asked.clone())));
     };
     html! {
-        <form {onsubmit}>
+        <form {onsubmit} {onpaste}>
             <div class="votes" data-logs={flag(has_logs)}>{ for draft.iter().enumerate().map(field) }</div>
             <p class="actions">
                 <button type="submit" class="solid">{ localized("reach-ask") }</button>
@@ -169,6 +195,10 @@ fn VoteForm(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
             </p>
         </form>
     }
+}
+
+fn clipboard_text(paste: &Event) -> Option<String> {
+    paste.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()
 }
 
 /// Normalizes a typed field into a cell. Both `(3, x)` and `3 x` become `3:x`.

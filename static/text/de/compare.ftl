@@ -42,14 +42,15 @@ compare-refused = { $node } verliert: { $count ->
         [one] { $nodes } hat ein aktuelleres Log und verweigert die Stimme.
        *[other] { $nodes } haben aktuellere Logs und verweigern die Stimme.
     }
+compare-wins = { $node } gewinnt.
     .paxos = { $node } gewinnt. Jeder Server darf führen, denn die Promises bringen ihm die fehlenden Befehle.
-compare-no-majority = { $node } verliert, weil es keine Mehrheit erreicht.
-    .paxos = { $node } verliert aus demselben Grund.
+compare-no-majority = { $node } verliert, weil er keine Mehrheit erreicht.
+    .paxos = { $node } verliert, weil er keine Mehrheit erreicht.
 compare-still-leads = { $node } kennt keinen späteren Term, bleibt also Leader und startet keine Wahl.
-    .paxos = { $node } kennt keinen höheren Ballot und bleibt ebenfalls Leader.
+    .paxos = { $node } kennt keinen höheren Ballot und bleibt Leader.
 compare-only-paxos = { $node } führt nicht.
-    .paxos = { $node } führt.
-compare-only-raft = { $node } führt.
+    .paxos = { $node } hält sich für den Leader.
+compare-only-raft = { $node } hält sich für den Leader.
     .paxos = { $node } führt nicht.
 compare-request-paxos = { $node } führt nicht und nimmt den Befehl deshalb nicht an.
     .paxos = { $node } führt und schlägt den Befehl vor.
@@ -72,3 +73,11 @@ compare-outcome-paxos = An Index { $slot } ist bisher nichts committet.
     .paxos = { $chosen } ist in Slot { $slot } gewählt.
 compare-outcome-raft = { $committed } ist an Index { $slot } committet.
     .paxos = In Slot { $slot } ist bisher nichts gewählt.
+compare-leads-minority = { $node } kennt keinen späteren Term und bleibt Leader. Er erreicht aber keine Mehrheit und kann keinen neuen Befehl committen.
+    .paxos = { $node } kennt keinen höheren Ballot und bleibt Leader. Er erreicht aber keine Mehrheit und kann keinen neuen Befehl wählen lassen.
+compare-unaware = { $node } ist in Term { $term } und führt nicht mehr. Jede Antwort trägt den Term des Absenders.
+    .paxos = { $node } hält sich noch für den Leader. Server mit höherem Ballot ignorieren seine Nachrichten, ohne zu antworten.
+compare-holds = { $node } hat { $value } an Index { $slot }.
+    .paxos = { $node } hat { $value } in Slot { $slot }.
+compare-holds-nothing = { $node } hat nichts an Index { $slot }.
+    .paxos = { $node } hat nichts in Slot { $slot }.

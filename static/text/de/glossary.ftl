@@ -218,7 +218,7 @@ term-split-brain = Split Brain
     .helwer = –
     .krishnamurthy = –
     .meling = –
-meaning-split-brain = Beide Seiten einer Netzpartition entscheiden unabhängig voneinander, sodass ihre Zustände auseinanderlaufen. Quoren verhindern das: Zwei Knoten können sich beide für den Leader halten, aber nur einer kann einen neuen Wert wählen lassen.
+meaning-split-brain = Beide Seiten einer Netzpartition entscheiden unabhängig voneinander, sodass ihre Zustände auseinanderlaufen. Quoren verhindern das: Zwei Knoten können sich beide für den Leader halten, aber keine verschiedenen Werte für einen Slot wählen lassen.
 forms-split-brain = split brain, split-brain
 
 term-reconfiguration = Rekonfiguration

@@ -232,7 +232,7 @@ lesson-nested-possible = „possible“ und „impossible“ lassen sich nicht s
 lesson-is-possible = eine Fortsetzung, die dorthin führt
 lesson-is-impossible = dass keine Fortsetzung dorthin führt
 lesson-no-continuation = keine solche Fortsetzung in { $runs } zufälligen Läufen
-lesson-impossible-undecided = keine Fortsetzung, doch beweisen lässt sich nur „impossible: chosen = WERT“ in Paxos für einen einzelnen Wert mit sicheren Regeln
+lesson-impossible-undecided = keine Fortsetzung, aber auch keinen Beweis, dass es keine gibt. Beweisen lässt sich „impossible“ für gewählte Werte und für „state = leader, currentTerm = TERM“ eines Raft-Servers
 lesson-task-no-goal = Dieser „task“-Block hat keine Zeile „goal:“ und wird deshalb als Code gezeigt
 lesson-task-parts = Eine Aufgabe braucht einen Text, eine Zeile „hint:“ und eine Erklärung nach „=“
 lesson-task-fail = Eine Zeile „fail:“ ist ein Satz, gefolgt von ihren Fakten in geschweiften Klammern
@@ -274,3 +274,6 @@ lesson-html = { $tag ->
         [details] Dieses <details> wird offen gezeigt, weil es einen run-, ask-, task-, figure- oder notes-Block enthält. Setz den Block davor oder dahinter
        *[other] Das HTML-Tag <{ $tag }> und sein Inhalt werden als Text gezeigt. Nutze Markdown oder verbirg es in einem Kommentar
     }
+lesson-given-leaders-stay = Diese Lektion stimmt nur, wenn ein früherer Leader nach „given“ im Amt bleibt, und wird so abgespielt. Ergänze „state = leader“ in der Zeile dieses Servers oder prüfe die Antworten
+lesson-same-text-retries = Diese Lektion stimmt nur, wenn Anfragen mit gleichem Text dieselbe Anfrage sind, und wird so abgespielt. „wants“ stellt eine neue Anfrage; schreibe „retries“ für eine Wiederholung
+lesson-given-no-leader = { $node } kann mit diesen Logs keine Wahl gewinnen.

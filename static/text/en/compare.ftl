@@ -42,14 +42,15 @@ compare-refused = { $node } loses: { $count ->
         [one] { $nodes } has a more up-to-date log, and refuses its vote.
        *[other] { $nodes } have more up-to-date logs, and refuse their votes.
     }
+compare-wins = { $node } wins.
     .paxos = { $node } wins. Any server may lead, because the promises bring it the commands that it lacks.
 compare-no-majority = { $node } loses, because it reaches no majority.
-    .paxos = { $node } loses for the same reason.
+    .paxos = { $node } loses, because it reaches no majority.
 compare-still-leads = { $node } has heard of no later term, so it remains a leader and starts no election.
-    .paxos = { $node } has heard of no higher ballot, so it remains a leader too.
+    .paxos = { $node } has heard of no higher ballot, so it remains a leader.
 compare-only-paxos = { $node } does not lead.
-    .paxos = { $node } leads.
-compare-only-raft = { $node } leads.
+    .paxos = { $node } considers itself the leader.
+compare-only-raft = { $node } considers itself the leader.
     .paxos = { $node } does not lead.
 compare-request-paxos = { $node } does not lead, so it does not take the command.
     .paxos = { $node } leads, and proposes the command.
@@ -72,3 +73,11 @@ compare-outcome-paxos = Nothing is committed at index { $slot } so far.
     .paxos = { $chosen } is chosen in slot { $slot }.
 compare-outcome-raft = { $committed } is committed at index { $slot }.
     .paxos = Nothing is chosen in slot { $slot } so far.
+compare-leads-minority = { $node } has heard of no later term, so it remains a leader. But it reaches no majority, and can commit no new command.
+    .paxos = { $node } has heard of no higher ballot, so it remains a leader. But it reaches no majority, and can get no new command chosen.
+compare-unaware = { $node } is in term { $term } and no longer leads. Every reply carries the sender’s term.
+    .paxos = { $node } still considers itself the leader. Servers with a higher ballot ignore its messages without a reply.
+compare-holds = { $node } has { $value } at index { $slot }.
+    .paxos = { $node } has { $value } in slot { $slot }.
+compare-holds-nothing = { $node } has nothing at index { $slot }.
+    .paxos = { $node } has nothing in slot { $slot }.

@@ -220,7 +220,7 @@ term-split-brain = split brain
     .helwer = –
     .krishnamurthy = –
     .meling = –
-meaning-split-brain = Both sides of a network partition make decisions independently, so their states diverge. Quorums prevent this: two nodes may both believe that they lead, but only one of them can get a new value chosen.
+meaning-split-brain = Both sides of a network partition make decisions independently, so their states diverge. Quorums prevent this: two nodes may both believe that they lead, but they cannot get different values chosen for one slot.
 forms-split-brain = split brain, split-brain
 
 term-reconfiguration = reconfiguration

@@ -81,3 +81,10 @@ problems-raft-title = Raft problem sheet
 problems-terms = Sheet { $seed }. Each table shows the terms of the entries in the logs of a Raft cluster. A leader appends no no-op, and later terms may have passed. Can these logs occur? Give a run, or a reason. If they can, say who can win the next election and which entries are safe.
 lesson-bad-terms = Expected "SERVER: log = TERMS", as in "S1: log = 1 1 2; S2: log = 1", but found "{ $text }"
 lesson-needs-batch = a leader must send only part of its log. Add "batch: 1" to the front matter
+table-as-read = The table as read
+table-ambiguous = This can be read in two ways. Write either "{ $first }" or "{ $second }"
+table-labels = The labels do not match the logs. Label every server once, without skipping a number, as in "S1: … S2: - S3: …"
+table-one-log = This is only one server's log. Add the others, with - for an empty log
+terms-log-or-servers = This may be one log or { $count } servers. Write "{ $log }" for one log, or "{ $logs }" for { $count } servers
+table-column = Cannot read the column "{ $name }". Give each server a row with its name, and then only its votes or entries
+table-spacing = The spacing of "{ $row }" suggests an empty slot. Write - for it, or remove the spaces

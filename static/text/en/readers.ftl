@@ -231,7 +231,7 @@ lesson-nested-possible = "possible" and "impossible" cannot be nested
 lesson-is-possible = a continuation that leads there
 lesson-is-impossible = that no continuation leads there
 lesson-no-continuation = no such continuation in { $runs } random runs
-lesson-impossible-undecided = no continuation, but only "impossible: chosen = VALUE" in single-decree Paxos with safe rules can be proved
+lesson-impossible-undecided = no continuation, but also no proof that there is none. "impossible" can be proved for chosen values, and for a Raft server's "state = leader, currentTerm = TERM"
 lesson-task-no-goal = This "task" block has no "goal:" line, so it is shown as code
 lesson-task-parts = A task needs a text, a "hint:" line and an explanation after "="
 lesson-task-fail = A "fail:" line is a sentence followed by its facts in braces
@@ -273,3 +273,6 @@ lesson-html = { $tag ->
         [details] This <details> is shown openly, because it contains a run, ask, task, figure or notes block. Move that block out of it
        *[other] The HTML tag <{ $tag }> and its content are shown as text. Use Markdown instead, or hide it in a comment
     }
+lesson-given-leaders-stay = This lesson holds only if a former leader stays in office after "given", so it is played that way. Add "state = leader" to that server's line, or check the lesson's answers
+lesson-same-text-retries = This lesson holds only if requests with the same text are one request, so it is played that way. "wants" makes a new request; write "retries" for a retry
+lesson-given-no-leader = { $node } cannot win an election with these logs.

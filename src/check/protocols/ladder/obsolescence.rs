@@ -2,14 +2,16 @@
 
 use crate::check::Bounds;
 use crate::check::search::partial_order::Obsolescence;
-use crate::protocol;
 use crate::protocol::ladder::{Config, Message, Node, Takeover};
+use crate::protocol::{self, MessageKind};
 use crate::sim::{Packet, World};
 
 impl Obsolescence for Config {
     fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, _: &World, _: &Bounds) -> bool {
         if packet.message.commit_index().is_some() {
-            return packet.message.ballot() < receiver.promised();
+            // A server that has missed a reconfiguration learns of it from any heartbeat, even an outranked one.
+            let may_inform = self.new_servers() > 0 && packet.message.kind() == MessageKind::Heartbeat;
+            return packet.message.ballot() < receiver.promised() && !may_inform;
         }
         let (protocol::Message::Ladder(message), protocol::Node::Ladder(Node::Server(server))) =
             (&packet.message, receiver)

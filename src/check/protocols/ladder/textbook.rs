@@ -101,17 +101,16 @@ pub(super) fn preset(config: &Config) -> Preset {
     }
 }
 
-/// Returns the clusters of the random search: five servers with and without clients, and five that change members.
+/// Returns the clusters of the random search: five servers, an even number with clients, and five that change members.
 pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
-    let operations = if config.is_set("reads", "local") { "Put k new; Get k; Put k newer" } else { "" };
-    let operations = [("operations", operations)];
-    let base = config.with(if config.has_operations() { &[] } else { &operations });
-    let cluster = |(clients, new_servers): (&str, &str)| {
-        let size = [("servers", "5"), ("new-servers", new_servers)];
+    let operations = [("operations", "Put k new; Get k; Put k newer")];
+    let cluster = |(servers, clients, new_servers): (&str, &str, &str)| {
+        let base = config.with(if config.has_operations() || clients == "0" { &[] } else { &operations });
+        let size = [("servers", servers), ("new-servers", new_servers)];
         let sized = base.with(if config.can_resize() { &size } else { &[] });
         Setup::Ladder(sized.with(&[("clients", clients), ("requests", "2")]))
     };
-    let mut clusters = [("0", "0"), ("2", "0"), ("0", "2")].map(cluster).to_vec();
+    let mut clusters = [("5", "0", "0"), ("4", "2", "0"), ("5", "0", "2")].map(cluster).to_vec();
     clusters.truncate(if config.can_resize() { 3 } else { 2 });
     clusters
 }

@@ -34,7 +34,9 @@ pub(crate) fn witness(
 
 /// Returns the key of a setting that the search over logs does not support.
 pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
-    let is_bug = |(key, value): &(&str, String)| *key != "no-ops" && config.options(key)[0] != value;
+    let is_bug = |(key, value): &(&str, String)| {
+        *key != "no-ops" && config.options(key).first().is_some_and(|usual| usual != value)
+    };
     let settings = [
         ("new-servers", config.new_servers() > 0),
         ("takeover", config.quorums().is_none()),

@@ -3,8 +3,8 @@
 use crate::check::Invariant;
 use crate::check::random::workload::{VALUES, Workload};
 use crate::protocol::ladder::textbook::RECONFIGURE;
-use crate::protocol::ladder::{Config, Executes, Rung, Takeover};
-use crate::protocol::{Cluster, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup};
+use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
+use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup};
 use crate::sim::{Packet, Step, World};
 use std::rc::Rc;
 
@@ -44,8 +44,40 @@ impl Workload for Config {
         [(4, 0), (5, 0), (5, 2)].map(cluster).into()
     }
 
-    fn commands(&self, _: &World) -> Vec<&'static str> {
-        VALUES.into_iter().chain((self.new_servers() > 0).then_some(RECONFIGURE)).collect()
+    fn commands(&self, world: &World) -> Vec<&'static str> {
+        /// More concurrent calls make the linearizability check slow.
+        const CALLS_MAX: usize = 6;
+        let mut commands = match self.has_operations() {
+            false => VALUES.to_vec(),
+            true if world.ledger().calls.len() < CALLS_MAX => vec!["Get k", "Append k x", NO_OP],
+            true => Vec::new(),
+        };
+        if self.new_servers() > 0 {
+            commands.extend([RECONFIGURE; 2]);
+        }
+        commands
+    }
+
+    /// The deck's rungs promise nothing, because a server cannot ask for a slot that it has missed.
+    ///
+    /// The old members may leave once a running server has executed their last slot.
+    fn promises_progress(&self, world: &World, running: NodeSet) -> bool {
+        let quorum = self.promise_quorum().max(self.accept_quorum());
+        let has_quorum = |members: NodeSet| members.intersection(running).len() >= quorum;
+        let has_moved_on = |me: NodeId| {
+            world
+                .node(me)
+                .server()
+                .is_some_and(|it| it.members(Context { config: self, me }) != self.first_members())
+        };
+        self.is_textbook()
+            && !world.has_lost_disk()
+            && has_quorum(self.second_members())
+            && (has_quorum(self.first_members()) || running.iter().any(has_moved_on))
+    }
+
+    fn catches_up_when_idle(&self) -> bool {
+        true
     }
 
     /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.

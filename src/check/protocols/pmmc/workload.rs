@@ -4,7 +4,7 @@ use crate::check::Invariant;
 use crate::check::random::workload::{VALUES, Workload};
 use crate::protocol::pmmc::{Command, Config, Node, Replica, Rule};
 use crate::protocol::store::Application;
-use crate::protocol::{self, Cluster, Setup};
+use crate::protocol::{self, Cluster, NodeSet, Role, Setup};
 use crate::sim::{Event, Step, World};
 
 /// The maximum number of calls in a run. More concurrent calls make the linearizability check slow.
@@ -34,6 +34,18 @@ impl Workload for Config {
             Application::Store => vec!["Append k1 x", "Put k1 y", "Get k1", "Reconfigure 2"],
             Application::Bank => vec!["Deposit $50", "Withdraw $120", "Reconfigure 2"],
         }
+    }
+
+    fn promises_progress(&self, world: &World, running: NodeSet) -> bool {
+        let has_running = |role| world.setup().with_role(role).any(|node| running.contains(node));
+        let has_quorum = self
+            .quorums()
+            .is_some_and(|it| it.voters.intersection(running).len() >= it.promise.max(it.accept));
+        self.configurations == 1
+            && !world.has_lost_disk()
+            && has_quorum
+            && has_running(Role::Leader)
+            && has_running(Role::Replica)
     }
 
     fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {

@@ -1,15 +1,16 @@
 //! The work that Raft owes.
 
+use super::outlook::commit_ceiling;
 use super::servers;
 use crate::check::lack;
-use crate::check::protocols::{Backlog, running};
+use crate::check::protocols::Backlog;
 use crate::protocol::raft::{Config, Server};
 use crate::protocol::{Link, Node, NodeId, saturating_u32};
-use crate::sim::World;
+use crate::sim::{World, is_client_waiting};
 
 impl Backlog for Config {
-    /// A client is owed an answer. A command without a client is owed only while its leader is current, because a new
-    /// leader may drop it, or keep it uncommitted until the next command.
+    /// A client is owed an answer, and a server every entry that has been applied anywhere. Any other command is owed only
+    /// while its leader is current, because a new leader may drop it, or keep it uncommitted until the next command.
     fn is_outstanding(&self, world: &World) -> bool {
         let up = || servers(world).filter(|(id, _)| !world.is_down(*id));
         let has_work = |(id, leader): (NodeId, &Server)| {
@@ -20,8 +21,16 @@ impl Backlog for Config {
                 && up().all(|(_, other)| other.current_term <= leader.current_term)
                 && (saturating_u32(reached.count()) >= self.majority() || lack(world).is_some())
         };
-        running(world).any(|node| matches!(node, Node::Raft(it) if it.awaited().is_some()))
+        let applied = world.ledger().slots.terms.last_applied();
+        is_client_waiting(world)
             || up().any(has_work)
+            || up().any(|(_, server)| server.last_applied < applied)
+    }
+
+    /// A new leader appends no no-op, so elections alone commit nothing (§8).
+    fn is_blocked(&self, world: &World) -> bool {
+        let mut up = servers(world).filter(|(id, _)| !world.is_down(*id));
+        !is_client_waiting(world) && up.all(|(id, server)| commit_ceiling(world, id) <= server.last_applied)
     }
 
     fn completed(&self, node: &Node) -> u32 {

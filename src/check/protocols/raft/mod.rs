@@ -2,6 +2,7 @@
 
 mod backlog;
 mod experiments;
+pub(crate) mod outlook;
 pub(crate) mod properties;
 pub(crate) mod reach;
 mod workload;

@@ -1,25 +1,42 @@
 //! Raft's clusters and commands for the searches, and what the random search tells apart.
 
 use super::{server, servers};
+use crate::check::Invariant;
 use crate::check::random::workload::{VALUES, Workload};
 use crate::protocol::raft::{Config, State};
-use crate::protocol::{NodeId, Setup, Value};
-use crate::sim::{World, fingerprint_of};
+use crate::protocol::{MessageKind, NodeId, NodeSet, Set, Setup, Value};
+use crate::sim::{Step, World, fingerprint_of};
 
 const COMMANDS: [&str; Config::SERVERS_MAX] = ["x", "y", "z", "u", "v", "w", "t"];
 
 impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
-        let cluster = |(clients, batch)| {
+        let cluster = |(servers, clients, batch)| {
             let mut config = self.clone();
-            (config.servers, config.clients, config.requests, config.batch) = (5, clients, 2, batch);
+            (config.servers, config.clients, config.requests, config.batch) = (servers, clients, 2, batch);
             Setup::Raft(config)
         };
-        [(0, self.batch), (2, 1)].map(cluster).into()
+        // Only an even number of servers tells a half from a majority.
+        [(5, 0, self.batch), (4, 2, 1)].map(cluster).into()
     }
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         VALUES.into()
+    }
+
+    fn promises_progress(&self, world: &World, running: NodeSet) -> bool {
+        !world.has_lost_disk() && running.intersection(self.server_ids().collect()).len() >= self.majority()
+    }
+
+    /// Checks that a server has applied each request in its log once, and answers only those that it has applied.
+    fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {
+        let server = server(world.node(step.place()?))?;
+        let logged = server.log.entries_from(1).take(server.last_applied as usize);
+        let requests: Set<&Value> = logged.map(|entry| &entry.command).collect();
+        let replies = step.sent.iter().map(|it| &it.message).filter(|it| it.kind() == MessageKind::Reply);
+        let is_exact = requests.len() == server.applied.len() as usize
+            && replies.filter_map(|reply| reply.request()).all(|request| requests.contains(&request));
+        (!is_exact).then_some(Invariant::ExactlyOnce)
     }
 
     fn direct_requests(&self, _: &Setup) -> Vec<(NodeId, Value)> {

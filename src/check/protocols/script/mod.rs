@@ -5,12 +5,12 @@ mod ballots;
 use super::{Backlog, Checks, HasPreset, Milestone, NeededQuorum, NoLivelock};
 use crate::check::experiments::Experiments;
 use crate::check::random::workload::Workload;
-use crate::check::{Preset, Property};
-use crate::protocol::script::Config;
-use crate::protocol::{Act, Node, Setup};
-use crate::sim::{Event, World};
+use crate::check::{Invariant, Preset, Property};
+use crate::protocol::script::{Config, Rule};
+use crate::protocol::{Act, Node, Proposal, Setup};
+use crate::sim::{Event, Step, World};
 
-/// Only outcomes are checked. A safe program need not keep the invariants of the usual proof.
+/// Only outcomes decide a verdict. A safe program need not keep the lemmas of the usual proof, so they only guide the search.
 const PROPERTIES: [Property; 4] =
     [Property::Agreement, Property::Validity, Property::LearnedIsChosen, Property::CodeRuns];
 
@@ -50,6 +50,35 @@ impl Workload for Config {
 
     fn commands(&self, _: &World) -> Vec<&'static str> {
         Vec::new()
+    }
+
+    /// Checks the lemmas of the usual proof against the messages that a step sends.
+    fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {
+        step.rules.iter().find_map(|(id, rule)| {
+            let votes = world.ledger().acceptances.iter().filter(|(_, voters)| voters.contains(*id));
+            let last_vote_below =
+                |round| votes.map(|(vote, _)| vote).filter(|it| it.ballot.round < round).max();
+            match rule.script()? {
+                Rule::Accept { proposal } => {
+                    let mut issued = world.ledger().issued.proposals.iter();
+                    let has_twin = issued
+                        .any(|it| it.ballot.round == proposal.ballot.round && it.value != proposal.value);
+                    has_twin.then_some(Invariant::OneValuePerBallot)
+                }
+                Rule::Promise { n } => last_vote_below(n.round).map(|_| Invariant::PromiseReportsVote),
+                // A repeated promise may report a vote in its own ballot.
+                Rule::Report { n, vote } if vote.ballot.round < n.round => {
+                    let is_last =
+                        |last: &Proposal| last.ballot.round == vote.ballot.round && last.value == vote.value;
+                    (!last_vote_below(n.round).is_some_and(is_last)).then_some(Invariant::PromiseReportsVote)
+                }
+                Rule::Accepted { proposal } => {
+                    let promised = world.node(*id).promised()?;
+                    (proposal.ballot.round < promised.round).then_some(Invariant::NoVoteBelowPromise)
+                }
+                _ => None,
+            }
+        })
     }
 
     fn admits(&self, _: &World, event: &Event) -> bool {

@@ -1,6 +1,6 @@
 //! Expectations about one slot, one ballot, the messages sent or the continuations of a run.
 
-use super::{Evidence, Expectation, Wish, continuation};
+use super::{Evidence, Expectation, Wish, continuation, refutation};
 use crate::check::choosable;
 use crate::lesson::LessonError;
 use crate::lesson::script::names::{means_none, normalized};
@@ -157,9 +157,14 @@ fn possible_voters(world: &World, number: Number) -> NodeSet {
     cast.flat_map(|(_, nodes)| nodes.iter()).chain(unbound).collect()
 }
 
+/// Decides whether the facts can come to hold, where that needs no search.
+fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
+    can_be_chosen(world, facts).or_else(|| refutation::is_impossible(world, facts).then_some(false))
+}
+
 /// Decides whether one value can still be chosen, where the protocol allows an exact answer. A value that nobody wants,
 /// has proposed or is configured with cannot.
-fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
+fn can_be_chosen(world: &World, facts: &[Expectation]) -> Option<bool> {
     let ([Expectation { wish: Wish::Chosen(values), .. }], Setup::Synod(config)) = (facts, &**world.setup())
     else {
         return None;

@@ -1,28 +1,38 @@
 //! A seeded search for a continuation of a run in which some expectations hold. It can find one, but cannot rule one out.
 
-use super::{Evidence, Expectation};
-use crate::protocol::{Act, NodeId};
-use crate::sim::{Event, MsgId, SeededRng, World};
+use super::{Evidence, Expectation, Wish, refutation, takeovers};
+use crate::protocol::{Act, NodeId, Setup};
+use crate::sim::{Event, MsgId, SeededRng, Step, World};
 
 /// The number of random continuations.
 pub(super) const WALKS: u32 = 400;
 /// The maximum length of each.
 const STEPS_MAX: usize = 80;
 
-/// Whether the facts hold now, or after some deliveries, local steps, timeouts, restarts and healed links.
+/// Whether the facts hold now, or after some deliveries, local steps, timeouts, restarts and healed links. In Raft
+/// and textbook Multi-Paxos, a leader may also reboot or get new commands.
 pub(super) fn exists(start: &Evidence<'_>, facts: &[Expectation]) -> bool {
     let hold = |evidence: &Evidence<'_>| facts.iter().all(|fact| fact.holds(evidence));
+    // Comparing fields is slow, and only a step at their node changes them.
+    let may_change = |fact: &Expectation, step: &Step| !matches!(fact.wish, Wish::Fields(node, _) if step.place() != Some(node));
+    let is_goal = |world: &World, step: Step| {
+        facts.iter().any(|fact| may_change(fact, &step))
+            && hold(&Evidence { world, steps: &[step], notation: start.notation })
+    };
     let walk = |seed| {
         let mut rng = SeededRng::for_exercise(seed);
         let (mut world, slow) = (start.world.clone(), Slow::draw(start.world, &mut rng));
         (0..STEPS_MAX).any(|_| {
             let step = next_event(&world, &slow, &mut rng).and_then(|event| world.apply(&event).ok());
-            step.is_some_and(|step| {
-                hold(&Evidence { world: &world, steps: &[step], notation: start.notation })
-            })
+            step.is_some_and(|step| is_goal(&world, step))
         })
     };
-    hold(start) || (0..WALKS).any(walk)
+    let setup = &**start.world.setup();
+    let has_takeovers = matches!(setup, Setup::Raft(_)) || setup.textbook().is_some();
+    let term = refutation::expected_terms(facts).map(|(_, term)| term).max();
+    hold(start)
+        || (0..WALKS)
+            .any(|seed| walk(seed) || has_takeovers && takeovers::reach(start.world, seed, term, &is_goal))
 }
 
 /// The messages and the node that one walk delays. Most outcomes need a message to stay in flight for long.

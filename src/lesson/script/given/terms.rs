@@ -1,11 +1,11 @@
 //! Given Raft logs: their notation, and the run that leads to them.
 
 use super::{Failure, assignments, spend};
-use crate::check::raft_reach::{TermTable, witness};
+use crate::check::raft_reach::{TermTable, leave_in_office, witness};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
 use crate::protocol::raft::Config;
-use crate::protocol::{Cluster, FieldKey, Setup};
+use crate::protocol::{Cluster, FieldKey, NodeSet, Setup};
 use crate::sim::History;
 use crate::text::{Notation, Terms, say};
 
@@ -14,9 +14,11 @@ use crate::text::{Notation, Terms, say};
 pub(super) struct RaftLogs {
     config: Config,
     table: TermTable,
+    /// The servers that the lesson declares to be leaders.
+    leaders: NodeSet,
 }
 
-/// Parses lists such as `S1: log = 1 1 2; S2: log = none`.
+/// Parses lists such as `S1: log = 1 1 2, state = leader; S2: log = none`.
 pub(super) fn parse<'a>(
     notation: &Notation<'_>,
     config: &Config,
@@ -24,13 +26,22 @@ pub(super) fn parse<'a>(
     lists: impl IntoIterator<Item = Span<'a>>,
 ) -> Result<RaftLogs, LessonError> {
     // The commit rule does not affect the logs.
-    let changed =
-        config.rules().into_iter().find(|(key, value)| *key != "commit" && value != config.options(key)[0]);
+    let changed = config.rules().into_iter().find(|(key, value)| {
+        *key != "commit" && config.options(key).first().is_some_and(|usual| value != usual)
+    });
     if let Some(key) = changed.map(|(key, _)| key).or(config.begins_led.then_some("begins")) {
         return Err(place.error("lesson-given-setting", &[("key", key.into())]));
     }
     let mut logs = vec![Vec::new(); config.servers.into()];
+    let mut leaders = NodeSet::default();
     for (index, key, value) in assignments(notation, lists, "lesson-bad-terms")? {
+        if key == FieldKey::Phase && value.is("leader") {
+            leaders.insert(config.server_ids().nth(index).expect("the index is that of a server"));
+            continue;
+        }
+        if key == FieldKey::Phase && value.is("follower") {
+            continue;
+        }
         let terms = TermTable::parse_log(value.text).ok().filter(|_| key == FieldKey::Log);
         logs[index] = terms.ok_or_else(|| value.quoting_error("lesson-bad-terms"))?;
     }
@@ -38,7 +49,7 @@ pub(super) fn parse<'a>(
         let (key, facts) = error.reason();
         place.error("lesson-given-undecided", &[("why", notation.with_facts(key, &facts).into())])
     })?;
-    Ok(RaftLogs { config: config.clone(), table })
+    Ok(RaftLogs { config: config.clone(), table, leaders })
 }
 
 impl RaftLogs {
@@ -51,6 +62,10 @@ impl RaftLogs {
                 .map(|(key, facts)| notation.with_facts(key, &facts));
             Failure::Unreachable(reasons.collect::<Vec<_>>().join(" "))
         })?;
-        witness(&self.config, &plan).ok_or_else(|| Failure::Undecided(say("lesson-needs-batch", &[])))
+        let run =
+            witness(&self.config, &plan).ok_or_else(|| Failure::Undecided(say("lesson-needs-batch", &[])))?;
+        leave_in_office(run, &self.config, self.leaders).map_err(|server| {
+            Failure::Undecided(say("lesson-given-no-leader", &[("node", self.config.name(server).into())]))
+        })
     }
 }

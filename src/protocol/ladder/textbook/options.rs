@@ -1,6 +1,7 @@
 //! The settings of textbook Multi-Paxos, including its deliberate bugs.
 
 use super::KEY;
+use crate::protocol::errata::Erratum;
 use crate::protocol::ladder::{Config, Executes, Rung};
 use crate::protocol::settings::{is_majority, option};
 use crate::protocol::store::{self, Application, Operation, Store};
@@ -28,6 +29,9 @@ pub(in crate::protocol::ladder) struct Options {
     reads_locally: bool,
     /// Bug: an old server stops once it has executed the last slot of its configuration.
     pub retires_early: bool,
+    /// The errata that stored runs may need.
+    pub ignores_old_heartbeats: bool,
+    remembers_start: bool,
 }
 
 static DEFAULTS: Options = Options {
@@ -40,6 +44,8 @@ static DEFAULTS: Options = Options {
     executes_duplicates: false,
     reads_locally: false,
     retires_early: false,
+    ignores_old_heartbeats: false,
+    remembers_start: false,
 };
 
 /// A rule that can be switched off.
@@ -132,7 +138,15 @@ impl Config {
 
     pub(in crate::protocol::ladder) fn textbook_rules(&self) -> Vec<(&'static str, String)> {
         let rule = |&it: &Switch| (it.into(), it.options()[usize::from(self.is_off(it))].to_owned());
-        <Switch as strum::VariantArray>::VARIANTS.iter().map(rule).collect()
+        let errata = [
+            Erratum::IgnoredHeartbeats.rule(self.textbook().ignores_old_heartbeats),
+            Erratum::RememberedStart.rule(self.textbook().remembers_start),
+        ];
+        <Switch as strum::VariantArray>::VARIANTS
+            .iter()
+            .map(rule)
+            .chain(errata.into_iter().flatten())
+            .collect()
     }
 
     pub(in crate::protocol::ladder) fn textbook_options(key: &str) -> &'static [&'static str] {
@@ -151,7 +165,9 @@ impl Config {
             ("operations", options.operations.clone()),
         ];
         settings.extend(
-            self.textbook_rules().into_iter().filter(|(key, it)| it != Self::textbook_options(key)[0]),
+            self.textbook_rules()
+                .into_iter()
+                .filter(|(key, it)| Self::textbook_options(key).first() != Some(&it.as_str())),
         );
         settings
     }
@@ -171,6 +187,8 @@ impl Config {
             "new-servers" => {
                 options.new_servers = value.parse().ok().filter(|it| *it <= 4).ok_or(SettingError::Bad)?;
             }
+            "old-heartbeats" => options.ignores_old_heartbeats = Erratum::IgnoredHeartbeats.parse(value)?,
+            "wiped" => options.remembers_start = Erratum::RememberedStart.parse(value)?,
             "window" => options.window = number(WINDOW_MAX)?,
             "operations" if value.is_empty() || are_operations(value) => {
                 value.clone_into(&mut options.operations);

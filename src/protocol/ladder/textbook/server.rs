@@ -102,7 +102,7 @@ impl Server {
                 (*ballot, *commit)
             }
             Message::Heartbeat { ballot, commit } => {
-                self.on_heartbeat(*ballot, out);
+                self.on_heartbeat(ctx, *ballot, *commit, out);
                 (*ballot, *commit)
             }
             Message::Inquire(slots) => return self.on_inquiry(from, slots, out),

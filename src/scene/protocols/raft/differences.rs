@@ -1,6 +1,7 @@
 //! Where Raft and Multi-Paxos part after the same script. The topics follow Howard and Mortier, *Paxos vs Raft* (2020).
 
 use super::comparison::{names, server_name, servers};
+use crate::check::reached_voters;
 use crate::protocol::raft::Rule;
 use crate::protocol::{NodeId, NodeSet, Proposal, Value};
 use crate::sim::World;
@@ -42,8 +43,11 @@ pub(super) fn differences(sides: &[Side; 2], moves: &[Move]) -> Vec<Difference> 
     let [raft, paxos] = sides.each_ref().map(Side::world);
     let before = sides.each_ref().map(|side| side.before(moves.len().saturating_sub(1)));
     let of_move = match moves.last() {
-        Some(&Move::Lead(server)) => {
-            who_leads(sides, server).or_else(|| learning(before[1], raft, paxos, server))
+        Some(&Move::Lead(server)) if !raft.is_down(server) => {
+            match [0, 1].map(|side| Takeover::of(&sides[side], before[side], server)) {
+                [Takeover::Wins, Takeover::Wins] => learning(before[1], &sides[1], server),
+                takeovers => Some(who_leads(takeovers, server)),
+            }
         }
         Some(&Move::Request(server)) => request(before, server),
         _ => None,
@@ -51,7 +55,9 @@ pub(super) fn differences(sides: &[Side; 2], moves: &[Move]) -> Vec<Difference> 
     let (old_entry, gap) = (old_entry(raft, paxos), gap(paxos));
     let is_explained = old_entry.is_some() || gap.is_some();
     let outcome = outcome(raft, paxos).or_else(|| lag(raft, paxos).filter(|_| !is_explained));
-    [of_move, old_entry, gap, outcome].into_iter().flatten().collect()
+    let leaders = of_move.or_else(|| other_leader(raft, paxos));
+    let logs = outcome.or_else(|| other_entry(raft, paxos).filter(|_| !is_explained));
+    [leaders, old_entry, gap, logs].into_iter().flatten().collect()
 }
 
 /// Returns the command that is committed or chosen in a slot.
@@ -71,31 +77,96 @@ fn held(world: &World, server: NodeId, slot: u32) -> Option<Value> {
     world.node(server).log_entry(world.setup(), server, slot).map(|entry| entry.command)
 }
 
-fn who_leads(sides: &[Side; 2], server: NodeId) -> Option<Difference> {
-    let (raft, paxos) = (&sides[0], sides[1].world());
-    let is_about_log =
-        |rule| matches!(<&Rule>::try_from(rule), Ok(Rule::OlderLog { .. } | Rule::ShorterLog { .. }));
-    let rules = raft.last_steps().flat_map(|step| &step.rules);
-    let refusers: NodeSet = rules.filter(|(_, rule)| is_about_log(rule)).map(|(node, _)| *node).collect();
+/// What became of a server's attempt to take over.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Takeover {
+    Wins,
+    /// It already considered itself the leader.
+    NotNeeded {
+        has_majority: bool,
+    },
+    NoMajority,
+    /// These servers have more up-to-date logs.
+    Refused(NodeSet),
+}
+
+impl Takeover {
+    fn of(side: &Side, before: &World, server: NodeId) -> Self {
+        let world = side.world();
+        let has_majority = world.setup().chooses(reached_voters(world, server));
+        let is_about_log =
+            |rule| matches!(<&Rule>::try_from(rule), Ok(Rule::OlderLog { .. } | Rule::ShorterLog { .. }));
+        let rules = side.last_steps().flat_map(|step| &step.rules);
+        match world.node(server).leads() {
+            true if round(world, server) == round(before, server) => Takeover::NotNeeded { has_majority },
+            true => Takeover::Wins,
+            false if !has_majority => Takeover::NoMajority,
+            false => Takeover::Refused(
+                rules.filter(|(_, rule)| is_about_log(rule)).map(|(node, _)| *node).collect(),
+            ),
+        }
+    }
+
+    fn key(self) -> &'static str {
+        match self {
+            Takeover::Wins => "compare-wins",
+            Takeover::NotNeeded { has_majority: true } => "compare-still-leads",
+            Takeover::NotNeeded { has_majority: false } => "compare-leads-minority",
+            Takeover::NoMajority => "compare-no-majority",
+            Takeover::Refused(_) => "compare-refused",
+        }
+    }
+}
+
+/// A server's term or ballot.
+fn round(world: &World, server: NodeId) -> u32 {
+    world.node(server).promised().map_or(0, |ballot| ballot.round)
+}
+
+/// Each side's sentence follows from its own state.
+fn who_leads([raft, paxos]: [Takeover; 2], server: NodeId) -> Difference {
+    let refusers = if let Takeover::Refused(servers) = raft { servers } else { NodeSet::default() };
     let args = [
         ("node", server_name(server).into()),
         ("nodes", names(refusers.iter()).into()),
         ("count", refusers.len().into()),
     ];
-    match [raft.world(), paxos].map(|world| world.node(server).leads()) {
-        [false, true] if !refusers.is_empty() => {
-            Some(Difference::new(Topic::WhoLeads, "compare-refused", &args))
-        }
-        [false, true] => Some(Difference::new(Topic::WhoLeads, "compare-only-paxos", &args)),
-        [true, false] => Some(Difference::new(Topic::WhoLeads, "compare-only-raft", &args)),
-        [false, false] if !paxos.is_down(server) => {
-            Some(Difference::new(Topic::WhoLeads, "compare-no-majority", &args))
-        }
-        [true, true] if sides.iter().all(|side| side.last_steps().next().is_none()) => {
-            Some(Difference::new(Topic::WhoLeads, "compare-still-leads", &args))
-        }
-        _ => None,
-    }
+    let sentences = [say(raft.key(), &args), say(&format!("{}.paxos", paxos.key()), &args)];
+    Difference { topic: Topic::WhoLeads, sentences }
+}
+
+/// Finds a server that considers itself the leader on one side only.
+fn other_leader(raft: &World, paxos: &World) -> Option<Difference> {
+    let server = servers().find(|&id| raft.node(id).leads() != paxos.node(id).leads())?;
+    let is_ignored = reached_voters(paxos, server).iter().any(|id| round(paxos, id) > round(paxos, server));
+    let has_stepped_down =
+        raft.ledger().led.keys().any(|won| won.proposer == server && won.round < round(raft, server));
+    let key = match paxos.node(server).leads() {
+        true if is_ignored && has_stepped_down => "compare-unaware",
+        true => "compare-only-paxos",
+        false => "compare-only-raft",
+    };
+    Some(Difference::new(
+        Topic::WhoLeads,
+        key,
+        &[("node", server_name(server).into()), ("term", round(raft, server).into())],
+    ))
+}
+
+/// Finds a place at which a server's two logs hold different commands.
+fn other_entry(raft: &World, paxos: &World) -> Option<Difference> {
+    let mut places = slots(raft).chain(slots(paxos)).flat_map(|slot| servers().map(move |id| (id, slot)));
+    let (server, slot) = places.find(|&(id, slot)| held(raft, id, slot) != held(paxos, id, slot))?;
+    let sentences = [(raft, ""), (paxos, ".paxos")].map(|(world, attribute)| {
+        let command = held(world, server, slot);
+        let key = if command.is_some() { "compare-holds" } else { "compare-holds-nothing" };
+        let value = command.as_ref().map_or("", Value::as_str);
+        say(
+            &format!("{key}{attribute}"),
+            &[("node", server_name(server).into()), ("slot", slot.into()), ("value", value.into())],
+        )
+    });
+    Some(Difference { topic: Topic::Outcome, sentences })
 }
 
 fn request(before: [&World; 2], server: NodeId) -> Option<Difference> {
@@ -107,21 +178,26 @@ fn request(before: [&World; 2], server: NodeId) -> Option<Difference> {
     Some(Difference::new(Topic::WhoLeads, key, &[("node", server_name(server).into())]))
 }
 
-fn learning(paxos_before: &World, raft: &World, paxos: &World, server: NodeId) -> Option<Difference> {
+fn learning(paxos_before: &World, side: &Side, server: NodeId) -> Option<Difference> {
+    let paxos = side.world();
+    let received = || side.last_steps().filter_map(|step| step.consumed.as_deref());
     let is_new = |&(slot, ref command): &(u32, Value)| {
         held(paxos_before, server, slot).as_ref() != Some(command)
-            && servers().any(|id| held(paxos_before, id, slot).as_ref() == Some(command))
+            && received().any(|packet| {
+                packet.message.reported_slots().any(|reported| reported == slot)
+                    && held(paxos_before, packet.from, slot).as_ref() == Some(command)
+            })
     };
     let (slot, command) =
         slots(paxos).filter_map(|slot| Some((slot, held(paxos, server, slot)?))).find(is_new)?;
     let args =
         [("node", server_name(server).into()), ("slot", slot.into()), ("value", command.as_str().into())];
-    raft.node(server).leads().then(|| Difference::new(Topic::Learning, "compare-learned", &args))
+    Some(Difference::new(Topic::Learning, "compare-learned", &args))
 }
 
 /// Finds an entry that Raft's leader keeps uncommitted from an earlier term, and that Multi-Paxos has proposed again.
 fn old_entry(raft: &World, paxos: &World) -> Option<Difference> {
-    let term = |id| raft.node(id).promised().map_or(0, |it| it.round);
+    let term = |id| round(raft, id);
     let leader = raft.leaders().iter().max_by_key(|&id| term(id))?;
     slots(raft).find_map(|slot| {
         let entry = raft.node(leader).accepted_in(slot).filter(|it| it.ballot.round < term(leader))?;

@@ -5,6 +5,7 @@ use crate::check::raft_reach::{Reign, TermTable, TooHard, witness};
 use crate::protocol::raft::Config;
 use crate::protocol::{NodeId, Setup, saturating_u32};
 use crate::scene::ReachView;
+use crate::scene::log_reach::SERVERS;
 use crate::text::{Notation, Terms, say};
 use std::collections::BTreeMap;
 
@@ -16,12 +17,13 @@ pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {
     let notation = Notation { setup: &Setup::Raft(config.clone()), terms: Terms::Standard };
     let word = |(key, facts): (&str, Vec<_>)| notation.with_facts(key, &facts);
     let table = TermTable::parse(text).map_err(|error| word(error.reason()))?;
+    let rows = SERVERS.label(table.cells());
     let too_hard = |TooHard| say("terms-too-hard", &[("max", VoteTable::STATES_MAX.into())]);
     let plan = match table.plan(&mut { VoteTable::STATES_MAX }).map_err(too_hard)? {
         Ok(plan) => plan,
         Err(obstacle) => {
             let explanation = obstacle.reasons(&table).into_iter().map(word).collect();
-            return Ok(ReachView { run: None, explanation, quorums: Vec::new() });
+            return Ok(ReachView { run: None, explanation, quorums: Vec::new(), table: rows });
         }
     };
     config.servers = u8::try_from(table.logs.len()).expect("at most 7 servers");
@@ -42,6 +44,7 @@ pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {
         run: Some(run.expect("a plan can be played one entry at a time")),
         explanation,
         quorums: Vec::new(),
+        table: rows,
     })
 }
 

@@ -1,6 +1,7 @@
 //! Explains the answer to "Can this state happen?".
 
 use crate::check::logs::LogTarget;
+use crate::check::typed_table::{EMPTY, Layout, split_at_slashes, written};
 use crate::check::{Impossibility, LastVote, LogTable, Obstacle, ReachError, Reachability, VoteTable, reach};
 use crate::protocol::{Map, NodeId, Proposal};
 use crate::scene::log_reach::log_view;
@@ -16,11 +17,15 @@ pub struct ReachView {
     pub explanation: Vec<String>,
     /// For a reachable table, each majority and the value that a new proposer must send after its promises.
     pub quorums: Vec<(String, String)>,
+    /// The table as it was read: each node's name and cells.
+    #[doc(hidden)]
+    pub table: Vec<(String, Vec<String>)>,
 }
 
 /// Checks whether a vote table such as `1:x - 3:y` is reachable, or a table of logs such as `1:x 1:y / 1:x - / - 2:z`. The
 /// error is a message for the user.
 pub fn reach_view(text: &str) -> Result<ReachView, String> {
+    let text = &standard_form(text)?;
     let answer = if LogTable::is_meant(text) {
         LogTable::parse(text).and_then(|(table, renumbered)| Ok((log_view(&table)?, renumbered)))
     } else {
@@ -38,12 +43,39 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
     Ok(view)
 }
 
+/// Rewrites a table as a list of votes, or as logs with slashes between them.
+fn standard_form(text: &str) -> Result<String, String> {
+    let layout = Layout::of(text).map_err(|error| {
+        let (key, texts) = error.reason();
+        say(key, &texts.into_iter().map(|(name, text)| (name, text.into())).collect::<Vec<_>>())
+    })?;
+    let is_vote = |row: &Vec<String>| {
+        row.iter().skip(1).all(|cell| cell == EMPTY)
+            && !row.iter().any(|cell| cell.contains('{') || cell.contains(")("))
+    };
+    Ok(match layout {
+        Layout::List(cells) if text.trim_end().ends_with([',', ';']) && !cells.is_empty() => text.to_owned(),
+        Layout::List(cells) if cells.iter().any(|cell| cell.starts_with('{')) => cells.join(" / "),
+        Layout::List(cells) => cells.join(" "),
+        Layout::Rows(rows) if rows.iter().all(is_vote) && split_at_slashes(text).len() == 1 => {
+            rows.iter().map(|row| row.first().map_or(EMPTY, String::as_str)).collect::<Vec<_>>().join(" ")
+        }
+        Layout::Rows(rows) if rows.len() == 1 && !text.contains('{') => {
+            return Err(say("table-one-log", &[]));
+        }
+        Layout::Rows(rows) => written(&rows),
+    })
+}
+
 fn vote_view(table: &VoteTable) -> Result<ReachView, ReachError> {
+    let cell = |vote: &Option<LastVote>| vec![vote.as_ref().map_or(EMPTY.to_owned(), LastVote::to_string)];
+    let rows = ACCEPTORS.label(table.votes().iter().map(cell).collect());
     Ok(match reach(table)? {
         Reachability::Unreachable(obstacle) => ReachView {
             run: None,
             explanation: obstacle_text(ACCEPTORS, table, &obstacle),
             quorums: Vec::new(),
+            table: rows,
         },
         Reachability::Reachable(run) => {
             let quorums = table.quorums().into_iter().map(|(members, highest)| {
@@ -51,7 +83,12 @@ fn vote_view(table: &VoteTable) -> Result<ReachView, ReachError> {
                     highest.map_or_else(|| say("reach-any-value", &[]), |vote| vote.value.to_string());
                 (members.into_iter().map(|it| ACCEPTORS.of(it)).collect::<Vec<_>>().join(", "), value)
             });
-            ReachView { explanation: ballots(table, &run), run: Some(*run), quorums: quorums.collect() }
+            ReachView {
+                explanation: ballots(table, &run),
+                run: Some(*run),
+                quorums: quorums.collect(),
+                table: rows,
+            }
         }
     })
 }
@@ -63,6 +100,10 @@ pub(crate) struct Names(pub char);
 const ACCEPTORS: Names = Names('A');
 
 impl Names {
+    pub fn label(self, rows: Vec<Vec<String>>) -> Vec<(String, Vec<String>)> {
+        rows.into_iter().enumerate().map(|(index, cells)| (self.of(index), cells)).collect()
+    }
+
     pub fn of(self, index: usize) -> String {
         node_label(&format!("{}{}", self.0, index + 1))
     }

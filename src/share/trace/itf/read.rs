@@ -203,7 +203,11 @@ impl Explainer<'_> {
             let recipients = setup
                 .nodes()
                 .filter(|&node| world.node(node).takes_requests() && world.node(node).understands(&value));
-            events.extend(recipients.map(|node| Event::Request(node, value.clone())));
+            for node in recipients {
+                let new = world.new_request(node, value.as_str());
+                let unnumbered = Some(Event::Request(node, value.clone())).filter(|event| *event != new);
+                events.extend([new].into_iter().chain(unnumbered));
+            }
         }
         for round in hints.rounds {
             events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));

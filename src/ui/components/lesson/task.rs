@@ -1,7 +1,7 @@
 //! A lesson's task, and the student's score at the end of a lesson.
 
 use crate::app::{
-    AppState, CourseAction, LessonPage, Score, Section, TaskAction, TaskStatus, TaskView,
+    AppState, CourseAction, LessonPage, Playback, Score, Section, TaskAction, TaskStatus, TaskView,
     describe_restrictions, task_feedback,
 };
 use crate::lesson::Task;
@@ -69,6 +69,9 @@ fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: Tas
             { action("line small", "task-hint", TaskAction::Hint, is_open && hints < task.hints.len()) }
             { retry }
             { action("line small", "task-show", TaskAction::Show, status != TaskStatus::Showing) }
+            if matches!(status, TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach) {
+                { button("line small", localized("command-undo"), send(dispatch, Playback::Undo)) }
+            }
         </p>
     }
 }

@@ -134,7 +134,7 @@ pub fn Propose(props: &ProposeProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(input) = field.cast::<HtmlInputElement>() {
-                dispatch.dispatch(Simulation::Do(Event::Request(node, Value::new(input.value().trim()))));
+                dispatch.dispatch(Simulation::Submit(node, input.value().trim().to_owned()));
                 input.set_value("");
             }
         })

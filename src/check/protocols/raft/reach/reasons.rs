@@ -10,6 +10,10 @@ fn count(count: usize) -> Fact {
     Fact::Count(saturating_u32(count))
 }
 
+fn text(text: &str) -> Fact {
+    Fact::Value(Value::new(text))
+}
+
 fn log(terms: &[Term]) -> Fact {
     Fact::Value(Value::new(&TermTable::write_log(terms)))
 }
@@ -17,7 +21,19 @@ fn log(terms: &[Term]) -> Fact {
 impl TableError {
     pub fn reason(&self) -> Sentence {
         match self {
-            TableError::Log(text) => ("terms-bad-log", vec![("text", Fact::Value(Value::new(text)))]),
+            TableError::Log(log) => ("terms-bad-log", vec![("text", text(log))]),
+            TableError::Layout(error) => {
+                let (key, texts) = error.reason();
+                (key, texts.into_iter().map(|(name, it)| (name, text(it))).collect())
+            }
+            TableError::LogOrServers(cells) => (
+                "terms-log-or-servers",
+                vec![
+                    ("log", text(&format!("[{}]", cells.join(",")))),
+                    ("logs", text(&cells.join(" / "))),
+                    ("count", count(cells.len())),
+                ],
+            ),
             TableError::TooLarge => {
                 let (servers, length) = (count(TermTable::SERVERS_MAX), count(TermTable::LENGTH_MAX));
                 (

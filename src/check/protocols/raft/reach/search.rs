@@ -9,8 +9,11 @@
 
 use super::tree::{Prefix, Prefixes, Tree, members, up_to};
 use crate::protocol::raft::Term;
-use crate::protocol::{NodeId, NodeSet};
+use crate::protocol::{NodeId, NodeSet, saturating_u32};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// Most elections lead nowhere new, so this many count as one table of the budget.
+const ELECTIONS_PER_TABLE: usize = 5;
 
 /// The search has used up its budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,7 +86,7 @@ impl<'a> Search<'a> {
                 return Ok(Some(self.reigns(at)));
             }
             if is_goal(&self.at_best(options, term).0) {
-                self.expand(at, budget)?;
+                self.expand(at, self.tree.leaves(term + 1), budget)?;
             }
         }
         Ok(None)
@@ -99,14 +102,15 @@ impl<'a> Search<'a> {
             let State { ref options, term, .. } = self.states[at];
             safe &= shared(self.electable(options));
             if safe & !shared(self.at_best(options, term).1) != 0 {
-                self.expand(at, budget)?;
+                self.expand(at, 0, budget)?;
             }
         }
         Ok(members(safe).next_back().unwrap_or(0))
     }
 
-    /// Adds the states after the next term. Those that need a leader without entries are tried last.
-    fn expand(&mut self, at: usize, budget: &mut u32) -> Result<(), TooHard> {
+    /// Adds the states after the next term in which the `kept` logs survive. Those that need a leader without entries are
+    /// tried last.
+    fn expand(&mut self, at: usize, kept: Prefixes, budget: &mut u32) -> Result<(), TooHard> {
         let (options, term) = (self.states[at].options.clone(), self.states[at].term + 1);
         let spans = if let Some(span) = self.tree.span(term) {
             vec![span]
@@ -114,14 +118,15 @@ impl<'a> Search<'a> {
             self.push(State { options: options.clone(), term, origin: Some((at, None)) });
             members(self.electable(&options)).rev().map(|log| (log, log)).collect()
         };
-        for election in spans.into_iter().flat_map(|span| self.elections(&options, span)).collect::<Vec<_>>()
-        {
-            *budget = budget.checked_sub(1).ok_or(TooHard)?;
-            self.push(State {
-                options: self.after(&options, election),
-                term,
-                origin: Some((at, Some(election))),
-            });
+        let elections: Vec<_> = spans.into_iter().flat_map(|span| self.elections(&options, span)).collect();
+        let cost = saturating_u32(elections.len().div_ceil(ELECTIONS_PER_TABLE));
+        *budget = budget.checked_sub(cost).ok_or(TooHard)?;
+        for election in elections {
+            let state =
+                State { options: self.after(&options, election), term, origin: Some((at, Some(election))) };
+            if can_hold_all(&state.options, kept) && !self.is_covered(&state) {
+                self.push(state);
+            }
         }
         Ok(())
     }
@@ -133,14 +138,19 @@ impl<'a> Search<'a> {
         (state.term.min(self.tree.last_term()), servers.into_iter().map(|it| it.1).collect())
     }
 
-    /// Returns the next state to expand. One whose options an expanded state includes can lead to nothing new.
+    /// Whether an expanded state includes this one's options, so that it can lead to nothing new.
+    fn is_covered(&self, state: &State) -> bool {
+        let (term, options) = self.canonical(state);
+        self.widest.get(&term).is_some_and(|widest| widest.iter().rev().any(|other| covers(other, &options)))
+    }
+
+    /// Returns the next state to expand.
     fn next(&mut self) -> Option<usize> {
-        let covers = |a: &Options, b: &Options| a.iter().zip(b).all(|(a, b)| a & b == *b);
         loop {
             let at = self.queue.pop_front()?;
-            let (term, options) = self.canonical(&self.states[at]);
-            let widest = self.widest.entry(term).or_default();
-            if !widest.iter().any(|other| covers(other, &options)) {
+            if !self.is_covered(&self.states[at]) {
+                let (term, options) = self.canonical(&self.states[at]);
+                let widest = self.widest.entry(term).or_default();
                 widest.retain(|other| !covers(&options, other));
                 widest.push(options);
                 return Some(at);
@@ -281,4 +291,17 @@ impl<'a> Search<'a> {
         reigns.reverse();
         reigns
     }
+}
+
+fn covers(wider: &Options, narrower: &Options) -> bool {
+    wider.iter().zip(narrower).all(|(a, b)| a & b == *b)
+}
+
+/// Whether each of these logs can be on a different server. An entry that no server holds is gone for good, so a run to
+/// the table keeps every branch of the tree somewhere at all times.
+fn can_hold_all(servers: &[Prefixes], logs: Prefixes) -> bool {
+    let Some((first, others)) = servers.split_first() else { return logs == 0 };
+    logs.count_ones() as usize <= servers.len()
+        && (members(first & logs).any(|log| can_hold_all(others, logs & !(1 << log)))
+            || can_hold_all(others, logs))
 }

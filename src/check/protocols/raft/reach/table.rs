@@ -1,5 +1,6 @@
 //! A log of terms for each server, and its notation.
 
+use crate::check::typed_table::{EMPTY, Layout, LayoutError};
 use crate::protocol::raft::{Config, Term};
 use crate::protocol::{NodeId, NodeSet, Set};
 use std::fmt;
@@ -14,6 +15,9 @@ pub(crate) enum TableError {
     /// This text is not a log.
     Log(String),
     TooLarge,
+    Layout(LayoutError),
+    /// These cells may be the terms of one log, or a log each.
+    LogOrServers(Vec<String>),
 }
 
 impl TermTable {
@@ -22,18 +26,55 @@ impl TermTable {
     pub const LENGTH_MAX: usize = 18;
     pub const TERM_MAX: Term = 30;
 
-    /// Parses `111 1222 -`. If `/`, `;`, `|` or line breaks separate the logs, spaces may separate their terms.
+    /// Parses `111 1222 -`, `1 1 1 / 1 2 2 2 / -`, a JSON array, or a table with a row for each server.
     pub fn parse(text: &str) -> Result<Self, TableError> {
-        let (text, separators) = (text.trim(), ['/', ';', '|', '\n']);
-        let rows: Vec<&str> = if text.contains(separators) {
-            text.trim_end_matches(';').split(separators).collect()
-        } else {
-            words(text)
+        let arrays = without_brackets(text).filter(|it| it.trim_start().starts_with('['));
+        let text = &arrays.unwrap_or(text).replace("][", "] [");
+        let logs = match Layout::of(text.trim_end_matches([';', ' '])).map_err(TableError::Layout)? {
+            // A final semicolon ends a single log.
+            Layout::List(cells) if text.matches(';').count() == 1 && text.ends_with(';') => {
+                vec![cells.join(" ")]
+            }
+            Layout::List(cells) => Self::logs_in_list(text, cells)?,
+            Layout::Rows(rows) => rows.iter().map(|cells| Self::log_in_row(cells)).collect(),
         };
-        if rows.is_empty() {
+        if logs.is_empty() {
             return Err(TableError::Log(String::new()));
         }
-        Self::new(rows.into_iter().map(Self::parse_log).collect::<Result<_, _>>()?)
+        let table = Self::new(logs.iter().map(|log| Self::parse_log(log)).collect::<Result<_, _>>()?)?;
+        // `12` is usually two entries, but not evidently so if term 12 occurs elsewhere.
+        match logs.iter().find(|log| log.parse().is_ok_and(|term| term > 9 && table.terms().contains(&term)))
+        {
+            Some(log) => Err(TableError::Layout(LayoutError::Ambiguous(
+                format!("[{log}]"),
+                format!("{:?}", Self::parse_log(log)?),
+            ))),
+            None => Ok(table),
+        }
+    }
+
+    /// Joins a row's cells, without the empty ones that pad it.
+    fn log_in_row(cells: &[String]) -> String {
+        let is_entry = |cell: &String| Self::parse_log(cell) != Ok(Vec::new());
+        cells[..cells.iter().rposition(is_entry).map_or(0, |last| last + 1)].join(" ")
+    }
+
+    /// Takes each cell for a log, unless the cells could as well be the terms of one.
+    fn logs_in_list(text: &str, cells: Vec<String>) -> Result<Vec<String>, TableError> {
+        let highest = if text.contains(',') && !text.contains(' ') { Self::TERM_MAX } else { 9 };
+        let are_terms = cells.iter().all(|cell| cell.parse().is_ok_and(|term| (1..=highest).contains(&term)));
+        if are_terms && cells.len() > 1 && !text.contains(';') {
+            return Err(TableError::LogOrServers(cells));
+        }
+        Ok(cells)
+    }
+
+    /// The terms as text, by server and index.
+    pub fn cells(&self) -> Vec<Vec<String>> {
+        let row = |log: &Vec<Term>| {
+            if log.is_empty() { vec![EMPTY.to_owned()] } else { log.iter().map(Term::to_string).collect() }
+        };
+        self.logs.iter().map(row).collect()
     }
 
     /// Parses `112`, `1 1 2`, `[1, 1, 12]`, or `-` for an empty log.
@@ -124,26 +165,11 @@ fn without_brackets(text: &str) -> Option<&str> {
     text.trim().strip_prefix('[')?.strip_suffix(']')
 }
 
-/// Splits a table at the spaces outside brackets, and after each closing bracket. It may have outer brackets, as in JSON.
-fn words(text: &str) -> Vec<&str> {
-    let mut rest = without_brackets(text).filter(|it| it.trim_start().starts_with('[')).unwrap_or(text);
-    std::iter::from_fn(|| {
-        rest = rest.trim_start_matches(|it: char| it == ',' || it.is_whitespace());
-        let end = if rest.starts_with('[') {
-            rest.find(']').map(|at| at + 1)
-        } else {
-            rest.find(|it: char| it == '[' || it.is_whitespace())
-        };
-        let word;
-        (word, rest) = rest.split_at(end.unwrap_or(rest.len()));
-        (!word.is_empty()).then_some(word.trim_end_matches(','))
-    })
-    .collect()
-}
-
 impl fmt::Display for TermTable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let logs: Vec<String> = self.logs.iter().map(|log| Self::write_log(log)).collect();
-        f.write_str(&logs.join(if logs.iter().any(|log| log.contains('[')) { " / " } else { " " }))
+        let needs_slashes =
+            logs.iter().any(|log| log.contains('[')) || self.logs.iter().all(|log| log.len() == 1);
+        f.write_str(&logs.join(if needs_slashes { " / " } else { " " }))
     }
 }

@@ -70,6 +70,12 @@ impl Tree {
         members(self.path(prefix)).skip(1).map(|it| self.entries[it].term).collect()
     }
 
+    /// Returns the ends of the branches as they are after a term.
+    pub fn leaves(&self, term: Term) -> Prefixes {
+        let created = (1..self.entries.len()).take_while(|&prefix| self.entries[prefix].term <= term);
+        created.fold(0, |leaves, prefix| leaves & !self.path(prefix) | 1 << prefix)
+    }
+
     pub fn last_term(&self) -> Term {
         self.entries.last().map_or(0, |entry| entry.term)
     }

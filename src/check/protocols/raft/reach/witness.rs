@@ -27,6 +27,38 @@ pub(crate) fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
     Some(player.history)
 }
 
+/// Continues a run so that exactly these servers lead, without changing a log. One that is not in office is elected in a
+/// new term. The error is a server that cannot win that election.
+pub(crate) fn leave_in_office(run: History, config: &Config, leaders: NodeSet) -> Result<History, NodeId> {
+    let mut player = Player::new(Setup::Raft(config.clone())).expect("Raft has quorums");
+    player.history = run;
+    let term = |world: &World, id| server(world.node(id)).map_or(0, |it| it.current_term);
+    for leader in leaders.iter() {
+        let world = player.world();
+        if !world.node(leader).leads() {
+            let reign = Reign {
+                term: config.server_ids().map(|id| term(world, id)).max().unwrap_or(0) + 1,
+                leader,
+                voters: config.server_ids().filter(|&id| id == leader || !leaders.contains(id)).collect(),
+                followers: NodeSet::default(),
+                logs: config.server_ids().map(|id| terms(world, id)).collect(),
+            };
+            elect(&mut player, config, &reign)
+                .filter(|()| player.world().node(leader).leads())
+                .ok_or(leader)?;
+            player.act(&Event::Heal);
+        }
+    }
+    let mut former: Vec<NodeId> =
+        player.world().leaders().iter().filter(|&id| !leaders.contains(id)).collect();
+    former.sort_by_key(|&id| term(player.world(), id));
+    for id in former {
+        player.act(&Event::Crash(id));
+        player.act(&Event::Restart(id));
+    }
+    Ok(player.history)
+}
+
 fn terms(world: &World, id: NodeId) -> Vec<Term> {
     server(world.node(id)).into_iter().flat_map(|it| it.log.entries_from(1)).map(|entry| entry.term).collect()
 }

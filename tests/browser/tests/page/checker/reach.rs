@@ -31,6 +31,25 @@ async fn table_of_logs_gets_a_verdict_and_an_address() -> Result<()> {
 }
 
 #[tokio::test]
+async fn pasted_table_fills_every_field_and_is_shown_as_read() -> Result<()> {
+    const PASTE: &str = r#"(() => {
+        const paste = new ClipboardEvent("paste", { bubbles: true, cancelable: true, clipboardData: new DataTransfer() });
+        paste.clipboardData.setData("text/plain", "S1\t1\t2\nS2\t1\t2\nS3\t2\t2\n");
+        return !document.querySelector(".votes input").dispatchEvent(paste);
+    })()"#;
+    first_visit("#/raft-logs", async |page| {
+        ensure!(page.holds(PASTE).await?, "the form handles the paste itself");
+        press(page, "form .solid").await?;
+        wait_for_text(page, ".feedback h2", "Unreachable").await?;
+        let rows =
+            page.list("[...document.querySelectorAll('.as-read tr')].map(row => row.textContent)").await?;
+        assert_eq!(rows, ["S₁12", "S₂12", "S₃22"]);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn answer_key_links_to_the_same_verdict() -> Result<()> {
     first_visit("#/problems/3", async |page| {
         press(page, ".problems summary").await?;

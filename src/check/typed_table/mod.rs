@@ -1,0 +1,257 @@
+//! Finds the rows and cells of a table, as people type it or paste it from Markdown or a spreadsheet.
+//!
+//! A wrong guess would give the opposite verdict, so a text with two plausible readings is refused.
+
+mod labels;
+
+#[cfg(feature = "ui")]
+pub(crate) use labels::without_label;
+
+/// The cell that stands for no vote or entry.
+pub(crate) const EMPTY: &str = "-";
+
+/// The separators, from the one that binds loosest. Spaces bind tighter than any.
+const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Layout {
+    /// The cells of each server.
+    Rows(Vec<Vec<String>>),
+    /// One line of single cells, which only the protocol's notation can tell from one server's log.
+    List(Vec<String>),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum LayoutError {
+    /// Both readings, each written so that it is unambiguous.
+    Ambiguous(String, String),
+    /// Some servers have a label and others none, or a number is missing or repeated.
+    Labels,
+    TrailingSeparator,
+    /// The header has this column besides the log.
+    Column(String),
+    /// This row seems to leave a cell empty by its spacing alone.
+    Spacing(String),
+}
+
+impl LayoutError {
+    /// The key and arguments of the message for the user.
+    pub fn reason(&self) -> (&'static str, Vec<(&'static str, &str)>) {
+        match self {
+            LayoutError::Ambiguous(first, second) => {
+                ("table-ambiguous", vec![("first", first), ("second", second)])
+            }
+            LayoutError::Column(name) => ("table-column", vec![("name", name)]),
+            LayoutError::Spacing(row) => ("table-spacing", vec![("row", row)]),
+            LayoutError::Labels => ("table-labels", Vec::new()),
+            LayoutError::TrailingSeparator => ("reach-trailing", Vec::new()),
+        }
+    }
+}
+
+impl Layout {
+    pub fn of(text: &str) -> Result<Self, LayoutError> {
+        let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\u{a0}', " ");
+        let text = text.replace('\u{feff}', "").replace("**", "");
+        let lines = text.lines().filter(|line| !line.trim().starts_with("```"));
+        let text = lines.collect::<Vec<_>>().join("\n").replace('`', "");
+        let mut lines: Vec<&str> = text
+            .trim_end_matches([' ', '\n'])
+            .lines()
+            .skip_while(|line| line.trim_matches(' ').is_empty())
+            .collect();
+        let has_rule = has_rule(&lines);
+        if has_rule {
+            lines.remove(1);
+        }
+        if lines.len() > 1 {
+            if let Some(rows) = labels::columns(&lines)? {
+                return Ok(Layout::Rows(rows));
+            }
+            if labels::is_header(&lines, has_rule) {
+                labels::check_columns(lines[0])?;
+                let has_names = labels::heads_names(lines.remove(0));
+                if has_names {
+                    return labels::named_by_first_cell(&lines).map(Layout::Rows);
+                }
+            }
+        }
+        check_spacing(&lines)?;
+        if let Some(rows) = labels::rows(&lines)? {
+            return Ok(Layout::Rows(rows));
+        }
+        match lines[..] {
+            [] => Ok(Layout::List(Vec::new())),
+            [line] => Self::of_line(line),
+            _ => Self::of_lines(&lines),
+        }
+    }
+
+    fn of_lines(lines: &[&str]) -> Result<Self, LayoutError> {
+        // Unless all lines start with a bar, one that does starts with an empty cell.
+        let is_markdown = lines.iter().all(|line| line.trim_start().starts_with('|'));
+        let padded = |line: &&str| {
+            if !is_markdown && line.trim_start().starts_with('|') {
+                format!("{EMPTY}{line}")
+            } else {
+                (*line).to_owned()
+            }
+        };
+        let is_grid = lines[0].contains(['\t', '|']);
+        let lines: Vec<String> = lines.iter().map(padded).collect();
+        let rows = lines.iter().flat_map(|line| split_at_slashes(line.trim_end_matches([' ', '/'])));
+        let mut rows: Vec<Vec<String>> = rows.map(cells).collect();
+        if rows.iter().any(Vec::is_empty) {
+            // A blank line may be a server with an empty log.
+            let with_blanks = written(&rows);
+            rows.retain(|row| !row.is_empty());
+            return Err(LayoutError::Ambiguous(written(&rows), with_blanks));
+        }
+        let counts_up = rows[0].iter().zip(1_usize..).all(|(cell, index)| cell.parse() == Ok(index));
+        if is_grid && counts_up && rows[0].len() > 2 && rows.len().is_multiple_of(2) {
+            // Without a header of indexes, the cluster would have the usual odd size.
+            return Err(LayoutError::Ambiguous(written(&rows[1..]), written(&rows)));
+        }
+        Ok(Layout::Rows(rows))
+    }
+
+    fn of_line(line: &str) -> Result<Self, LayoutError> {
+        let parts = split_at_slashes(line);
+        if parts.len() > 1 {
+            let is_open = parts.last().is_some_and(|part| part.trim().is_empty());
+            return if is_open {
+                Err(LayoutError::TrailingSeparator)
+            } else {
+                Ok(Layout::Rows(parts.into_iter().map(cells).collect()))
+            };
+        }
+        let line = without_outer_bars(line);
+        let Some(separator) = loosest_separator(line) else { return Ok(Layout::List(cells(line))) };
+        let fields = split(line.trim_end_matches([';', ',']), |c| c == separator);
+        let rows: Vec<Vec<String>> = fields.iter().map(|field| cells(field)).collect();
+        if rows.iter().all(|row| row.len() <= 1) {
+            return Ok(Layout::List(cells(line)));
+        }
+        // A list of votes may merely lack a comma.
+        if separator == ','
+            && line.contains([':', '('])
+            && rows.iter().filter(|row| row.len() > 1).count() == 1
+        {
+            return Err(LayoutError::Ambiguous(rows.concat().join(" "), written(&rows)));
+        }
+        // Without a space after it, a comma may bind tighter than the spaces, as in `1,2 1,3`.
+        if separator == ',' && fields[1..].iter().any(|field| !field.starts_with(' ')) {
+            let by_spaces: Vec<Vec<String>> = words(line).iter().map(|word| cells(word)).collect();
+            let is_evident = by_spaces.iter().all(|row| row.len() > 1 || *row == [EMPTY]);
+            return if is_evident {
+                Ok(Layout::Rows(by_spaces))
+            } else {
+                Err(LayoutError::Ambiguous(written(&rows), written(&by_spaces)))
+            };
+        }
+        Ok(Layout::Rows(rows))
+    }
+}
+
+/// Writes rows with slashes between them.
+pub(crate) fn written(rows: &[Vec<String>]) -> String {
+    let row = |cells: &Vec<String>| if cells.is_empty() { EMPTY.to_owned() } else { cells.join(" ") };
+    rows.iter().map(row).collect::<Vec<_>>().join(" / ")
+}
+
+/// Whether the second line is the rule below a Markdown table's header. `|-|-|` may be a row of empty cells instead.
+fn has_rule(lines: &[&str]) -> bool {
+    let [header, rule, first_row, ..] = lines else { return false };
+    let is_evident = rule.contains("--") || rule.contains(':');
+    rule.chars().all(|c| "|-:+ ".contains(c))
+        && (is_evident || rule.contains("|-") && labels::is_header(&[header, first_row], false))
+}
+
+/// Refuses a row whose last cell stands below a later cell of the longest row.
+fn check_spacing(lines: &[&str]) -> Result<(), LayoutError> {
+    let starts = |line: &str| -> Vec<usize> {
+        let pairs = " ".chars().chain(line.chars()).zip(line.chars());
+        pairs
+            .enumerate()
+            .filter(|(_, (before, c))| *before == ' ' && *c != ' ')
+            .map(|(column, _)| column)
+            .collect()
+    };
+    let longest = lines.iter().map(|line| starts(line)).max_by_key(Vec::len).unwrap_or_default();
+    let skips_cell = |line: &&&str| {
+        let own = starts(line);
+        line.contains("    ")
+            && loosest_separator(line).is_none()
+            && longest.get(own.len()).is_some_and(|next| own.last() >= Some(next))
+    };
+    lines.iter().find(skips_cell).map_or(Ok(()), |line| Err(LayoutError::Spacing(line.trim().to_owned())))
+}
+
+fn without_outer_bars(line: &str) -> &str {
+    let line = line.trim_matches(' ');
+    line.strip_prefix('|').map_or(line, |row| row.strip_suffix('|').unwrap_or(row))
+}
+
+/// Splits a line at each slash that is not inside a value such as `1:a/b` or `1:1/2`.
+pub(crate) fn split_at_slashes(line: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut start = 0;
+    for (at, _) in line.match_indices('/') {
+        let before = line[start..at].rsplit(' ').next().unwrap_or_default();
+        let after = &line[at + 1..];
+        let starts_vote = after.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').starts_with(':');
+        let is_in_value = before.contains(|c: char| c == ':' || c.is_alphabetic())
+            && before != "none"
+            && after.starts_with(char::is_alphanumeric)
+            && !starts_vote;
+        if !is_in_value {
+            parts.push(&line[start..at]);
+            start = at + 1;
+        }
+    }
+    parts.push(&line[start..]);
+    parts
+}
+
+/// Splits a text at the separators outside brackets.
+fn split(text: &str, is_separator: impl Fn(char) -> bool) -> Vec<&str> {
+    let mut depth = 0_usize;
+    let ends_part = |c: char| {
+        match c {
+            '(' | '[' | '{' | '⟨' | '<' => depth += 1,
+            ')' | ']' | '}' | '⟩' | '>' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        depth == 0 && is_separator(c)
+    };
+    text.split(ends_part).collect()
+}
+
+fn loosest_separator(text: &str) -> Option<char> {
+    SEPARATORS.into_iter().find(|&separator| split(text, |c| c == separator).len() > 1)
+}
+
+/// Splits a line at its loosest separator, or else at its spaces.
+fn fields(line: &str) -> Vec<&str> {
+    let line = without_outer_bars(line);
+    match loosest_separator(line) {
+        Some(separator) => split(line, |c| c == separator).into_iter().map(str::trim).collect(),
+        None => split(line, char::is_whitespace).into_iter().filter(|word| !word.is_empty()).collect(),
+    }
+}
+
+/// Splits a text at its spaces, except those around the colon of a vote.
+fn words(text: &str) -> Vec<String> {
+    let text = text.split(':').map(str::trim).collect::<Vec<_>>().join(":");
+    split(&text, char::is_whitespace).into_iter().filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+/// Splits a row into cells. Spaces only separate, but two other separators enclose an empty cell.
+pub(crate) fn cells(line: &str) -> Vec<String> {
+    let row = without_outer_bars(line);
+    if loosest_separator(row).is_none() {
+        return words(row);
+    }
+    let of_field = |field: &str| if field.is_empty() { vec![EMPTY.to_owned()] } else { cells(field) };
+    fields(line).into_iter().flat_map(of_field).collect()
+}

@@ -1,0 +1,83 @@
+//! Tells new requests from retries.
+//!
+//! A client numbers the commands that it is given. The number is part of the event, so a stored run says which of its
+//! requests are retries. Generated commands need none: the name `m3` already stands for a client and its sequence number.
+
+use crate::protocol::store::Operation;
+#[cfg(feature = "full")]
+use crate::protocol::{Node, Timer};
+use crate::protocol::{NodeId, Role, Setup, Value};
+use crate::sim::{Event, World};
+
+impl World {
+    /// Returns the event that gives a node a new request, even if an earlier one had the same text.
+    #[doc(hidden)]
+    pub fn new_request(&self, node: NodeId, text: &str) -> Event {
+        let last = self.numbered_by(node).filter_map(Value::sequence_number).max().unwrap_or(0);
+        let number = self.needs_number(node, text).then(|| last.saturating_add(1));
+        Event::Request(node, Value::issued_by(node, number, text))
+    }
+
+    /// Returns the event that repeats a node's latest request with this text.
+    #[cfg(feature = "full")]
+    pub(crate) fn retried_request(&self, node: NodeId, text: &str) -> Event {
+        // A Raft client takes no request while it waits.
+        if matches!(self.node(node), Node::Raft(client) if client.awaited().is_some_and(|it| it.as_str() == text))
+        {
+            return Event::Fire(node, Timer::Retry);
+        }
+        let latest = self.numbered_by(node).find(|command| command.as_str() == text);
+        Event::Request(node, latest.cloned().unwrap_or_else(|| Value::new(text)))
+    }
+
+    /// Returns a command that has not been requested in this run: n1, n2 and so on.
+    pub(crate) fn unused_command(&self) -> Value {
+        let is_unused = |command: &Value| self.ledger().slots.asked.iter().all(|asked| asked != command);
+        (1..u32::MAX)
+            .map(|number| Value::new(&format!("n{number}")))
+            .find(is_unused)
+            .expect("a run is finite")
+    }
+
+    /// A node's numbered commands, latest first.
+    fn numbered_by(&self, node: NodeId) -> impl Iterator<Item = &Value> {
+        let is_own = move |command: &&Value| command.request_id().is_some_and(|(client, _)| client == node);
+        self.numbered.latest_first().filter(is_own)
+    }
+
+    /// A server acts as the client of a command that it is given directly. But a name that is new to it stands for the
+    /// same request at every server, which is how a lesson without clients hands one request to several.
+    fn needs_number(&self, node: NodeId, text: &str) -> bool {
+        let setup = self.setup();
+        if !setup.numbers_requests() || node.index() >= setup.size() {
+            return false;
+        }
+        let is_filler = setup.cluster().is_filler(&Value::new(text));
+        // PMMC's nodes number their commands themselves, so only a client's `no-op` could be mistaken.
+        if matches!(**setup, Setup::Pmmc(_)) {
+            return is_filler && setup.role(node) == Role::Client;
+        }
+        let is_operation = Operation::parse(text) != Operation::Plain;
+        setup.role(node) == Role::Client || !is_filler && (is_operation || self.holds(node, text))
+    }
+
+    /// Whether a server has a command with this text, in its log or waiting for a slot.
+    fn holds(&self, id: NodeId, text: &str) -> bool {
+        let node = self.node(id);
+        let mut log = (1..=node.last_slot()).filter_map(|slot| node.log_entry(self.setup(), id, slot));
+        let mut pending = node.server().into_iter().flat_map(|server| &server.pending);
+        log.any(|entry| entry.command.as_str() == text)
+            || pending.any(|request| request.value.as_str() == text)
+    }
+}
+
+impl Setup {
+    /// Whether a request may arrive with a sequence number.
+    pub(crate) fn numbers_requests(&self) -> bool {
+        #[cfg(feature = "full")]
+        if matches!(self, Setup::Raft(_)) {
+            return true;
+        }
+        matches!(self, Setup::Ladder(_) | Setup::Pmmc(_))
+    }
+}

@@ -1,0 +1,80 @@
+//! The progress check, and the verdicts on states that can or cannot go on.
+
+use crate::common::cases::{case, setup};
+use crate::common::lessons::played;
+use paxoscope::check::{Bounds, Finder, Goal, Outcome, Preset, RandomSearch, StandardCheck, Violation, lack};
+use paxoscope::lesson::{parse, run};
+use paxoscope::sim::World;
+
+fn state(name: &str) -> World {
+    let lesson = parse(name, &case(&format!("answers/{name}.md"))).expect(name);
+    let mut world = World::new(lesson.setup.clone());
+    for event in run(&lesson).expect(name).events {
+        world.apply(&event).expect(name);
+    }
+    world
+}
+
+fn random_finding(query: &str, runs: u64) -> Option<Violation> {
+    let roots = RandomSearch::roots(&Preset::of(&setup(query)).sampled);
+    let (found, _) = RandomSearch::new(roots, &[], RandomSearch::SEED, runs).with_progress_checks().run();
+    found.map(|found| found.violation)
+}
+
+#[test]
+fn standard_check_finds_the_released_stall() {
+    let found = random_finding("textbook-multi-paxos&old-heartbeats=ignored", StandardCheck::RUNS);
+    assert_eq!(found, Some(Violation::NoProgress));
+}
+
+#[test]
+fn correct_protocols_recover() {
+    for query in [
+        "textbook-multi-paxos&window=1",
+        "textbook-multi-paxos&servers=5&promise-quorum=4&accept-quorum=2",
+        "raft&timeouts=equal",
+        "pmmc&office=ping",
+    ] {
+        assert_eq!(random_finding(query, 6_000), None, "{query}");
+    }
+}
+
+#[test]
+fn lagging_member_learns_of_the_reconfiguration() {
+    let goal = Goal::parse("chosen y").expect("a goal");
+    let mut finder = Finder::new(state("stall-state"), Bounds { timers: 2, ..Bounds::default() }, vec![goal]);
+    assert!(matches!(finder.advance(1_000_000), Some(Outcome::Found(..))));
+}
+
+#[test]
+fn stuck_means_that_no_work_can_complete() {
+    assert!(!Goal::Stuck.is_reached(&state("not-stuck-state")));
+    assert!(Goal::Stuck.is_reached(&state("raft-lag-state")));
+    let committed = "S1 wants x; deliver every AppendEntries; deliver every success";
+    for (ending, is_stuck) in [
+        ("crash S2", false),
+        ("partition S1 | S2 S3", true),
+        // Without a no-op, the next leader cannot commit x again.
+        ("crash S1", true),
+        ("fire heartbeat S1; deliver AppendEntries S1 -> S2; drop every AppendEntries; crash S1", false),
+    ] {
+        let run = played("protocol: raft\nclients: 0\nbegins: first", &format!("{committed}; {ending}"));
+        assert_eq!(Goal::Stuck.is_reached(run.world()), is_stuck, "{ending}");
+    }
+}
+
+#[test]
+fn leader_in_office_needs_only_its_accept_quorum() {
+    assert_eq!(lack(&state("flexible-state")), None);
+    let log = "protocol: textbook-multi-paxos\nservers: 5\npromise-quorum: 4\naccept-quorum: 2";
+    let synod = "proposers: P wants x\nacceptors: A B C\nquorums: 3 1";
+    for (settings, script, can_choose) in [
+        (log, "partition S1 S2 | S3 S4 S5", true),
+        (log, "crash S1, S2", false),
+        (log, "crash S4, S5; fire detector S2; deliver every prepare", false),
+        (synod, "P prepares; deliver every prepare; crash C", true),
+        (synod, "P prepares; crash C", false),
+    ] {
+        assert_eq!(lack(played(settings, script).world()).is_none(), can_choose, "{script}");
+    }
+}
