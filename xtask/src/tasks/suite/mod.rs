@@ -4,6 +4,7 @@ mod browser;
 mod host;
 mod install;
 mod pages;
+mod planted;
 mod seeds;
 mod stages;
 mod tally;

@@ -1,6 +1,6 @@
 //! The stages of `cargo xtask test` and `cargo xtask ci`.
 
-use super::{Suite, browser, host, install, pages};
+use super::{Suite, browser, host, install, pages, planted};
 use crate::process::run;
 use crate::system::{self, Package};
 use crate::{compile, licenses, tlc, tools};
@@ -75,6 +75,7 @@ pub const STAGES: &[Stage] = &[
     }),
     Tier::Full.stage("released", "a program that uses the library without `full`", released),
     Tier::Full.stage("baseline", "state counts, compared with Stateright", stateright),
+    Tier::Full.stage("planted", "bugs that the standard check must find", planted::check),
     Tier::Full.stage("pictures", "exported pictures, in LaTeX and Mermaid", pictures).using(&[system::LATEX]),
     Tier::Full
         .stage("tlc", "the specification, in TLC", specification)
