@@ -4,6 +4,7 @@ use crate::common::cases::{case, setup};
 use crate::common::lessons::played;
 use paxoscope::check::{Bounds, Finder, Goal, Outcome, Preset, RandomSearch, StandardCheck, Violation, lack};
 use paxoscope::lesson::{parse, run};
+use paxoscope::protocol::NodeId;
 use paxoscope::sim::World;
 
 fn state(name: &str) -> World {
@@ -28,6 +29,11 @@ fn standard_check_finds_the_released_stall() {
 }
 
 #[test]
+fn standard_check_finds_no_stall_under_the_corrected_rules() {
+    assert_eq!(random_finding("textbook-multi-paxos", StandardCheck::RUNS), None);
+}
+
+#[test]
 fn correct_protocols_recover() {
     for query in [
         "textbook-multi-paxos&window=1",
@@ -44,6 +50,21 @@ fn lagging_member_learns_of_the_reconfiguration() {
     let goal = Goal::parse("chosen y").expect("a goal");
     let mut finder = Finder::new(state("stall-state"), Bounds { timers: 2, ..Bounds::default() }, vec![goal]);
     assert!(matches!(finder.advance(1_000_000), Some(Outcome::Found(..))));
+}
+
+/// S4 has executed the old slots, S1 and S2 have left, and S3 still waits for them.
+#[test]
+fn server_in_the_old_configuration_gets_its_last_slot() {
+    let settings = "protocol: textbook-multi-paxos\nservers: 5\nclients: 0\nnew-servers: 2\nwindow: 1";
+    let change = "S1 wants reconfig; S1 proposes reconfig; drop accept S1 -> S3; deliver every accept
+        deliver every accepted; S1 executes reconfig; deliver heartbeat S1 -> S4; drop every heartbeat
+        deliver every inquire; deliver every commit; S4 executes reconfig";
+    let as_candidate =
+        "crash S1, S2; fire detector S3; fire detector S3; fire detector S4; deliver prepare S4 -> S3
+        deliver inquire S3 -> S4";
+    let catch_up = "deliver commit S4 -> S3; S3 executes reconfig";
+    let run = played(settings, &format!("{change}; {as_candidate}; {catch_up}"));
+    assert_eq!(run.world().node(NodeId(2)).server().map(|server| server.done), Some(1));
 }
 
 #[test]

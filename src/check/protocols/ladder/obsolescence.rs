@@ -8,10 +8,13 @@ use crate::sim::{Packet, World};
 
 impl Obsolescence for Config {
     fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, _: &World, _: &Bounds) -> bool {
+        // These spread a reconfiguration in any ballot.
+        if self.hands_over() && matches!(packet.message.kind(), MessageKind::Heartbeat | MessageKind::Prepare)
+        {
+            return false;
+        }
         if packet.message.commit_index().is_some() {
-            // A server that has missed a reconfiguration learns of it from any heartbeat, even an outranked one.
-            let may_inform = self.new_servers() > 0 && packet.message.kind() == MessageKind::Heartbeat;
-            return packet.message.ballot() < receiver.promised() && !may_inform;
+            return packet.message.ballot() < receiver.promised();
         }
         let (protocol::Message::Ladder(message), protocol::Node::Ladder(Node::Server(server))) =
             (&packet.message, receiver)

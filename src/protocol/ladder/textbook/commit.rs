@@ -26,30 +26,14 @@ impl Server {
         out.set_timer(Timer::Heartbeat);
     }
 
-    pub(super) fn on_heartbeat(&mut self, ctx: Context<'_>, ballot: Ballot, commit: u32, out: &mut Out) {
+    pub(super) fn on_heartbeat(&mut self, ballot: Ballot, out: &mut Out) {
         if ballot < self.round {
-            out.rule(Rule::IgnoreHeartbeat { round: ballot, promised: self.round });
-            return self.ask_outranked_leader(ctx, ballot.proposer, commit, out);
+            return out.rule(Rule::IgnoreHeartbeat { round: ballot, promised: self.round });
         }
         if ballot > self.round {
             self.adopt_round(ballot);
         }
         out.rule(Rule::FollowLeader { leader: ballot.proposer, round: ballot });
-    }
-
-    /// Asks a leader with a lower ballot for the commands that it knows to be chosen, which is safe in any ballot. With
-    /// fixed members, this server's next prepare would depose that leader. But if it has missed a reconfiguration, its
-    /// prepares go to servers that may have left.
-    fn ask_outranked_leader(&self, ctx: Context<'_>, leader: NodeId, commit: u32, out: &mut Out) {
-        if ctx.config.new_servers() == 0 || ctx.config.textbook().ignores_old_heartbeats {
-            return;
-        }
-        let missing: Vec<u32> =
-            (self.done + 1..=commit).filter(|&slot| !self.knows_chosen(slot)).take(BATCH).collect();
-        if let Some(&slot) = missing.first() {
-            out.rule(Rule::AskForSlot { slot, leader });
-            out.send(leader, Message::Inquire(missing).into());
-        }
     }
 
     /// Applies the commit index of the current leader. A vote in the leader's ballot is for the leader's command, which

@@ -18,6 +18,7 @@
 mod client;
 #[cfg(feature = "full")]
 mod commit;
+mod handover;
 mod membership;
 #[cfg(feature = "full")]
 mod message;

@@ -76,6 +76,7 @@ impl Server {
                 if *ballot == self.round {
                     out.set_timer(Timer::Detector);
                 }
+                self.hand_over_on_prepare(ctx, *ballot, out);
             }
             // A follower that lags behind catches up by asking, so a late promise is of no use.
             ladder::Message::Promise(..) if self.leads() => out.rule(Rule::LatePromise { from }),
@@ -102,7 +103,8 @@ impl Server {
                 (*ballot, *commit)
             }
             Message::Heartbeat { ballot, commit } => {
-                self.on_heartbeat(ctx, *ballot, *commit, out);
+                self.on_heartbeat(*ballot, out);
+                self.hand_over_on_heartbeat(ctx, *ballot, *commit, out);
                 (*ballot, *commit)
             }
             Message::Inquire(slots) => return self.on_inquiry(from, slots, out),
