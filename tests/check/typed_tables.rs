@@ -24,6 +24,9 @@ fn paxos_logs_are_read_as_meant() {
         "S₃: - (2, z)\nS₁: (1, x) (1, y)\nS₂: (1, x)",
         "S1: accepted = {1:(1,x), 2:(1,y)}; S2: accepted = {1:(1,x)}; S3: accepted = {2:(2,z)}",
         "| | slot 1 | slot 2 |\n|---|---|---|\n| **S1** | 1:x | 1:y |\n| S2 | 1:x | |\n| S3 | | 2:z |",
+        "| S1 | S2 | S3 |\n|-|-|-|\n| 1:x | 1:x | - |\n| 1:y | - | 2:z |",
+        "| 1 | 2 |\n|-|-|\n| 1:x | 1:y |\n| 1:x | - |\n| - | 2:z |",
+        "Server,1,2\nS1,\"(1,x)\",\"(1,y)\"\nS2,\"(1,x)\",\nS3,,\"(2,z)\"",
         "slot,S1,S2,S3\n1,1:x,1:x,\n2,1:y,,2:z",
     ] {
         assert_eq!(as_read(reach_view(text)), "1:x 1:y / 1:x - / - 2:z", "{text}");
@@ -36,6 +39,10 @@ fn single_votes_stay_a_vote_table() {
         "1:x,,3:y",
         "A1: 1:x, A2: -, A3: 3:y",
         "1:x\n-\n3:y",
+        ",A1,A2,A3\naccepted,1:x,,3:y",
+        "A1 accepted: 1:x\nA2 (crashed): -\nA3 accepted: 3:y",
+        "- Acceptor A: 1:x\n- Acceptor B: -\n- Acceptor C: 3:y",
+        "| A1 | A2 | A3 |\n| - | - | - |\n| 1:x | | 3:y |",
         "| A1 | A2 | A3 |\n|--|--|--|\n| 1:x | | 3:y |",
     ] {
         assert_eq!(as_read(reach_view(text)), "1:x / - / 3:y", "{text}");
@@ -53,6 +60,9 @@ fn raft_logs_are_read_as_meant() {
         "(a) 1 1 1\n(b) 1 1 2 2 2\n(c) 1 1 3",
         "1\t1\t1\t\t\n1\t1\t2\t2\t2\n1\t1\t3\t\t",
         "| |1|2|3|4|5|\n|-|-|-|-|-|-|\n|S1|1|1|1|||\n|S2|1|1|2|2|2|\n|S3|1|1|3|||",
+        "S1 (follower): 111; S2 log: 11222; S3 leader: 113",
+        "Leader: 111\nFollower 1: 11222\nFollower 2: 113",
+        "idx: 1 2 3 4 5\nS1: 1 1 1\nS2: 1 1 2 2 2\nS3: 1 1 3",
         "Server;Log\n1;111\n2;11222\n3;113",
     ] {
         assert_eq!(as_read(raft_reach_view(text)), "1 1 1 / 1 1 2 2 2 / 1 1 3", "{text}");
@@ -69,13 +79,24 @@ fn doubtful_tables_are_refused_with_advice() {
         ("1 12 / 12 / 1", "\"[12]\" or \"[1, 2]\""),
         ("1\t2\t3\n1\t1\t1\n1\t2\t2\n1\t1\t3", "two ways"),
         ("S1: 11; S3: 12", "Label every server"),
+        ("Index,S1,S2,S3\n1,1,1,1\ncurrentTerm,3,3,2", "row \"currentTerm\""),
+        ("Index,S1,S2,S3\n2,2,2,2\n1,1,1,1", "row \"2\""),
+        ("Term,S1,S2,S3\n1,1,1,1\n2,2,2,2", "row \"Term\""),
+        ("Logs: S1: 11, S2: 12, S3: 1", "Label every server"),
+        ("A: 11\nB: 12\nC: 1\nterm: 3", "Label every server"),
+        ("|1|2|3|\n|-|-|-|\n|1|1|1|\n|1|2||\n|1|||", "\"1 1 1 / 1 2 - / 1 - -\" or"),
+        ("1,1,1\n2,1,2\n3,1,3", "\"1 1 / 1 2 / 1 3\" or"),
         ("|Server|Term|Log|\n|---|---|---|\n|S1|1|1 1|\n|S2|2|1 2|", "column \"Term\""),
     ] {
         assert!(raft_reach_view(text).is_err_and(|error| error.contains(advice)), "{text}");
     }
-    for (text, advice) in
-        [("1:x, - 3:y", "\"1:x - 3:y\" or"), ("S1: 1:x 1:y\nS2: 1:x\nS3:     2:z", "empty slot")]
-    {
+    for (text, advice) in [
+        ("1:x, - 3:y", "\"1:x - 3:y\" or"),
+        ("S1: 1:x 1:y\nS2: 1:x\nS3:     2:z", "empty slot"),
+        ("A1 - 1:x, A2 - 1:x, A3 - 2:y", "\"1:x / 1:x / 2:y\" or"),
+        ("- 1:x\n- 1:x\n- 2:y", "\"1:x / 1:x / 2:y\" or"),
+        ("1:x 1:x 2:'x'", "without quotes"),
+    ] {
         assert!(reach_view(text).is_err_and(|error| error.contains(advice)), "{text}");
     }
 }

@@ -1,6 +1,7 @@
 //! The labels of a table's servers, such as `S1:`, and its header.
 
 use super::{EMPTY, LayoutError, SEPARATORS, cells, fields, split, without_outer_bars};
+use std::mem::discriminant;
 
 type Rows = Vec<Vec<String>>;
 
@@ -8,10 +9,56 @@ type Rows = Vec<Vec<String>>;
 const ROLES: [&str; 8] =
     ["server", "acceptor", "node", "replica", "follower", "process", "akzeptor", "knoten"];
 
+/// Words that may follow a label without changing what its row means, as in `S1 log:`.
+const QUALIFIERS: [&str; 5] = ["log", "accepted", "leader", "follower", "candidate"];
+
+/// The words that head a line of slot numbers.
+const SLOT_TITLES: [&str; 6] = ["slot", "index", "idx", "position", "entry", "instance"];
+
+/// What a label calls its server.
+#[derive(Clone, Copy, PartialEq)]
+enum Name {
+    /// `S1`, `A₂` or `Server 3`.
+    Number(u32),
+    /// `A:`, `(b)` or `Server C:`.
+    Letter,
+    /// `Leader:`, which may stand among servers with any other kind of name.
+    Leader,
+    /// Any other word.
+    Word,
+}
+
 /// A server's cells, and the number in its label if that has one.
 struct Labelled {
     number: Option<u32>,
     cells: Vec<String>,
+}
+
+impl Name {
+    fn of(label: &str, rest: &str) -> Option<Self> {
+        if let Some(number) = number_of(label) {
+            return Some(Name::Number(number));
+        }
+        // Without the space, `x:1` is a vote that is written backwards.
+        let has_colon = rest.strip_prefix(':').is_some_and(|it| it.is_empty() || it.starts_with([' ', '\t']));
+        let word = if has_colon { label } else { label.trim_start_matches('(').strip_suffix(')')? };
+        let word = word.to_lowercase();
+        let word =
+            word.split_once(' ').filter(|(role, _)| ROLES.contains(role)).map_or(&*word, |(_, name)| name);
+        is_word(word).then_some(match word {
+            "leader" => Name::Leader,
+            _ if word.chars().count() == 1 => Name::Letter,
+            _ => Name::Word,
+        })
+    }
+
+    fn number(self) -> Option<u32> {
+        if let Name::Number(number) = self { Some(number) } else { None }
+    }
+}
+
+fn is_word(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(char::is_alphabetic)
 }
 
 /// Returns the number of a label such as `S1`, `A₂` or `Server 3`.
@@ -24,27 +71,26 @@ fn number_of(label: &str) -> Option<u32> {
     digit.to_digit(10).or_else(subscript).filter(|_| is_role)
 }
 
-/// Splits a leading label from a row. A label without a number needs a colon or parentheses: `Leader:`, `(a)`.
-fn split_label(row: &str) -> Option<(Option<u32>, &str)> {
+/// Splits a leading label from a row.
+fn split_label(row: &str) -> Option<(Name, &str)> {
     const LENGTH_MAX: usize = 12;
     let ends = row.char_indices().take(LENGTH_MAX).filter(|(_, c)| !c.is_alphanumeric()).map(|(at, _)| at);
     ends.chain([row.len()]).find_map(|end| {
         let (label, rest) = row.split_at(end);
-        let is_word = |text: &str| !text.is_empty() && text.chars().all(char::is_alphabetic);
-        // `x:1` is a vote that is written backwards.
-        let is_name = is_word(label)
-            && rest.strip_prefix(':').is_some_and(|it| it.is_empty() || it.starts_with([' ', '\t']))
-            || label.trim_start_matches('(').strip_suffix(')').is_some_and(is_word);
-        let number = number_of(label);
-        (is_name || number.is_some()).then(|| (number, after_label(rest)))
+        Name::of(label, rest).map(|name| (name, after_label(rest)))
     })
 }
 
-/// Skips what stands between a label and the first cell, including a lesson's `log =`.
+/// Skips what stands between a label and the first cell, such as `(leader):` or a lesson's `log =`.
 fn after_label(rest: &str) -> &str {
-    let rest =
-        ["log", "accepted"].into_iter().fold(rest.trim_start_matches([':', ' ']), str::trim_start_matches);
-    let rest = rest.trim_start_matches(['=', ' ']);
+    let is_remark =
+        |text: &str| text.strip_prefix('(').and_then(|it| it.strip_suffix(')')).is_some_and(is_word);
+    let rest = match rest.split_once(':') {
+        Some((remark, after)) if is_remark(remark.trim()) => after,
+        _ => rest,
+    };
+    let rest = QUALIFIERS.into_iter().fold(rest.trim_start_matches([':', ' ']), str::trim_start_matches);
+    let rest = rest.trim_start_matches([':', '=', ' ']);
     // A bar stays, as the start of a Markdown row.
     rest.strip_prefix(['\t', ';', ',']).unwrap_or(rest)
 }
@@ -54,18 +100,30 @@ pub(crate) fn without_label(row: &str) -> &str {
     split_label(row).map_or(row, |(_, rest)| rest)
 }
 
+/// Removes the bullet of a Markdown list from a labelled row. Before a cell, a dash may be an empty one.
+pub(super) fn without_bullet(line: &str) -> &str {
+    let item = line.trim_start().strip_prefix(['-', '*']).and_then(|rest| rest.strip_prefix(' '));
+    item.filter(|item| split_label(item).is_some()).unwrap_or(line)
+}
+
 /// Splits a line before each label but its first.
 fn split_at_labels(line: &str) -> Vec<&str> {
     let is_separator = |c: char| c == ' ' || c == '/' || SEPARATORS.contains(&c);
     let mut parts = Vec::new();
     let mut start = 0;
+    let mut label_end = 0;
     let mut at = 0;
     for word in split(line, is_separator) {
         // In `1: a1`, the last word is a value.
         let is_value = line[..at].trim_end().ends_with(':') && !word.ends_with(':');
-        if at > 0 && !word.is_empty() && !is_value && split_label(&line[at..]).is_some() {
+        if at >= label_end
+            && !word.is_empty()
+            && !is_value
+            && let Some((_, rest)) = split_label(&line[at..])
+        {
             parts.push(&line[start..at]);
             start = at;
+            label_end = line.len() - rest.len();
         }
         at += word.len() + 1;
     }
@@ -79,26 +137,53 @@ fn split_at_labels(line: &str) -> Vec<&str> {
 
 /// Returns the rows of a table whose servers have labels, or `None` if none has.
 pub(super) fn rows(lines: &[&str]) -> Result<Option<Rows>, LayoutError> {
-    let parts = lines.iter().flat_map(|line| split_at_labels(without_outer_bars(line).trim()));
-    let labelled = |part| split_label(part).map(|(number, rest)| Labelled { number, cells: cells(rest) });
-    let rows: Vec<Option<Labelled>> = parts.map(labelled).collect();
-    if rows.iter().all(Option::is_none) {
+    let parts: Vec<&str> =
+        lines.iter().flat_map(|line| split_at_labels(without_outer_bars(line).trim())).collect();
+    let labels: Vec<(Name, &str)> = parts.iter().filter_map(|part| split_label(part)).collect();
+    if labels.is_empty() {
         return Ok(None);
     }
-    in_order(rows.into_iter().collect::<Option<_>>().ok_or(LayoutError::Labels)?).map(Some)
+    // A label of another kind, such as `term:` among `S1:` and `S2:`, would count as one more server.
+    let mut kinds: Vec<_> =
+        labels.iter().filter(|(name, _)| *name != Name::Leader).map(|(name, _)| discriminant(name)).collect();
+    kinds.dedup();
+    let is_heading =
+        |&(name, rest): &(Name, &str)| rest.is_empty() && matches!(name, Name::Word | Name::Leader);
+    if labels.len() < parts.len() || kinds.len() > 1 || labels.iter().any(is_heading) {
+        return Err(LayoutError::Labels);
+    }
+    let labelled = |&(name, rest): &(Name, &str)| Labelled { number: name.number(), cells: cells(rest) };
+    let rows = in_order(labels.iter().map(labelled).collect())?;
+    // In `A1 - 1:x`, the dash may stand for a colon or for an empty slot.
+    let has_dash = |(part, (_, rest)): (&&str, &(Name, &str))| {
+        rest.starts_with("- ") && !part[..part.len() - rest.len()].contains([':', '=', '\t'])
+    };
+    if parts.iter().zip(&labels).all(has_dash) {
+        return Err(LayoutError::first_column(&rows));
+    }
+    Ok(Some(rows))
+}
+
+/// Whether a header has a column for each server.
+pub(super) fn names_columns(header: &str) -> bool {
+    let names = fields(header);
+    // The first column may hold the slot numbers.
+    names.len() > 1 && names[1..].iter().all(|name| number_of(name).is_some())
 }
 
 /// Returns the rows of a table that has a column for each server, or `None` if its first line does not name them.
 pub(super) fn columns(lines: &[&str]) -> Result<Option<Rows>, LayoutError> {
     let header = fields(lines[0]);
-    // The first column may hold the slot numbers.
     let first = usize::from(header.first().is_some_and(|corner| number_of(corner).is_none()));
-    if header.len() < first + 2 || header[first..].iter().any(|name| number_of(name).is_none()) {
+    if header.len() < first + 2 || !names_columns(lines[0]) {
         return Ok(None);
     }
     let body: Vec<Vec<&str>> = lines[1..].iter().map(|line| fields(line)).collect();
     if body.iter().any(|line| line.len() != header.len()) {
         return Err(LayoutError::Labels);
+    }
+    if first == 1 {
+        check_rows(header[0], &body)?;
     }
     let column = |at: usize| Labelled {
         number: number_of(header[at]),
@@ -110,14 +195,36 @@ pub(super) fn columns(lines: &[&str]) -> Result<Option<Rows>, LayoutError> {
     in_order((first..header.len()).map(column).collect()).map(Some)
 }
 
+/// Refuses rows that are not the slots in order, such as *promised* or one for each ballot.
+fn check_rows(corner: &str, body: &[Vec<&str>]) -> Result<(), LayoutError> {
+    if let [row] = body
+        && QUALIFIERS.contains(&row[0].to_lowercase().as_str())
+    {
+        return Ok(());
+    }
+    let is_about_slots = |text: &str| {
+        let word: String = text.to_lowercase().chars().filter(|c| c.is_alphabetic()).collect();
+        word.is_empty() || SLOT_TITLES.iter().any(|title| word.contains(title))
+    };
+    let is_slot = |label: &str, slot: usize| {
+        let digits: String = label.chars().filter(char::is_ascii_digit).collect();
+        is_about_slots(label) && digits.parse() == Ok(slot)
+    };
+    let misplaced = body.iter().zip(1..).find(|(row, slot)| !is_slot(row[0], *slot)).map(|(row, _)| row[0]);
+    let other_corner = Some(corner).filter(|it| !is_about_slots(it) && !heads_names(it));
+    misplaced.or(other_corner).map_or(Ok(()), |label| Err(LayoutError::Row(label.to_owned())))
+}
+
 /// Whether the first line is a header. Some people put their first row above a Markdown rule, so that is no proof.
 pub(super) fn is_header(lines: &[&str], has_rule: bool) -> bool {
-    let has_label =
-        |line: &str| split_label(without_outer_bars(line).trim()).is_some_and(|(number, _)| number.is_some());
+    let has_label = |line: &str| {
+        split_label(without_outer_bars(line).trim()).is_some_and(|(name, _)| name.number().is_some())
+    };
     let header = lines[0].to_lowercase();
     let numbers = header.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse::<u32>().ok());
     let counts_up = numbers.zip(1..).all(|(number, slot)| number == slot);
-    let has_title = ["slot", "index"].iter().any(|title| header.contains(title)) || heads_names(&header);
+    let has_title = SLOT_TITLES.iter().any(|title| header.contains(title))
+        || heads_names(&header) && !header.contains(':');
     let is_data = header.contains([':', '(']) || header.trim() == EMPTY;
     counts_up && !has_label(lines[0]) && (has_title || !is_data && (has_rule || has_label(lines[1])))
 }
@@ -127,7 +234,7 @@ pub(super) fn check_columns(header: &str) -> Result<(), LayoutError> {
     let columns: Vec<&str> = fields(header).into_iter().skip(1).filter(|name| !name.is_empty()).collect();
     let is_other = |name: &&&str| {
         !name.ends_with(|c: char| c.is_ascii_digit())
-            && !["log", "slot", "index"].contains(&name.to_lowercase().as_str())
+            && !["log", "slot", "index"].contains(&name.to_lowercase().trim_end_matches(':'))
     };
     let other = columns.iter().find(is_other).filter(|_| columns.len() > 1);
     other.map_or(Ok(()), |name| Err(LayoutError::Column((*name).to_owned())))

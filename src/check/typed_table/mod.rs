@@ -30,11 +30,19 @@ pub(crate) enum LayoutError {
     TrailingSeparator,
     /// The header has this column besides the log.
     Column(String),
+    /// In a table with a column for each server, this label does not name the next slot.
+    Row(String),
     /// This row seems to leave a cell empty by its spacing alone.
     Spacing(String),
 }
 
 impl LayoutError {
+    /// The first cell of each row may be an entry, or else a bullet or the server's number.
+    fn first_column(rows: &[Vec<String>]) -> Self {
+        let shortened: Vec<Vec<String>> = rows.iter().map(|row| row[1..].to_vec()).collect();
+        LayoutError::Ambiguous(written(&shortened), written(rows))
+    }
+
     /// The key and arguments of the message for the user.
     pub fn reason(&self) -> (&'static str, Vec<(&'static str, &str)>) {
         match self {
@@ -42,6 +50,7 @@ impl LayoutError {
                 ("table-ambiguous", vec![("first", first), ("second", second)])
             }
             LayoutError::Column(name) => ("table-column", vec![("name", name)]),
+            LayoutError::Row(name) => ("table-row", vec![("name", name)]),
             LayoutError::Spacing(row) => ("table-spacing", vec![("row", row)]),
             LayoutError::Labels => ("table-labels", Vec::new()),
             LayoutError::TrailingSeparator => ("reach-trailing", Vec::new()),
@@ -54,6 +63,7 @@ impl Layout {
         let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\u{a0}', " ");
         let text = text.replace('\u{feff}', "").replace("**", "");
         let lines = text.lines().filter(|line| !line.trim().starts_with("```"));
+        let lines = lines.map(|line| unquoted(labels::without_bullet(line)));
         let text = lines.collect::<Vec<_>>().join("\n").replace('`', "");
         let mut lines: Vec<&str> = text
             .trim_end_matches([' ', '\n'])
@@ -97,7 +107,7 @@ impl Layout {
                 (*line).to_owned()
             }
         };
-        let is_grid = lines[0].contains(['\t', '|']);
+        let has_bullets = lines.iter().all(|line| line.trim_start().starts_with("- "));
         let lines: Vec<String> = lines.iter().map(padded).collect();
         let rows = lines.iter().flat_map(|line| split_at_slashes(line.trim_end_matches([' ', '/'])));
         let mut rows: Vec<Vec<String>> = rows.map(cells).collect();
@@ -107,10 +117,12 @@ impl Layout {
             rows.retain(|row| !row.is_empty());
             return Err(LayoutError::Ambiguous(written(&rows), with_blanks));
         }
-        let counts_up = rows[0].iter().zip(1_usize..).all(|(cell, index)| cell.parse() == Ok(index));
-        if is_grid && counts_up && rows[0].len() > 2 && rows.len().is_multiple_of(2) {
-            // Without a header of indexes, the cluster would have the usual odd size.
-            return Err(LayoutError::Ambiguous(written(&rows[1..]), written(&rows)));
+        if let Some(height) = possible_header(&rows, is_markdown) {
+            return Err(LayoutError::Ambiguous(written(&rows[height..]), written(&rows)));
+        }
+        let has_numbers = rows.len() > 2 && counts_up(rows.iter().map(|row| &row[0]));
+        if (has_bullets || has_numbers) && rows.iter().all(|row| row.len() > 1) {
+            return Err(LayoutError::first_column(&rows));
         }
         Ok(Layout::Rows(rows))
     }
@@ -153,6 +165,35 @@ impl Layout {
     }
 }
 
+/// Returns the number of leading rows that could be a header of indexes as well as logs.
+fn possible_header(rows: &[Vec<String>], is_markdown: bool) -> Option<usize> {
+    let [first, second, ..] = rows else { return None };
+    if !counts_up(first) || rows.iter().any(|row| row.len() > first.len()) {
+        return None;
+    }
+    if is_markdown && rows.len() > 2 && second.iter().all(|cell| cell == EMPTY) {
+        return Some(2);
+    }
+    // Without its first row, the cluster would have the usual odd size.
+    (first.len() > 2 && rows.len().is_multiple_of(2)).then_some(1)
+}
+
+fn counts_up<'a>(cells: impl IntoIterator<Item = &'a String>) -> bool {
+    cells.into_iter().zip(1_usize..).all(|(cell, index)| cell.parse() == Ok(index))
+}
+
+/// Rewrites a CSV line that has quoted fields with tabs between them.
+fn unquoted(line: &str) -> String {
+    if !line.starts_with('"') && !line.contains(",\"") && !line.contains(";\"") {
+        return line.to_owned();
+    }
+    let is_quoted = [false, true].into_iter().cycle();
+    let part = |(text, is_quoted): (&str, bool)| {
+        if is_quoted { text.to_owned() } else { text.replace([',', ';'], "\t") }
+    };
+    line.split('"').zip(is_quoted).map(part).collect()
+}
+
 /// Writes rows with slashes between them.
 pub(crate) fn written(rows: &[Vec<String>]) -> String {
     let row = |cells: &Vec<String>| if cells.is_empty() { EMPTY.to_owned() } else { cells.join(" ") };
@@ -163,8 +204,11 @@ pub(crate) fn written(rows: &[Vec<String>]) -> String {
 fn has_rule(lines: &[&str]) -> bool {
     let [header, rule, first_row, ..] = lines else { return false };
     let is_evident = rule.contains("--") || rule.contains(':');
-    rule.chars().all(|c| "|-:+ ".contains(c))
-        && (is_evident || rule.contains("|-") && labels::is_header(&[header, first_row], false))
+    let is_markdown = rule.contains("|-") || rule.trim_start().starts_with("| -");
+    // A row of indexes could also be a Raft log, but not above votes.
+    let has_votes = first_row.contains([':', '(']);
+    let has_header = labels::names_columns(header) || labels::is_header(&[header, first_row], has_votes);
+    rule.chars().all(|c| "|-:+ ".contains(c)) && (is_evident || is_markdown && has_header)
 }
 
 /// Refuses a row whose last cell stands below a later cell of the longest row.

@@ -83,8 +83,9 @@ lesson-bad-terms = Erwartet war „SERVER: log = TERMS“, etwa "S1: log = 1 1 2
 lesson-needs-batch = ein Leader darf nur einen Teil seines Logs schicken. Ergänze "batch: 1" im Front Matter
 table-as-read = So wurde die Tabelle gelesen
 table-ambiguous = Das lässt sich auf zwei Arten lesen. Schreibe entweder „{ $first }“ oder „{ $second }“
-table-labels = Die Namen passen nicht zu den Logs. Nenne jeden Server einmal, ohne eine Nummer auszulassen, wie in „S1: … S2: - S3: …“
+table-labels = Die Namen passen nicht zu den Logs. Nenne jeden Server einmal und sonst nichts, ohne eine Nummer auszulassen, wie in „S1: … S2: - S3: …“
 table-one-log = Das ist nur das Log eines Servers. Ergänze die anderen, mit - für ein leeres Log
 terms-log-or-servers = Das kann ein Log sein oder { $count } Server. Schreibe „{ $log }“ für ein Log oder „{ $logs }“ für { $count } Server
 table-column = Die Spalte „{ $name }“ ist nicht lesbar. Gib jedem Server eine Zeile mit seinem Namen und danach nur seinen Stimmen oder Einträgen
+table-row = Die Zeile „{ $name }“ lässt sich nicht lesen. Hat jeder Server eine Spalte, dann gib jedem Slot ab 1 eine Zeile und lass andere Felder weg
 table-spacing = Die Abstände in „{ $row }“ deuten auf einen leeren Slot. Schreibe dafür - oder entferne die Leerzeichen

@@ -83,8 +83,9 @@ lesson-bad-terms = Expected "SERVER: log = TERMS", as in "S1: log = 1 1 2; S2: l
 lesson-needs-batch = a leader must send only part of its log. Add "batch: 1" to the front matter
 table-as-read = The table as read
 table-ambiguous = This can be read in two ways. Write either "{ $first }" or "{ $second }"
-table-labels = The labels do not match the logs. Label every server once, without skipping a number, as in "S1: … S2: - S3: …"
+table-labels = The labels do not match the logs. Label every server once and nothing else, without skipping a number, as in "S1: … S2: - S3: …"
 table-one-log = This is only one server's log. Add the others, with - for an empty log
 terms-log-or-servers = This may be one log or { $count } servers. Write "{ $log }" for one log, or "{ $logs }" for { $count } servers
 table-column = Cannot read the column "{ $name }". Give each server a row with its name, and then only its votes or entries
+table-row = Cannot read the row "{ $name }". With a column for each server, give one row for each slot, from 1 up, and no other fields
 table-spacing = The spacing of "{ $row }" suggests an empty slot. Write - for it, or remove the spaces

@@ -117,6 +117,7 @@ fn vote(cell: &str) -> Option<Written> {
     };
     // `x.` and `"x"` would silently differ from `x`.
     let is_stray = text.ends_with(['.', '!', '?'])
+        || text.starts_with(['\'', '‘'])
         || text.contains([':', '"', '“', '”', '[', ']', '{', '}'])
         || text.matches('(').count() != text.matches(')').count();
     let value = Some(Value::new(text))
