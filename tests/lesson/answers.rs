@@ -69,6 +69,12 @@ fn only_a_declared_leader_leads_after_given() {
     ] {
         assert_holds(RAFT, &format!("given {given}\nexpect leaders = {leaders}"));
     }
+    for (given, term) in [
+        ("S1: log = 1 2; S2: log = 1 2, state = leader; S3: log = 1", 2),
+        ("S1: log = 1 1 1; S2: log = 1 2 2 2, state = leader; S3: log = 1 1 1 3", 4),
+    ] {
+        assert_holds(RAFT, &format!("given {given}\nexpect leaders = S2\nexpect S2: currentTerm = {term}"));
+    }
     let hopeless = play(&source(RAFT, "given S1: log = 1; S2: log = 1; S3: state = leader"));
     assert!(hopeless.is_err_and(|error| error.contains("S3 cannot win")));
 }
@@ -119,4 +125,29 @@ fn fate_of_an_uncommitted_entry_is_settled() {
         expect possible: chosen slot 2 = d
         expect impossible: chosen slot 1 = b";
     assert_holds(&format!("{RAFT}\nservers: 5"), script);
+}
+
+#[test]
+fn commits_and_past_terms_rule_out_later_states() {
+    let deposed = "partition S1 S2 | S3 S4 S5
+        S1 wants x
+        fire election S3
+        deliver every RequestVote
+        deliver every vote
+        expect impossible: S1: commitIndex = 1, currentTerm = 1
+        expect possible: chosen slot 1 = x
+        S3 wants y
+        deliver every AppendEntries
+        expect impossible: S1: applied = [x]
+        expect possible: S1: applied = [y]
+        expect impossible: S4: log = 1
+        expect possible: S4: log = 2 2";
+    assert_holds(&format!("{RAFT}\nservers: 5\nbegins: first"), deposed);
+    let outbid = "S2 prepares
+        S3 prepares
+        expect possible: S2: state = Leader, promised = 2
+        deliver prepare S3 -> S1
+        expect impossible: S2: state = Leader, promised = 2
+        expect impossible: chosen slot 1 = x; chosen slot 1 = y";
+    assert_holds("protocol: textbook-multi-paxos\nclients: 0", outbid);
 }

@@ -8,6 +8,8 @@ mod continuation;
 pub(in crate::lesson) mod refutation;
 #[cfg(feature = "full")]
 mod takeovers;
+#[cfg(feature = "full")]
+mod theorems;
 
 #[cfg(feature = "full")]
 pub use claim::Claim;

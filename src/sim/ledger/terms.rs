@@ -68,6 +68,11 @@ impl TermBook {
         self.committed.get(index).map(|(entry, _)| entry)
     }
 
+    /// The entry at an index, if it was committed in this term or an earlier one.
+    pub fn committed_by(&self, index: Index, term: Term) -> Option<&Entry> {
+        self.committed.get(index).filter(|(_, first)| *first <= term).map(|(entry, _)| entry)
+    }
+
     /// The highest index that any server has ever applied.
     pub fn last_applied(&self) -> Index {
         self.applied.highest()

@@ -232,7 +232,7 @@ lesson-nested-possible = „possible“ und „impossible“ lassen sich nicht s
 lesson-is-possible = eine Fortsetzung, die dorthin führt
 lesson-is-impossible = dass keine Fortsetzung dorthin führt
 lesson-no-continuation = keine solche Fortsetzung in { $runs } zufälligen Läufen
-lesson-impossible-undecided = keine Fortsetzung, aber auch keinen Beweis, dass es keine gibt. Beweisen lässt sich „impossible“ für gewählte Werte und für „state = leader, currentTerm = TERM“ eines Raft-Servers
+lesson-impossible-undecided = keine Fortsetzung, aber auch keinen Beweis, dass es keine gibt. Die Referenz zum Lektionsformat nennt die Fakten, für die sich „impossible“ beweisen lässt
 lesson-task-no-goal = Dieser „task“-Block hat keine Zeile „goal:“ und wird deshalb als Code gezeigt
 lesson-task-parts = Eine Aufgabe braucht einen Text, eine Zeile „hint:“ und eine Erklärung nach „=“
 lesson-task-fail = Eine Zeile „fail:“ ist ein Satz, gefolgt von ihren Fakten in geschweiften Klammern

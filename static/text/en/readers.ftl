@@ -231,7 +231,7 @@ lesson-nested-possible = "possible" and "impossible" cannot be nested
 lesson-is-possible = a continuation that leads there
 lesson-is-impossible = that no continuation leads there
 lesson-no-continuation = no such continuation in { $runs } random runs
-lesson-impossible-undecided = no continuation, but also no proof that there is none. "impossible" can be proved for chosen values, and for a Raft server's "state = leader, currentTerm = TERM"
+lesson-impossible-undecided = no continuation, but also no proof that there is none. The lesson reference lists the facts for which "impossible" can be proved
 lesson-task-no-goal = This "task" block has no "goal:" line, so it is shown as code
 lesson-task-parts = A task needs a text, a "hint:" line and an explanation after "="
 lesson-task-fail = A "fail:" line is a sentence followed by its facts in braces

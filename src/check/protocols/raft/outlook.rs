@@ -131,6 +131,34 @@ impl<'a> Outlook<'a> {
         saturating_u32(servers(self.world).filter(may_vote).count()) >= self.config.majority()
     }
 
+    /// Whether a server can know an index to be committed while its term is at most this one.
+    pub fn may_commit_by(&self, index: Index, term: Term) -> bool {
+        let announces = |(_, rpc): (_, &Rpc)| matches!(rpc.body, Body::AppendEntries { leader_commit, .. } if leader_commit >= index);
+        if servers(self.world).any(|(_, server)| server.commit_index >= index)
+            || rpcs(self.world).any(announces)
+        {
+            return true;
+        }
+        // Otherwise a leader of such a term must count a majority, and a server in a later term confirms nothing more.
+        let votes = self.world.ledger().slots.page(index).into_iter().flat_map(|page| &page.votes);
+        let past = votes.filter(|(vote, _)| vote.ballot.round <= term).flat_map(|(_, voters)| voters.iter());
+        let future = servers(self.world).filter(|(_, server)| server.current_term <= term).map(|(id, _)| id);
+        let confirmers: NodeSet = past.chain(future).collect();
+        let highest = servers(self.world).map(|(_, server)| server.current_term).max().unwrap_or(0);
+        let may_have_leader = |term| self.config.server_ids().any(|id| self.may_lead(id, term));
+        confirmers.len() >= self.config.majority() && (term > highest || (1..=term).any(may_have_leader))
+    }
+
+    /// The terms of the entries that a server keeps for ever. They were committed no later than its own term, so every
+    /// leader that it can still follow has them (Leader Completeness).
+    pub fn final_terms(&self, id: NodeId) -> Vec<Term> {
+        let Some(server) = server(self.world.node(id)) else { return Vec::new() };
+        let book = &self.world.ledger().slots.terms;
+        let is_final =
+            |&(index, entry): &(Index, &Entry)| book.committed_by(index, server.current_term) == Some(entry);
+        (1..).zip(server.log.entries_from(1)).take_while(is_final).map(|(_, entry)| entry.term).collect()
+    }
+
     /// Whether a command that is not committed at an index can never be, unless it is requested again.
     pub fn is_lost(&self, index: Index, is_command: impl Fn(&Entry) -> bool) -> bool {
         let logs = servers(self.world).map(|(_, server)| &server.log);

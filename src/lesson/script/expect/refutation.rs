@@ -1,6 +1,6 @@
 //! Proves that no continuation of a run makes some expectations hold. Where no argument applies, it claims nothing.
 
-use super::{Claim, Evidence, Expectation, FieldWish, Wish};
+use super::{Claim, Evidence, Expectation, FieldWish, Wish, theorems};
 use crate::check::local_states::LocalStates;
 use crate::check::raft_outlook::{Outlook, commit_ceiling_among};
 use crate::check::raft_reach::TermTable;
@@ -10,7 +10,7 @@ use crate::protocol::{FieldKey, NodeId, Role, Value, saturating_u32};
 use crate::sim::{Event, Restrictions, World};
 
 /// Returns what the facts expect of a field, with each node.
-fn expected(facts: &[Expectation], key: FieldKey) -> Vec<(NodeId, &str)> {
+pub(super) fn expected(facts: &[Expectation], key: FieldKey) -> Vec<(NodeId, &str)> {
     let mut texts = Vec::new();
     for fact in facts {
         if let Wish::Fields(node, fields) = &fact.wish {
@@ -28,9 +28,10 @@ pub(super) fn expected_terms(facts: &[Expectation]) -> impl Iterator<Item = (Nod
 }
 
 pub(in crate::lesson) fn expects_to_lead(facts: &[Expectation], node: NodeId) -> bool {
-    expected(facts, FieldKey::Phase)
-        .iter()
-        .any(|(other, text)| *other == node && text.eq_ignore_ascii_case("leader"))
+    [FieldKey::Phase, FieldKey::State]
+        .into_iter()
+        .flat_map(|key| expected(facts, key))
+        .any(|(other, text)| other == node && text.eq_ignore_ascii_case("leader"))
         || facts.iter().any(|fact| matches!(fact.wish, Wish::Leaders(leaders) if leaders.contains(node)))
 }
 
@@ -41,10 +42,22 @@ fn is_named(value: &Value, name: &str) -> bool {
 /// Whether the facts can never hold together, unless a disk is lost or an old command is requested again.
 pub(super) fn is_impossible(world: &World, facts: &[Expectation]) -> bool {
     facts.iter().any(|fact| fact.is_out_of_reach(world))
+        || disagree_on_a_slot(facts)
+        || theorems::contradict(world, facts)
         || Outlook::of(world).is_some_and(|outlook| {
             needs_lost_election(world, &outlook, facts)
                 || facts.iter().any(|fact| needs_lost_entry(world, &outlook, fact))
         })
+}
+
+fn disagree_on_a_slot(facts: &[Expectation]) -> bool {
+    let claims = || {
+        facts.iter().filter_map(|fact| match &fact.wish {
+            Wish::Claim(Claim::ChosenIn(slot, names)) => Some((slot, names)),
+            _ => None,
+        })
+    };
+    claims().any(|(slot, names)| claims().any(|(other_slot, others)| slot == other_slot && names != others))
 }
 
 fn needs_lost_election(world: &World, outlook: &Outlook<'_>, facts: &[Expectation]) -> bool {

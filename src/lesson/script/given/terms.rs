@@ -1,7 +1,7 @@
 //! Given Raft logs: their notation, and the run that leads to them.
 
 use super::{Failure, assignments, spend};
-use crate::check::raft_reach::{TermTable, leave_in_office, witness};
+use crate::check::raft_reach::{TermTable, leave_in_office, prefer_as_last_leader, witness};
 use crate::lesson::LessonError;
 use crate::lesson::source::{Place, Span};
 use crate::protocol::raft::Config;
@@ -54,7 +54,7 @@ pub(super) fn parse<'a>(
 
 impl RaftLogs {
     pub(super) fn search(&self) -> Result<History, Failure> {
-        let plan = spend(|budget| self.table.plan(budget))?.map_err(|obstacle| {
+        let mut plan = spend(|budget| self.table.plan(budget))?.map_err(|obstacle| {
             let notation = Notation { setup: &Setup::Raft(self.config.clone()), terms: Terms::Standard };
             let reasons = obstacle
                 .reasons(&self.table)
@@ -62,6 +62,9 @@ impl RaftLogs {
                 .map(|(key, facts)| notation.with_facts(key, &facts));
             Failure::Unreachable(reasons.collect::<Vec<_>>().join(" "))
         })?;
+        if let [leader] = self.leaders.iter().collect::<Vec<_>>()[..] {
+            prefer_as_last_leader(&mut plan, leader);
+        }
         let run =
             witness(&self.config, &plan).ok_or_else(|| Failure::Undecided(say("lesson-needs-batch", &[])))?;
         leave_in_office(run, &self.config, self.leaders).map_err(|server| {

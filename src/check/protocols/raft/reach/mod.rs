@@ -18,7 +18,7 @@ mod witness;
 pub(crate) use problems::raft_problems;
 pub(crate) use search::{Reign, TooHard};
 pub(crate) use table::{TableError, TermTable};
-pub(crate) use witness::{leave_in_office, witness};
+pub(crate) use witness::{leave_in_office, prefer_as_last_leader, witness};
 
 use crate::protocol::NodeId;
 use crate::protocol::raft::{Index, Term};

@@ -27,17 +27,39 @@ pub(crate) fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
     Some(player.history)
 }
 
+/// Makes a server the plan's last leader if it ends with that leader's log. The two then only trade names.
+pub(crate) fn prefer_as_last_leader(plan: &mut [Reign], server: NodeId) {
+    let Some(last) = plan.last() else { return };
+    let twin = last.leader;
+    if last.logs[twin.index()] != last.logs[server.index()] {
+        return;
+    }
+    let renamed = |id| match id {
+        _ if id == twin => server,
+        _ if id == server => twin,
+        _ => id,
+    };
+    for reign in plan {
+        reign.leader = renamed(reign.leader);
+        reign.voters = reign.voters.iter().map(renamed).collect();
+        reign.followers = reign.followers.iter().map(renamed).collect();
+        reign.logs.swap(twin.index(), server.index());
+    }
+}
+
 /// Continues a run so that exactly these servers lead, without changing a log. One that is not in office is elected in a
-/// new term. The error is a server that cannot win that election.
+/// new term, and so is a sole leader whose term has passed. The error is a server that cannot win that election.
 pub(crate) fn leave_in_office(run: History, config: &Config, leaders: NodeSet) -> Result<History, NodeId> {
     let mut player = Player::new(Setup::Raft(config.clone())).expect("Raft has quorums");
     player.history = run;
     let term = |world: &World, id| server(world.node(id)).map_or(0, |it| it.current_term);
     for leader in leaders.iter() {
         let world = player.world();
-        if !world.node(leader).leads() {
+        let last_term = config.server_ids().map(|id| term(world, id)).max().unwrap_or(0);
+        let is_stale = leaders.len() == 1 && term(world, leader) < last_term;
+        if !world.node(leader).leads() || is_stale {
             let reign = Reign {
-                term: config.server_ids().map(|id| term(world, id)).max().unwrap_or(0) + 1,
+                term: last_term + 1,
                 leader,
                 voters: config.server_ids().filter(|&id| id == leader || !leaders.contains(id)).collect(),
                 followers: NodeSet::default(),
