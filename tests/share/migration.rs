@@ -135,3 +135,9 @@ fn stored_runs_tell_new_requests_from_retries() {
         assert!(run(&parse("t", &recorded).expect(script)).expect(script).events.iter().eq(history.events()));
     }
 }
+
+#[test]
+fn setting_that_is_written_only_when_changed_is_read_back() {
+    let history = crate::common::lessons::played("protocol: multi-paxos\nno-ops: yes", "C1 asks");
+    assert_round_trips(&Run::of_line(&history, Terms::Standard, None), "no-ops");
+}
