@@ -60,6 +60,8 @@ pub use random::{Counterexample, RandomProgress, RandomSearch, Violation};
 pub(crate) use search::canonical::Contention;
 pub use search::coverage::Coverage;
 pub(crate) use search::coverage::Milestone;
+#[doc(hidden)]
+pub use search::coverage::Shortage;
 pub use search::{
     Bounds, BoundsError, Finder, Goal, Limit, Outcome, ReducedSearch, Search, SearchProgress, Spent,
     canonical_fingerprint,

@@ -13,7 +13,7 @@ use paxoscope::app::{
 };
 use paxoscope::check::{
     BallotSearch, Bounds, Counterexample, Finder, Goal, Limit, Outcome, Property, RandomSearch, Search,
-    SearchProgress, StandardCheck, Verdict, Violation, judge,
+    SearchProgress, Shortage, StandardCheck, Verdict, Violation, judge,
 };
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{changed_rules, coverage_words, untried_faults};
@@ -215,12 +215,11 @@ impl Exploration<'_> {
             if is_loop { format!("depth={} memory={}", bounds.depth, bounds.memory) } else { bounds.write() };
         self.line(&format!("within {within}"));
         let coverage = finder.coverage().filter(|_| sampled.is_empty());
-        let bound_to_raise = coverage.and_then(|it| it.bound_to_raise(self.root(), bounds, goals));
+        let shortage = coverage.and_then(|it| it.shortage(self.root(), bounds, goals));
         let (ending, verdict) = match finder.outcome() {
             Some(Outcome::Found(goal, events)) => return self.found(goal, events, finder.progress()),
-            Some(Outcome::Complete) if let Some(key) = bound_to_raise => {
-                let higher = bounds.get(key).unwrap_or(0) + 1;
-                let advice = format!("raise `{key}`, for example with --bounds {key}={higher}");
+            Some(Outcome::Complete) if let Some(shortage) = shortage => {
+                let advice = advice(shortage, bounds);
                 (Ending::Stopped, format!("inconclusive: nothing can be decided within the bounds; {advice}"))
             }
             Some(Outcome::Complete) => {
@@ -312,5 +311,18 @@ mod tests {
         };
         assert_eq!(ending_with("proposals=3 drops=3 memory=1"), Ending::Stopped);
         assert_eq!(ending_with("depth=3"), Ending::Stopped);
+    }
+}
+
+/// Says what would let a search decide something.
+fn advice(shortage: Shortage, bounds: &Bounds) -> String {
+    let Shortage::Bound(key) = shortage else {
+        return "no proposer wants a value and no client has a request".to_owned();
+    };
+    let higher = format!("{key}={}", bounds.get(key).unwrap_or(0) + 1);
+    if Bounds::parse(&higher).is_ok() {
+        format!("raise `{key}`, for example with --bounds {higher}")
+    } else {
+        format!("`{key}` is at its maximum, so try --random")
     }
 }

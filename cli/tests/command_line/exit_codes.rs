@@ -84,9 +84,16 @@ fn reach_shows_several_arguments_as_one_log_each() {
 
 #[test]
 fn search_that_can_decide_nothing_names_the_bound() {
-    let output = paxoscope(&["explore", "raft", "--set", "votes=any-log"]);
-    assert!(String::from_utf8_lossy(&output.stdout).contains("--bounds timers=1"));
-    assert_eq!(output.status.code(), Some(4));
+    for (arguments, advice) in [
+        ("raft --set votes=any-log", "--bounds timers=1"),
+        ("election", "--bounds timers=1"),
+        ("two-phase-commit --bounds proposals=0", "--bounds proposals=1"),
+        ("raft --set requests=0 --bounds timers=1", "no client has a request"),
+    ] {
+        let output = paxoscope(&["explore"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>());
+        assert!(String::from_utf8_lossy(&output.stdout).contains(advice), "{arguments}");
+        assert_eq!(output.status.code(), Some(4), "{arguments}");
+    }
 }
 
 #[test]

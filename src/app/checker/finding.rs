@@ -3,7 +3,7 @@
 use super::random::{ballot_failure_words, random_failure_words};
 use crate::app::{AppState, Checker, Finding};
 use crate::check::{
-    Bounds, Contention, Goal, Limit, NoLivelock, StandardCheck, Violation, checks, properties,
+    Bounds, Contention, Goal, Limit, NoLivelock, Shortage, StandardCheck, Violation, checks, properties,
 };
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{changed_rules, coverage_words, untried_faults};
@@ -95,8 +95,9 @@ impl Finding {
         let is_whole_verdict = self.state == SearchState::Complete && sample.is_none() && !self.is_loop;
         let coverage = checker.coverage().filter(|_| is_whole_verdict);
         let (title, note) =
-            match coverage.and_then(|it| it.bound_to_raise(world, &self.bounds, checker.sought.as_slice())) {
-                Some(bound) => (
+            match coverage.and_then(|it| it.shortage(world, &self.bounds, checker.sought.as_slice())) {
+                Some(Shortage::Work) => (say("verdict-vacuous", &[]), say("verdict-no-work", &[])),
+                Some(Shortage::Bound(bound)) => (
                     say("verdict-vacuous", &[]),
                     say("verdict-vacuous-note", &[("bound", say(&format!("bound-{bound}"), &[]).into())]),
                 ),

@@ -1,8 +1,8 @@
 //! Tracks the progress made by the explored runs. A search in which nothing is chosen passes vacuously.
 
 use crate::check::{Bounds, Goal, Lack, checks, lack};
-use crate::protocol::{FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
-use crate::sim::{Ledger, World};
+use crate::protocol::{Act, FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
+use crate::sim::{Event, Ledger, World};
 use serde::{Deserialize, Serialize};
 
 /// The progress made by the explored runs.
@@ -17,6 +17,18 @@ pub struct Coverage {
     pub slots_with_leader_change: Option<u32>,
     /// Whether another node can take over in this protocol.
     pub can_change_leader: bool,
+    /// Whether any run had a leader.
+    has_leader: bool,
+}
+
+/// Why a search could decide nothing.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shortage {
+    /// The bound with this key is too low.
+    Bound(&'static str),
+    /// Nobody has a value or a request, so no bound would help.
+    Work,
 }
 
 /// The result that a protocol works towards.
@@ -35,6 +47,7 @@ impl Coverage {
             slots: 0,
             slots_with_leader_change: None,
             can_change_leader: checks.changes_leader,
+            has_leader: false,
         }
     }
 
@@ -45,20 +58,21 @@ impl Coverage {
             && (!self.can_change_leader || self.slots_with_leader_change.is_some())
     }
 
-    /// A complete search for violations shows nothing if no run reached a result. Returns the key of the bound that is
-    /// then in the way.
+    /// A complete search for violations shows nothing if no run reached a result. Returns what is then in the way.
     #[doc(hidden)]
-    pub fn bound_to_raise(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<&'static str> {
-        let is_vacuous = self.milestone.is_some() && self.slots == 0 && goals.iter().all(Goal::is_safety);
-        is_vacuous.then(|| match lack(root) {
-            Some((Lack::Voters(_) | Lack::Proposers, _))
-                if u32::from(bounds.restarts) < root.down().len() =>
-            {
-                "restarts"
-            }
-            Some((Lack::Links(_), _)) if bounds.partitions == 0 => "partitions",
-            _ if bounds.proposals == 0 || root.timers().is_empty() => "proposals",
-            _ => "timers",
+    pub fn shortage(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Shortage> {
+        let has_result = if self.milestone.is_some() { self.slots > 0 } else { self.has_leader };
+        if has_result || goals.iter().any(|goal| matches!(goal, Goal::Stuck | Goal::Livelock(_))) {
+            return None;
+        }
+        let restarts = u32::from(bounds.restarts);
+        Some(match lack(root) {
+            Some((Lack::Voters(up), needed)) if up + restarts < needed => Shortage::Bound("restarts"),
+            Some((Lack::Proposers, _)) if restarts == 0 => Shortage::Bound("restarts"),
+            Some((Lack::Links(_), _)) if bounds.partitions == 0 => Shortage::Bound("partitions"),
+            _ if !has_work(root) => Shortage::Work,
+            _ if bounds.proposals == 0 || root.timers().is_empty() => Shortage::Bound("proposals"),
+            _ => Shortage::Bound("timers"),
         })
     }
 
@@ -76,10 +90,25 @@ impl Coverage {
             _ => settled,
         };
         self.slots = self.slots.max(slots);
+        self.has_leader |= !leaders.is_empty();
         if leaders.len() > 1 {
             self.slots_with_leader_change = self.slots_with_leader_change.max(Some(slots));
         }
     }
+}
+
+/// Whether there would be something to decide if every node were running.
+fn has_work(root: &World) -> bool {
+    let mut world = root.clone();
+    for node in root.down().iter() {
+        world.apply(&Event::Restart(node)).expect("the node is down");
+    }
+    let setup = world.setup();
+    let checks = checks(setup);
+    let mut acts = setup.nodes().flat_map(|node| world.acts(node));
+    checks.backlog.is_outstanding(&world)
+        || !checks.workload.direct_requests(setup).is_empty()
+        || acts.any(|act| !matches!(act, Act::Prepare { .. }))
 }
 
 /// Returns the number of slots with a chosen value or a decision.

@@ -270,6 +270,7 @@ random-found-stall = Die Zufallssuche fand ihn mit { $cluster }. Es kann einen k
 verdict-found-no-progress = Kein Fortschritt nach Schritt { $steps } (Zufallssuche)
 verdict-vacuous = Ohne Aussage: In diesen Grenzen kann nichts entschieden werden
 verdict-vacuous-note = Erhöhe die Grenze „{ $bound }“ oder starte die Standardprüfung.
+verdict-no-work = Kein Proposer will einen Wert, und kein Client hat eine Anfrage.
 invariant-one-value-per-ballot = Ein Ballot hat nur einen Wert
 invariant-promise-reports-vote = Ein Versprechen meldet die letzte Stimme
 invariant-no-vote-below-promise = Kein Akzeptor stimmt unter seinem Versprechen

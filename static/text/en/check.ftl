@@ -272,6 +272,7 @@ random-found-stall = The random search found it with { $cluster }. A shorter run
 verdict-found-no-progress = No progress after step { $steps } (random search)
 verdict-vacuous = Inconclusive: nothing can be decided within these bounds
 verdict-vacuous-note = Raise the bound “{ $bound }”, or run the standard check.
+verdict-no-work = No proposer wants a value, and no client has a request.
 invariant-one-value-per-ballot = A ballot has only one value
 invariant-promise-reports-vote = A promise reports the last vote
 invariant-no-vote-below-promise = No acceptor votes below its promise
