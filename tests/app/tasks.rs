@@ -215,13 +215,27 @@ fn is_initiative(event: &Event) -> bool {
 
 /// Makes a first move, and then delivers every message in order and takes every routine step.
 fn is_solved_by_default(mut state: AppState, first: Option<Event>) -> bool {
+    /// Some proposers can send their accepts again and again.
+    const MOVES_MAX: usize = 150;
     if let Some(event) = first {
         state.handle(Simulation::Do(event));
     }
-    while matches!(status(&state), TaskStatus::New | TaskStatus::Begun) {
-        let routine = world(&state).progress().into_iter().filter(|event| !is_initiative(event));
-        let Some(next) = routine.min_by_key(|event| event.message().is_none()) else { break };
-        state.handle(Simulation::Do(next));
+    for _ in 0..MOVES_MAX {
+        if !matches!(status(&state), TaskStatus::New | TaskStatus::Begun) {
+            break;
+        }
+        let before = world(&state);
+        let mut routine: Vec<Event> =
+            before.progress().into_iter().filter(|event| !is_initiative(event)).collect();
+        routine.sort_by_key(|event| event.message().is_none());
+        // The page refuses a forbidden move.
+        let is_taken = |event| {
+            state.handle(Simulation::Do(event));
+            world(&state).steps() > before.steps()
+        };
+        if !routine.into_iter().any(is_taken) {
+            break;
+        }
     }
     status(&state) == TaskStatus::Solved
 }
