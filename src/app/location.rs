@@ -86,8 +86,8 @@ impl AppState {
     /// The location of the current page.
     pub fn location(&self) -> Location {
         match self.section() {
+            _ if let Some(location) = self.what_if_location() => location,
             Some(section) => Location::Section(section.clone()),
-            None if let Some(location) = self.what_if_location() => location,
             None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
             None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
         }

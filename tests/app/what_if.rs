@@ -6,8 +6,8 @@ use crate::common::stage::DUEL;
 use crate::common::student::{at, make};
 use crate::common::{lessons::played, seeds};
 use paxoscope::app::{
-    AppState, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Simulation, ViewChange,
-    WhatIfAction,
+    AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Simulation,
+    ViewChange, WhatIfAction,
 };
 use paxoscope::protocol::{Act, Setup};
 use paxoscope::scene::what_if::{Answer, Change, Topic};
@@ -107,7 +107,7 @@ fn lost_vote_lets_the_other_value_win() {
 fn impossible_steps_are_skipped_and_marked() {
     let mut state = adoption();
     let answer = ask(&mut state, "crash=0,5");
-    assert_eq!(answer.changed.step, "Step 6: Skipped: the node is down.");
+    assert_eq!(answer.changed.step, "Step 6: Skipped: A is down.");
     assert_eq!(answer.skipped_count, 3);
     assert_eq!(answer.changed.outcome.facts, ["bar is chosen"]);
     state.handle(WhatIfAction::StepThrough);
@@ -160,7 +160,34 @@ fn outcome_says_what_stands_in_the_way_of_progress() {
     let gap = ask(&mut at("#/lesson/course-gaps/49"), "no-ops=no").changed;
     assert_eq!(gap.outcome.facts[1], "the gap in slot 2 blocks execution");
     let candidate = ask(&mut at("#/lesson/course-takeover/34"), "crash=1,17").changed;
-    assert_eq!(candidate.outcome.facts[1], "a new leader is needed (outranked: S₁)");
+    assert_eq!(candidate.outcome.facts[1], "a new leader is needed");
+    let lost_leader = ask(&mut at("#/lesson/course-leader-change/26"), "crash=1,16").changed;
+    assert!(lost_leader.outlook.contains("a new ballot from S₁: chosen: x, z"), "{}", lost_leader.outlook);
+}
+
+#[test]
+fn violation_that_later_steps_cover_up_is_shown_where_it_occurs() {
+    let answer = ask(&mut at("#/lesson/course-raft-restriction/53"), "votes=any-log");
+    assert_eq!(answer.changed.moment, "At the violation");
+    assert!(answer.changed.headline.contains("Leader Completeness"));
+    assert_ne!(answer.changed.grid, answer.original.grid);
+}
+
+#[test]
+fn comparison_asks_about_either_run_and_returns_to_its_move() {
+    for (action, protocol) in [
+        (WhatIfAction::Open, "raft"),
+        (WhatIfAction::OpenCompared(ComparedProtocol::MultiPaxos), "textbook-multi-paxos"),
+    ] {
+        let mut state = at("#/compare/who-leads/4");
+        state.handle(action);
+        let answer = ask(&mut state, "size=3");
+        assert_eq!(at(&state.address()).what_if_view().and_then(|view| view.answer), Some(answer));
+        state.handle(Playback::Step);
+        assert_eq!(state.view().expect("the replay").setup().key(), protocol);
+        state.handle(ViewChange::Close);
+        assert_eq!(state.address(), "#/compare/who-leads/4");
+    }
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! The script and the place on the page that shows Raft beside Multi-Paxos. Its address holds both.
 
-use crate::app::{AppState, Jump, Playback, PresenterReport, Request, Section};
+use crate::app::{AppState, ComparedProtocol, Jump, Playback, PresenterReport, Request, Section};
 use crate::scene::protocols::raft::comparison::last_move_text;
-use crate::sim::side_by_side::Move;
+use crate::sim::History;
+use crate::sim::side_by_side::{Move, Side};
 use crate::text::say;
 
 /// The prepared scripts, by their names in addresses and in the text catalogue.
@@ -110,6 +111,20 @@ impl ComparedScript {
 }
 
 impl AppState {
+    pub(in crate::app) fn is_comparing(&self) -> bool {
+        matches!(self.section(), Some(Section::Compare(_)))
+    }
+
+    /// One side's run up to the present move, if the comparison is open.
+    pub(in crate::app) fn compared_run(&self, protocol: ComparedProtocol) -> Option<History> {
+        let Some(Section::Compare(script)) = self.section() else { return None };
+        let [raft, paxos] = Side::both(script.past());
+        Some(match protocol {
+            ComparedProtocol::Raft => raft.history,
+            ComparedProtocol::MultiPaxos => paxos.history,
+        })
+    }
+
     /// Steps through the compared script, if that is open and the request is a step. Returns whether it did.
     pub(in crate::app) fn step_comparison(&mut self, request: &Request) -> bool {
         let Some(Section::Compare(script)) = self.section() else { return false };
@@ -189,7 +204,7 @@ mod tests {
 
     fn assert_sentences_fit_states(moves: &[Move]) {
         let Comparison { sides, differences, apart, .. } = Comparison::after(moves);
-        let worlds = sides.each_ref().map(crate::sim::side_by_side::Side::world);
+        let worlds = sides.each_ref().map(Side::world);
         let servers = || (0..5).map(NodeId);
         let [raft, paxos] = worlds.map(|world| {
             let command = |id, slot| world.node(id).log_entry(world.setup(), id, slot).map(|it| it.command);

@@ -27,6 +27,8 @@ use std::rc::Rc;
 pub enum WhatIfAction {
     /// Asks about the run on the screen.
     Open,
+    /// Asks about one of the runs of *Raft beside Multi-Paxos*.
+    OpenCompared(ComparedProtocol),
     /// Lists a topic's changes.
     Show(Topic),
     /// Replays the run under a change.
@@ -41,6 +43,14 @@ pub enum WhatIfAction {
     Watch,
     /// Returns to where the detour began.
     Leave,
+}
+
+/// A side of the comparison, in the order of the page.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum ComparedProtocol {
+    Raft,
+    MultiPaxos,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -108,7 +118,7 @@ impl AppState {
 
     /// The lab and the editor replay the run themselves after every edit.
     pub(crate) fn can_ask_what_if(&self) -> bool {
-        self.shows_cluster() && self.lab_stage().is_none() && !self.is_writing()
+        self.shows_cluster() && self.lab_stage().is_none() && !self.is_writing() || self.is_comparing()
     }
 
     /// Handles a request that means something else during the detour. Returns whether it was consumed.
@@ -170,6 +180,7 @@ impl AppState {
         }
         match action {
             WhatIfAction::Open => self.open_what_if(),
+            WhatIfAction::OpenCompared(protocol) => self.begin_what_if(self.compared_subject(protocol)),
             WhatIfAction::Show(topic) => self.show_what_if(Screen::Options(topic)),
             WhatIfAction::Ask(change) => self.ask_what_if(change),
             WhatIfAction::StepThrough => self.stage_replay(true),
@@ -198,7 +209,14 @@ impl AppState {
         if self.is_asking_what_if() {
             return self.act_in_what_if(WhatIfAction::Leave);
         }
-        self.begin_what_if(Subject::of(&self.page, self.keeps_secret()));
+        let subject = Subject::of(&self.page, self.keeps_secret());
+        self.begin_what_if(subject.or_else(|| self.compared_subject(ComparedProtocol::Raft)));
+    }
+
+    fn compared_subject(&self, protocol: ComparedProtocol) -> Option<Subject> {
+        let run = self.compared_run(protocol)?;
+        let route = linked(&run, Terms::Standard).map(Route::Run);
+        Some(Subject { run, terms: Terms::Standard, route, is_secret: false })
     }
 
     fn begin_what_if(&mut self, subject: Option<Subject>) {
@@ -275,5 +293,17 @@ impl AppState {
             self.check(&CheckAction::Begin { is_from_now: true });
         }
         self.show_what_if(Screen::Search);
+    }
+}
+
+#[cfg(not(feature = "full"))]
+#[expect(clippy::unused_self, reason = "there is no comparison")]
+impl AppState {
+    fn is_comparing(&self) -> bool {
+        false
+    }
+
+    fn compared_run(&self, _: ComparedProtocol) -> Option<History> {
+        None
     }
 }

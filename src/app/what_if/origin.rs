@@ -36,10 +36,11 @@ impl AppState {
         self.show_slide(origin.slide);
         self.presentation_mut().view = origin.view;
         self.checker.restore(&origin.checker);
-        let Extension { layout, advance, round_bar, attempt, review, consequence_end, .. } =
+        let Extension { section, layout, advance, round_bar, attempt, review, consequence_end, .. } =
             origin.extension.clone();
         let extension = self.extension_mut();
         extension.layout = Layout { preferences: extension.layout.preferences, ..layout };
+        extension.section = section;
         extension.advance = advance;
         extension.round_bar = round_bar;
         extension.attempt = attempt;

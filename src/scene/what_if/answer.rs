@@ -2,9 +2,11 @@
 
 use super::outcome::{Outcome, run_to_end};
 use super::steps::{describe_both, describe_last_fault, skipped_steps};
+use crate::check::{judge, properties};
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::stage::card::card;
-use crate::scene::{Grid, GridKind, GridWindow, View, grid, safety, slots_used};
+use crate::scene::tables::grid::plain_grid;
+use crate::scene::{Grid, GridKind, GridWindow, View, safety, slots_used};
 use crate::sim::replay::Replay;
 use crate::sim::{Event, History};
 use crate::text::{Terms, say};
@@ -30,10 +32,14 @@ pub struct Answer {
 pub struct Side {
     /// What happens in the step at which the runs part.
     pub step: String,
-    /// The final state, as a table or else as a line for each node.
+    /// Says which state is shown, usually the final one.
+    pub moment: String,
+    /// That state, as a table or else as a line for each node.
     pub grid: Option<Grid>,
     pub nodes: Vec<String>,
     pub outcome: Outcome,
+    /// The outcome's facts, or its violation if the facts do not show it.
+    pub headline: String,
     /// How a property is violated, and which nodes are down.
     pub remarks: Vec<String>,
     /// Says where the run leads without further faults. Empty if neither run leads anywhere new.
@@ -45,9 +51,7 @@ impl Side {
     fn new(history: &History, terms: Terms, step: String, columns: usize, looks_ahead: bool) -> Self {
         let view = View::of(history, terms);
         let is_log = GridKind::of(view.setup()) == Some(GridKind::Log);
-        let length = Some(if is_log { columns } else { BALLOTS_SHOWN });
-        let mut grid = grid(history, &view, GridWindow { length, is_tight: true, ..GridWindow::default() });
-        grid.iter_mut().for_each(Grid::abbreviate);
+        let grid = table(history, terms, columns);
         let nodes =
             view.setup().nodes().filter(|_| grid.is_none()).map(|node| node_line(&view, node)).collect();
         let outcome = Outcome::of(&view);
@@ -59,15 +63,45 @@ impl Side {
             ("outcome", facts.join(" · ").into()),
             ("node", view.notation().nodes(retrier.into_iter()).into()),
         ];
-        let outlook = say(if retrier.is_some() { "what-if-outlook-retry" } else { "what-if-outlook" }, &args);
+        let outlook = view
+            .setup()
+            .say(if retrier.is_some() { "what-if-outlook-retry" } else { "what-if-outlook" }, &args);
         let violated = safety(&view).properties.into_iter().find(|property| !property.holds);
         // A log grid marks the nodes that are down.
         let down = Some(view.world.down()).filter(|down| !down.is_empty() && !is_log);
         let down =
             down.map(|down| say("what-if-down", &[("nodes", view.notation().nodes(down.iter()).into())]));
         let remarks = violated.map(|property| property.reason).into_iter().chain(down).collect();
-        Side { step, grid, nodes, outcome, remarks, outlook, eventual }
+        let moment = say("what-if-final", &[]);
+        let headline = outcome.facts.join(" · ");
+        Side { step, moment, grid, nodes, outcome, headline, remarks, outlook, eventual }
     }
+
+    /// Shows the first state with a violation, for a run whose later steps have covered it up.
+    fn show_violation(&mut self, history: &History, terms: Terms, columns: usize) {
+        let Some(violation) = self.outcome.violation.clone() else { return };
+        self.headline = violation;
+        let is_violated = |&position: &usize| {
+            let world = &history.at(position).world;
+            properties(world.setup()).iter().any(|&property| judge(property, world).is_violated())
+        };
+        if let Some(position) = (0..history.position()).find(is_violated).filter(|_| self.grid.is_some()) {
+            let mut earlier = history.clone();
+            earlier.seek(position);
+            self.grid = table(&earlier, terms, columns);
+            self.moment = say("what-if-at-violation", &[]);
+        }
+    }
+}
+
+fn table(history: &History, terms: Terms, columns: usize) -> Option<Grid> {
+    let view = View::of(history, terms);
+    let is_log = GridKind::of(view.setup()) == Some(GridKind::Log);
+    let length = Some(if is_log { columns } else { BALLOTS_SHOWN });
+    let mut grid =
+        plain_grid(history, &view, GridWindow { length, is_tight: true, ..GridWindow::default() })?;
+    grid.abbreviate();
+    Some(grid)
 }
 
 /// Writes a node's card on one line.
@@ -93,6 +127,9 @@ impl Answer {
         let columns = slots_used(run.world()).max(slots_used(replay.history.world())).max(2);
         let mut original = Side::new(run, terms, before, columns, looks_ahead);
         let mut changed = Side::new(&replay.history, terms, after, columns, looks_ahead);
+        if original.outcome.violation.is_none() && original.outcome.facts == changed.outcome.facts {
+            changed.show_violation(&replay.history, terms, columns);
+        }
         let has_news = |side: &Side| {
             side.outcome.facts != side.eventual.facts
                 || side.outcome.violation.is_none() && side.eventual.violation.is_some()

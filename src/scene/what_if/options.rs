@@ -117,7 +117,14 @@ fn crashes(run: &History, terms: Terms, change: fn(NodeId, usize) -> Change) -> 
         OptionRow { label, options: view.setup().nodes().map(chip).collect() }
     };
     let earlier = run.steps().rev().take(STEPS_MAX).map(|(position, step)| {
-        let event = event_words(&run.at(position - 1).world, terms, &step.event);
+        let mut event = event_words(&run.at(position - 1).world, terms, &step.event);
+        // The replies of a round differ only in their senders.
+        if let Some(packet) = step.consumed.as_ref().filter(|packet| run.round_of(packet).is_reply) {
+            event = say(
+                "what-if-reply",
+                &[("event", event.into()), ("node", view.notation().node(packet.from).into())],
+            );
+        }
         row(
             position - 1,
             say("what-if-before", &[("step", position.to_string().into()), ("text", event.into())]),

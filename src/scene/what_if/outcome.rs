@@ -1,7 +1,7 @@
 //! What a run has achieved, in terms that do not depend on the size of its cluster.
 
 use crate::protocol::log_entry::Status;
-use crate::protocol::{Act, NodeId, NodeSet, Outcome as Decision, Set, Value};
+use crate::protocol::{Act, NodeId, NodeSet, Outcome as Decision, Set, Timer, Value};
 use crate::scene::{View, safety};
 use crate::sim::{Event, World, completion};
 use crate::text::say;
@@ -82,48 +82,59 @@ fn first_gap(view: &View<'_>, log: &[(u32, Value)]) -> Option<u32> {
     slots.find(|slot| !settled.contains(slot)).filter(|_| view.setup().quorums().is_some())
 }
 
-/// Names the leaders, without those whose ballot can no longer get a quorum.
-fn leaders_summary(view: &View<'_>) -> String {
-    let world = view.world;
+/// Returns the leaders, without those whose ballot can no longer get a quorum.
+fn able_leaders(world: &World) -> NodeSet {
+    let setup = world.setup();
     let can_win = |&leader: &NodeId| {
         let own = world.node(leader).promised().or(world.node(leader).last_ballot(leader));
-        let Some((own, quorums)) = own.zip(view.setup().quorums()) else { return true };
+        let Some((own, quorums)) = own.zip(setup.quorums()) else { return true };
         let is_open = |&voter: &NodeId| {
-            world.node(voter).promised().is_none_or(|it| view.setup().numbering().compare(it, own).is_le())
+            world.node(voter).promised().is_none_or(|it| setup.numbering().compare(it, own).is_le())
         };
         quorums.voters.iter().filter(is_open).count() >= quorums.accept as usize
     };
-    let able: NodeSet = world.leaders().iter().filter(can_win).collect();
-    let (key, nodes) = if able.is_empty() && !world.leaders().is_empty() {
-        ("what-if-outranked", world.leaders())
-    } else {
-        ("leaders", able)
-    };
-    say(key, &[("count", nodes.len().into()), ("nodes", view.notation().nodes(nodes.iter()).into())])
+    world.leaders().iter().filter(can_win).collect()
 }
 
-/// Runs a state to its end without faults. If no value is chosen by then, a proposer retries; it is returned too.
+fn leaders_summary(view: &View<'_>) -> String {
+    let able = able_leaders(view.world);
+    if able.is_empty() && !view.world.leaders().is_empty() {
+        return say("what-if-outranked", &[]);
+    }
+    say("leaders", &[("count", able.len().into()), ("nodes", view.notation().nodes(able.iter()).into())])
+}
+
+/// Runs a state to its end without faults. If it then lacks a chosen value or, with a log, a leader, some node starts a
+/// new ballot; it is returned too.
 pub(super) fn run_to_end(start: &World) -> (World, Option<NodeId>) {
     /// The first retries may still be below a rival's ballot.
     const RETRIES_MAX: usize = 8;
+    let setup = start.setup();
+    let has_log = setup.first_slot().is_some();
     let finish = |world: &mut World| {
         for event in completion(world) {
             world.apply(&event).expect("these events have just been played");
         }
     };
+    let is_settled = |world: &World| {
+        if has_log { !able_leaders(world).is_empty() } else { !world.ledger().chosen.is_empty() }
+    };
+    let new_ballot = |world: &World, node| {
+        let prepare = world.offered_acts(node).find(|act| matches!(act, Act::Prepare { .. }));
+        let timeout =
+            Some(Event::Fire(node, Timer::Detector)).filter(|it| has_log && world.check(it).is_ok());
+        timeout.or(prepare.map(|act| Event::Act(node, act)))
+    };
     let mut end = start.clone();
     finish(&mut end);
-    let is_open = end.setup().first_slot().is_none() && end.ledger().chosen.is_empty() && end.steps() > 0;
-    for proposer in start.setup().proposers().filter(|_| is_open) {
+    let is_open = !is_settled(&end) && end.steps() > 0 && (!has_log || setup.quorums().is_some());
+    for proposer in setup.proposers().filter(|_| is_open) {
         let mut world = end.clone();
         for _ in 0..RETRIES_MAX {
-            let Some(prepare) = world.offered_acts(proposer).find(|act| matches!(act, Act::Prepare { .. }))
-            else {
-                break;
-            };
-            world.apply(&Event::Act(proposer, prepare)).expect("the step is offered");
+            let Some(event) = new_ballot(&world, proposer) else { break };
+            world.apply(&event).expect("the step is enabled");
             finish(&mut world);
-            if !world.ledger().chosen.is_empty() {
+            if is_settled(&world) {
                 return (world, Some(proposer));
             }
         }
@@ -134,8 +145,11 @@ pub(super) fn run_to_end(start: &World) -> (World, Option<NodeId>) {
 fn log_summary(view: &View<'_>, log: &[(u32, Value)]) -> String {
     let setup = view.setup();
     let hidden = log.len().saturating_sub(SLOTS_SHOWN);
+    // Without gaps or conflicts, the order says it all.
+    let is_plain = log.iter().zip(setup.first_slot().unwrap_or(0)..).all(|((slot, _), next)| *slot == next);
     let entry = |(slot, command): &(u32, Value)| {
-        format!("{command} ({})", setup.say("grid-slot", &[("slot", slot.to_string().into())]))
+        let slot = setup.say("grid-slot", &[("slot", slot.to_string().into())]);
+        if is_plain { command.to_string() } else { format!("{command} ({slot})") }
     };
     let entries: Vec<String> =
         (hidden > 0).then(|| "…".to_owned()).into_iter().chain(log[hidden..].iter().map(entry)).collect();

@@ -38,7 +38,7 @@ pub(crate) fn skipped_steps(run: &History, replay: &Replay, terms: Terms) -> Vec
     let describe = |&step: &ReplayedStep| {
         let event = &run.at(step.original).step.as_ref()?.event;
         let event = event_words(&run.at(step.original - 1).world, terms, event);
-        Some(numbered(step.original, &format!("{event} ({})", obstacle(run, step.fate, terms))))
+        Some(numbered(step.original, &format!("{event} ({})", obstacle(run, step, terms))))
     };
     replay.skipped().take(SKIPPED_LISTED_MAX).filter_map(describe).collect()
 }
@@ -82,15 +82,16 @@ fn describe_replayed(run: &History, replay: &Replay, step: ReplayedStep, terms: 
         return text;
     }
     let key = if step.fate == Fate::Delayed { "what-if-delayed" } else { "what-if-skipped" };
-    say(key, &[("reason", obstacle(run, step.fate, terms).into())])
+    say(key, &[("reason", obstacle(run, step, terms).into())])
 }
 
 /// Says why a step could not be taken in its turn.
-fn obstacle(run: &History, fate: Fate, terms: Terms) -> String {
-    match fate {
-        Fate::NodeAbsent(node) => {
-            say("what-if-absent", &[("node", View::of(run, terms).notation().node(node).into())])
-        }
+fn obstacle(run: &History, step: ReplayedStep, terms: Terms) -> String {
+    let about = |key, node| say(key, &[("node", View::of(run, terms).notation().node(node).into())]);
+    let actor = run.at(step.original).step.as_ref().and_then(|it| it.event.node());
+    match step.fate {
+        Fate::NodeAbsent(node) => about("what-if-absent", node),
+        Fate::Refused(NotEnabled::NodeIsDown) if let Some(node) = actor => about("what-if-node-down", node),
         Fate::NeverSent => say("what-if-never-sent", &[]),
         Fate::Refused(reason) => reason.label(),
         Fate::Taken | Fate::Delayed => NotEnabled::ActNotAllowed.label(),

@@ -1,8 +1,8 @@
 //! Raft beside Multi-Paxos: both logs after each move of a script, and buttons for the student's own moves.
 
 use crate::app::{
-    ComparedScript, Jump, Location, Navigation, Playback, PresentationAction, PresentationState, SCRIPTS,
-    Section,
+    ComparedProtocol, ComparedScript, Jump, Location, Navigation, Playback, PresentationAction,
+    PresentationState, SCRIPTS, Section, WhatIfAction,
 };
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::protocols::raft::comparison::{Comparison, last_move_text, server_name};
@@ -44,7 +44,7 @@ pub fn ComparePage(CompareProps { script, presentation }: &CompareProps) -> Html
                 <button type="button" class="solid" aria-disabled={(script.position == script.moves.len()).then_some("true")} onclick={send(dispatch, Playback::Step)}>{ localized("compare-next") }</button>
                 <p role="status"><span class="quiet">{ say("compare-place", &place) }</span>{ " " }{ last_move_text(script.past()) }</p>
             </div>
-            <div class="compare-sides">{ for (0..2).map(|at| side(&comparison, at)) }</div>
+            <div class="compare-sides">{ for [ComparedProtocol::Raft, ComparedProtocol::MultiPaxos].map(|protocol| side(dispatch, &comparison, protocol)) }</div>
             { controls(dispatch, script, &comparison) }
             <p class="quiet">{ localized("compare-legend") }</p>
             <p class="starts">
@@ -56,11 +56,16 @@ pub fn ComparePage(CompareProps { script, presentation }: &CompareProps) -> Html
     }
 }
 
-fn side(comparison: &Comparison, at: usize) -> Html {
+fn side(dispatch: &Dispatch, comparison: &Comparison, protocol: ComparedProtocol) -> Html {
+    let at = protocol as usize;
     let name = comparison.sides[at].world().setup().label();
     html! {
         <section aria-label={name.clone()}>
-            <h2>{ name }</h2>
+            <header>
+                <h2>{ &name }</h2>
+                <button type="button" class="line small" aria-label={format!("{name}: {}", say("command-what-if", &[]))}
+                    onclick={send(dispatch, WhatIfAction::OpenCompared(protocol))}>{ localized("command-what-if") }</button>
+            </header>
             { static_grid(comparison.grids[at].clone()) }
             <div aria-live="polite">
                 for difference in &comparison.differences {

@@ -71,10 +71,10 @@ fn side(title: &str, side: &Side) -> Html {
         <section>
             { leaf("h2", "", localized(title)) }
             { leaf("p", "", &side.step) }
-            <div class="what-if-state">{ leaf("h3", "", localized("what-if-final")) }{ side.grid.clone().map_or_else(nodes, static_grid) }</div>
+            <div class="what-if-state">{ leaf("h3", "", &side.moment) }{ side.grid.clone().map_or_else(nodes, static_grid) }</div>
             <div class="what-if-outcome" data-holds={flag(side.outcome.violation.is_none())}>
-                { leaf("b", "", side.outcome.facts.join(" · ")) }
-                { for side.outcome.violation.iter().map(|violation| leaf("p", "", violation)) }
+                { leaf("b", "", &side.headline) }
+                { for side.outcome.violation.iter().filter(|&violation| *violation != side.headline).map(|violation| leaf("p", "", violation)) }
                 { for side.remarks.iter().chain([&side.outlook]).map(|remark| leaf("p", "", remark)) }
             </div>
         </section>

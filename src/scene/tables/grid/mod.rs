@@ -160,9 +160,23 @@ pub enum Emphasis {
 /// Builds the protocol's table at the history's cursor. While a question is open, it shows only stored state and no
 /// conclusions.
 pub fn grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+    table(history, view, window, takeover::Takeover::at)
+}
+
+/// Like [`grid`], but shows the logs as they are even during a leader change.
+pub(crate) fn plain_grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+    table(history, view, window, |_| None)
+}
+
+fn table(
+    history: &History,
+    view: &View<'_>,
+    window: GridWindow,
+    takeover: fn(&History) -> Option<takeover::Takeover>,
+) -> Option<Grid> {
     let mut grid = match GridKind::of(view.setup())? {
         GridKind::Log if terms::applies(view.setup()) => terms::log_grid(history, view, window)?,
-        GridKind::Log => slots::log_grid(history, view, window)?,
+        GridKind::Log => slots::log_grid(history, view, window, takeover(history))?,
         GridKind::Ballots => ballots::ballot_table(history, view, window)?,
     };
     let cells = || grid.rows.iter().flat_map(|row| &row.cells);

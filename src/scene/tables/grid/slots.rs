@@ -16,14 +16,18 @@ const SLOTS_SHOWN: usize = 4;
 /// The number of colours that commands cycle through.
 const COLOURS: usize = 6;
 
-pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+pub(super) fn log_grid(
+    history: &History,
+    view: &View<'_>,
+    window: GridWindow,
+    takeover: Option<Takeover>,
+) -> Option<Grid> {
     let setup = view.setup();
     let nodes: Vec<NodeId> = view.shown().filter(|&node| setup.role(node) != Role::Client).collect();
     let (start, length) = (setup.first_slot()? as usize, window.length.unwrap_or(SLOTS_SHOWN));
     let spare = usize::from(!window.is_tight);
     let end =
         nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 1 + spare).max().unwrap_or(0);
-    let takeover = Takeover::at(history);
     let focus = takeover.as_ref().map(|it| it.first_open as usize).or_else(|| active_slot(view));
     let first = window.first.or(focus).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();

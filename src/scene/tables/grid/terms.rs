@@ -24,8 +24,12 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     let used = servers.iter().map(|&node| world.node(node).last_slot() as usize).max().unwrap_or(0);
     let length = window.length.unwrap_or((used + 1).clamp(INDICES_MIN, INDICES_MAX));
     let first = window.first.unwrap_or(usize::MAX).min((used + 1).saturating_sub(length)).max(1);
-    let mut grid =
-        slots::log_grid(history, view, GridWindow { first: Some(first), length: Some(length), ..window })?;
+    let mut grid = slots::log_grid(
+        history,
+        view,
+        GridWindow { first: Some(first), length: Some(length), ..window },
+        None,
+    )?;
     let indices = || (u32::try_from(first).unwrap_or(u32::MAX)..).take(length);
     grid.is_by_term = true;
     grid.later = grid.later.filter(|&later| later <= used);
