@@ -67,6 +67,19 @@ fn server_in_the_old_configuration_gets_its_last_slot() {
     assert_eq!(run.world().node(NodeId(2)).server().map(|server| server.done), Some(1));
 }
 
+/// S3 takes over in the window's last slot, which S4 has already executed. Its heartbeats keep S4 from timing out.
+#[test]
+fn leader_in_the_old_configuration_is_told_of_its_last_slot() {
+    let settings = "protocol: textbook-multi-paxos\nservers: 5\nclients: 0\nnew-servers: 2";
+    let script = "S1 wants reconfig; S1 proposes reconfig; deliver every accept; deliver every accepted
+        S1 executes reconfig; S1 proposes no-op; deliver every accept; S3 executes reconfig
+        deliver every accepted; S1 executes no-op; deliver heartbeat S1 -> S4; drop every heartbeat
+        deliver every inquire; deliver every commit; S4 executes reconfig; S4 executes no-op
+        fire detector S3; deliver prepare S3 -> S2; deliver promise S2 -> S3; crash S1, S2
+        fire heartbeat S3; deliver heartbeat S3 -> S4; deliver commit S4 -> S3; S3 executes no-op";
+    assert!(played(settings, script).world().leaders().is_empty(), "S3 steps down");
+}
+
 #[test]
 fn stuck_means_that_no_work_can_complete() {
     assert!(!Goal::Stuck.is_reached(&state("not-stuck-state")));

@@ -48,6 +48,9 @@ impl Recovery {
 
     /// Injects the last faults. They leave a random quorum running, and prefer the servers that have been away.
     pub fn inject_last_faults(&mut self, rng: &mut SeededRng) {
+        if rng.up_to(2) == 0 {
+            self.lose_replies();
+        }
         let mut survivors: NodeSet = self.world.setup().nodes().collect();
         let mut victims: Vec<NodeId> = self.running().iter().collect();
         victims.retain(|&node| self.world.setup().role(node) != Role::Client && rng.up_to(3) > 0);
@@ -73,6 +76,18 @@ impl Recovery {
                 self.apply(Event::Drop(id));
             }
         }
+    }
+
+    /// Lets every idle client ask, and loses the replies. A short walk rarely leaves a client waiting for an executed request.
+    fn lose_replies(&mut self) {
+        let clients: Vec<NodeId> = self.world.setup().with_role(Role::Client).collect();
+        if clients.is_empty() {
+            return;
+        }
+        for &client in &clients {
+            self.apply(Event::Act(client, Act::Ask));
+        }
+        self.settle_losing(clients.into_iter().collect());
     }
 
     /// Schedules fairly until the waiting requests, and then a new one, are served. Returns whether the run stalls
@@ -159,11 +174,18 @@ impl Recovery {
 
     /// Delivers every message and takes every routine step, until none is left.
     fn settle(&mut self) {
+        self.settle_losing(NodeSet::default());
+    }
+
+    /// Like [`Self::settle`], but drops the messages to these nodes.
+    fn settle_losing(&mut self, unreached: NodeSet) {
         let routine = |world: &World, node| {
             Some(Event::Act(node, world.acts(node).into_iter().find(|act| !act.starts_proposal())?))
         };
         while self.path.len() < self.deadline {
-            let delivery = self.world.in_flight().first().map(|packet| Event::Deliver(packet.id));
+            let delivery = self.world.in_flight().first().map(|packet| {
+                if unreached.contains(packet.to) { Event::Drop(packet.id) } else { Event::Deliver(packet.id) }
+            });
             let next =
                 delivery.or_else(|| self.world.setup().nodes().find_map(|node| routine(&self.world, node)));
             let Some(event) = next else { return };
