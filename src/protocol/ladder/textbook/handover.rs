@@ -6,15 +6,8 @@
 
 use super::commit::BATCH;
 use super::{Message, Out};
-use crate::protocol::ladder::{Config, Context, Rule, Server};
+use crate::protocol::ladder::{Context, Rule, Server};
 use crate::protocol::{Ballot, NodeId};
-
-impl Config {
-    /// Whether these rules apply. A message from an outranked ballot can then still have an effect.
-    pub(crate) fn hands_over(&self) -> bool {
-        self.new_servers() > 0 && !self.textbook().ignores_old_heartbeats
-    }
-}
 
 impl Server {
     /// Compares a heartbeat's commit index with this server's log.

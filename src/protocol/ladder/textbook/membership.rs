@@ -13,6 +13,11 @@ impl Config {
         self.textbook().new_servers
     }
 
+    /// Whether the rules of `handover.rs` apply. A message from an outranked ballot can then still have an effect.
+    pub(crate) fn hands_over(&self) -> bool {
+        self.new_servers() > 0 && !self.textbook().ignores_old_heartbeats
+    }
+
     /// The members of the first configuration.
     pub(crate) fn first_members(&self) -> NodeSet {
         (0..self.servers.saturating_sub(self.new_servers())).map(NodeId).collect()

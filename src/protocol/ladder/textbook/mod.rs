@@ -18,6 +18,7 @@
 mod client;
 #[cfg(feature = "full")]
 mod commit;
+#[cfg(feature = "full")]
 mod handover;
 mod membership;
 #[cfg(feature = "full")]
