@@ -293,6 +293,19 @@ fn found_message(goal: &Goal, steps: usize, is_incomplete: bool) -> String {
     }
 }
 
+/// Says what would let a search decide something.
+fn advice(shortage: Shortage, bounds: &Bounds) -> String {
+    let Shortage::Bound(key) = shortage else {
+        return "no proposer wants a value and no client has a request".to_owned();
+    };
+    let higher = format!("{key}={}", bounds.get(key).unwrap_or(0) + 1);
+    if Bounds::parse(&higher).is_ok() {
+        format!("raise `{key}`, for example with --bounds {higher}")
+    } else {
+        format!("`{key}` is at its maximum, so try --random")
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -311,18 +324,5 @@ mod tests {
         };
         assert_eq!(ending_with("proposals=3 drops=3 memory=1"), Ending::Stopped);
         assert_eq!(ending_with("depth=3"), Ending::Stopped);
-    }
-}
-
-/// Says what would let a search decide something.
-fn advice(shortage: Shortage, bounds: &Bounds) -> String {
-    let Shortage::Bound(key) = shortage else {
-        return "no proposer wants a value and no client has a request".to_owned();
-    };
-    let higher = format!("{key}={}", bounds.get(key).unwrap_or(0) + 1);
-    if Bounds::parse(&higher).is_ok() {
-        format!("raise `{key}`, for example with --bounds {higher}")
-    } else {
-        format!("`{key}` is at its maximum, so try --random")
     }
 }

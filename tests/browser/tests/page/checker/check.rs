@@ -31,7 +31,7 @@ async fn verdict_reports_whether_the_search_was_exhaustive() -> Result<()> {
     visit("#/sandbox?protocol=paxos", async |page| {
         page.click("button", "Check").await?;
         page.click("button", "Check from the start").await?;
-        wait_for_verdict(page, "No violation found within these bounds").await?;
+        wait_for_verdict(page, "Inconclusive: nothing can be decided within these bounds").await?;
         wait_for_verdict(page, "Warning: no run chose a value.").await?;
         page.evaluate(
             "(() => { const field = [...document.querySelectorAll('.check .field input')].at(-2);

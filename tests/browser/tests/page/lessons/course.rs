@@ -39,7 +39,7 @@ async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()>
         page.goto_route("#/learn").await?;
         wait_for_text(page, ".path", "0 of 24 finished").await?;
         page.check_light_and_dark("the course").await?;
-        page.click("button", "Retry the 105 you missed").await?;
+        page.click("button", "Retry the 107 you missed").await?;
         wait_for_text(page, ".narration", "Review:").await
     })
     .await
