@@ -4,6 +4,7 @@
 //! survives a reload, and stepping alone reveals answers and opens the next lesson.
 
 mod cards;
+mod formula;
 pub(crate) mod layout;
 mod pages;
 pub(crate) mod report;

@@ -2,6 +2,7 @@
 //!
 //! Lengths are in em of the text's font size, and match `hall.css`.
 
+use super::formula;
 use crate::lesson::prose::{Block, Cell, Inline, MathStyle};
 use crate::scene::Size;
 use crate::scene::stage::measure::{count, em_width};
@@ -38,14 +39,18 @@ impl Lines {
                 Inline::Emphasis(content)
                 | Inline::Styled(_, content)
                 | Inline::Link { text: content, .. } => self.add(content, scale),
-                Inline::Code(text) | Inline::Math(text, MathStyle::Inline) => {
-                    self.add_text(text, |_| MONOSPACED);
-                    self.word += MONOSPACED;
-                }
-                Inline::Math(tex, MathStyle::Display) => {
-                    self.end_line();
-                    self.height += 2.0 * LINE * count(tex.matches("\\\\").count() + 1);
-                }
+                Inline::Code(text) => self.add_code(text),
+                Inline::Math(tex, style) => match (formula::height(tex, *style), style) {
+                    (None, _) => self.add_code(tex),
+                    (Some(height), MathStyle::Inline) => {
+                        self.add_code(tex);
+                        self.height += (height - LINE).max(0.0);
+                    }
+                    (Some(height), MathStyle::Display) => {
+                        self.end_line();
+                        self.height += height + LINE;
+                    }
+                },
                 Inline::Picture { .. } => {
                     self.word += 2.0 * PICTURE_HEIGHT;
                     self.height += PICTURE_HEIGHT - LINE;
@@ -54,6 +59,11 @@ impl Lines {
                 Inline::FootnoteMark(_) => self.word += MONOSPACED,
             }
         }
+    }
+
+    fn add_code(&mut self, text: &str) {
+        self.add_text(text, |_| MONOSPACED);
+        self.word += MONOSPACED;
     }
 
     fn add_text(&mut self, text: &str, width: impl Fn(char) -> f32) {
@@ -190,19 +200,25 @@ fn split(block: &Block, at: usize, grain: Grain) -> Option<(Block, Block)> {
 }
 
 fn split_text(content: &[Inline], at: usize, grain: Grain) -> Option<[Vec<Inline>; 2]> {
-    let texts = content.iter().enumerate().filter_map(|(index, inline)| match inline {
-        Inline::Text(text) => Some((index, text)),
-        _ => None,
-    });
-    let mut breaks = texts.flat_map(|(index, text)| {
+    let is_display = |index: usize| matches!(content.get(index), Some(Inline::Math(_, MathStyle::Display)));
+    // A break is the index of an inline, and the offset of a space in it unless the break precedes it.
+    let mut breaks = content.iter().enumerate().flat_map(|(index, inline)| {
+        let is_at_formula = index > 0 && (is_display(index) || is_display(index - 1));
+        let text = if let Inline::Text(text) = inline { text.as_str() } else { "" };
         let spaces = text.match_indices(' ').map(|(offset, _)| offset);
-        spaces
-            .filter(move |&offset| grain == Grain::Words || ends_sentence(&text[..offset]))
-            .map(move |offset| (index, &text[..offset], &text[offset + 1..]))
+        let spaces = spaces.filter(move |&offset| grain == Grain::Words || ends_sentence(&text[..offset]));
+        is_at_formula
+            .then_some(None)
+            .into_iter()
+            .chain(spaces.map(Some))
+            .map(move |offset| (index, text, offset))
     });
-    let (index, before, after) = breaks.nth(at - 1)?;
-    let text = |text: &str| [Inline::Text(text.to_owned())];
-    Some([[&content[..index], &text(before)].concat(), [&text(after), &content[index + 1..]].concat()])
+    let (index, text, offset) = breaks.nth(at - 1)?;
+    let Some(offset) = offset else { return Some([content[..index].to_vec(), content[index..].to_vec()]) };
+    let piece = |text: &str| [Inline::Text(text.to_owned())];
+    let head = [&content[..index], &piece(&text[..offset])].concat();
+    let tail = [&piece(&text[offset + 1..]), &content[index + 1..]].concat();
+    Some([head, tail])
 }
 
 /// Whether a text ends with a sentence, and not with an abbreviation such as "e.g." or "z.".
@@ -258,6 +274,19 @@ mod tests {
         let pages =
             paginate(vec![Block::Table(["H", "a", "b"].map(row).into())], Size { height: 3.5, ..AREA }, 0.0);
         assert_eq!(pages[1], [Block::Table(["H", "b"].map(row).into())]);
+    }
+
+    #[test]
+    fn tall_formulas_get_their_own_pages() {
+        let formula = |tex: &str| Inline::Math(tex.to_owned(), MathStyle::Display);
+        let sum = r"\displaystyle\sum_{k=1}^{n} p^k";
+        let count_pages = |tex: &str| {
+            let paragraph = Block::Paragraph(vec![formula(tex), formula(tex), formula(tex)]);
+            paginate(vec![paragraph], Size { height: 9.0, ..AREA }, 0.0).len()
+        };
+        assert_eq!(count_pages("a + b"), 1);
+        assert_eq!(count_pages(&format!(r"\frac{{{sum}}}{{{sum}}}")), 3);
+        assert_eq!(count_pages(r"\begin{pmatrix} a \\ b \\ c \\ d \end{pmatrix}"), 3);
     }
 
     #[test]

@@ -54,6 +54,8 @@ pub(crate) enum SlideCard {
 pub(crate) struct Slide {
     pub backdrop: Backdrop,
     pub text: Vec<Block>,
+    /// The factor by which to shrink a formula that is taller than the slide.
+    pub formula_scale: Option<f32>,
     /// The description of the last step, if it fits below the author's text.
     pub step: String,
     pub card: Option<SlideCard>,
@@ -74,7 +76,11 @@ fn paragraph(text: &str) -> Block {
 }
 
 fn text_slides(text: Vec<Block>, area: Size, backdrop: Backdrop) -> Vec<Slide> {
-    paginate(text, area, 0.0).into_iter().map(|text| Slide { backdrop, text, ..Slide::default() }).collect()
+    let slide = |text: Vec<Block>| {
+        let formula_scale = Some(area.height / pages::height(&text, area.width)).filter(|scale| *scale < 1.0);
+        Slide { backdrop, text, formula_scale, ..Slide::default() }
+    };
+    paginate(text, area, 0.0).into_iter().map(slide).collect()
 }
 
 fn fits(text: &str, area: Size) -> bool {

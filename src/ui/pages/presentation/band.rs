@@ -3,6 +3,7 @@
 use crate::app::{AppState, Backdrop, Slide, SlideCard};
 use crate::lesson::Item;
 use crate::lesson::prose::Block;
+use crate::picture::decimal;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose::block_element;
@@ -20,7 +21,7 @@ pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
     let (index, count) = state.slide_and_count();
     html! {
         <div class="hall-band">
-            <div class="hall-words" tabindex="0">
+            <div class="hall-words" tabindex="0" style={slide.formula_scale.map(|scale| format!("--formula-scale:{}", decimal(scale, 2)))}>
                 { prose(classes!("hall-story"), &slide.text) }
                 if !slide.step.is_empty() { { leaf("p", "quiet", &slide.step) } }
                 { for slide.card.map(|it| card(dispatch, state, it)) }
