@@ -238,6 +238,12 @@ fn runaway_code_is_stopped_at_its_line() {
         "let s = \"x\"; loop { s += s; }",
         "let s = \"x\"; s.pad(1000000000, \"x\");",
         "let s = \"x\"; loop { s = `${s}${s}`; }",
+        "let a = [1, 2]; a.pad(9223372036854775807, [1]);",
+        "let a = []; a.pad(400, 0); let m = #{}; for i in 0..100 { m[`${i}`] = a; }",
+        "let s = \"x\"; s.pad(1900, 'x'); let m = #{}; for i in 0..100 { m[s + i] = 1; }",
+        "let s = \"x\"; s.pad(1900, 'x'); [1, 2, 3, 4].dedup(|a, b| { let t = s + \"\"; s.replace(\"x\", t); false }); s.len();",
+        "let a = []; for i in 0..400 { a = [a]; } print(a);",
+        "let f; f = || f; switch f { 1 => 1, _ => 2 };",
         "let m = #{}; let i = 0; loop { i += 1; m[`${i}`] = m; }",
         "let m = #{ a: #{} }; let i = 0; loop { i += 1; m.a[`${i}`] = m; }",
         "let a = [[]]; loop { a[0].push(a); }",
@@ -260,6 +266,13 @@ fn runaway_code_is_stopped_at_its_line() {
         assert!(error.starts_with("Line 8: "), "{statements:.80}: {error}");
     }
     assert!(error_of(&" ".repeat(limits::SOURCE + 1), Stage::Whole).contains("longer than 20,000 bytes"));
+}
+
+#[test]
+fn padding_works_and_empty_padding_adds_nothing() {
+    let padded = r#"let s = "a"; s.pad(5, ""); s.pad(4, "xy"); s.pad(5, '!'); let a = [1]; a.pad(2, 7); a.pad(-1, 0); throw `${s}${a}`;"#;
+    let error = error_of(&in_line_8(padded), Stage::Whole);
+    assert!(error.contains("axyx![1, 7]"), "{error}");
 }
 
 #[test]

@@ -27,6 +27,8 @@ pub(super) struct Checks {
     shown: Option<(Requirement, usize)>,
     /// Whether a failure has been shown, or the student has moved on to another run.
     has_shown: bool,
+    /// The number of reports that the worker has sent about the latest request.
+    reports: u32,
 }
 
 /// A failing run.
@@ -88,6 +90,12 @@ impl AppState {
         self.lab().checks.generation
     }
 
+    /// Changes whenever the lab's worker shows a sign of life.
+    #[doc(hidden)]
+    pub fn lab_report_count(&self) -> u32 {
+        self.lab().checks.reports
+    }
+
     pub(super) fn begin_code_check(&mut self) {
         let Some(config) = self.lab_editor().map(|editor| editor.typed.clone()) else { return };
         let Some(setup) =
@@ -103,7 +111,8 @@ impl AppState {
         let (id, generation) = (lab.checks.id + 1, lab.checks.generation);
         let (request, latest) =
             (Some(Task::CodeCheck(&run).write(id).into()), Some((config, Rc::new(LabReport::pending()))));
-        lab.checks = Checks { id, request, generation, latest, shown: lab.checks.shown, has_shown: false };
+        lab.checks =
+            Checks { id, request, generation, latest, shown: lab.checks.shown, has_shown: false, reports: 0 };
         lab.tab = LabTab::Verdicts;
     }
 
@@ -121,6 +130,7 @@ impl AppState {
         else {
             return;
         };
+        checks.reports += 1;
         // Every report repeats the failures found so far.
         let unpack = |packed: &String| {
             let known =

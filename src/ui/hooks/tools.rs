@@ -57,6 +57,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         generation: state.lab_worker_generation(),
         on_main_thread: false,
     };
+    use_lab_watchdog(state, dispatch);
     let to_lab = dispatch.clone();
     use_worker(requests, move |event| {
         to_lab.dispatch(match event {
@@ -81,6 +82,19 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
                 dispatch.dispatch(Request::Tools(ToolsAction::Offered(last)));
             }
         }
+    });
+}
+
+/// Ends a check of the student's code whose worker has stopped reporting. It normally reports ten times a second.
+#[hook]
+fn use_lab_watchdog(state: &AppState, dispatch: &Dispatch) {
+    const SILENCE_MS: u32 = 60_000;
+    let dispatch = dispatch.clone();
+    let id = state.lab_request().map(|(id, _)| id);
+    use_effect_with((id, state.lab_report_count()), move |&(id, _)| {
+        let give_up = |id| move || dispatch.dispatch(LabAction::Refused(id, say("lab-too-slow", &[]).into()));
+        let timeout = id.map(|id| Timeout::new(SILENCE_MS, give_up(id)));
+        move || drop(timeout)
     });
 }
 

@@ -1,7 +1,7 @@
 //! Converts between Rhai's values and plain data.
 
 use crate::protocol::script::{Cause, Data, limits};
-use rhai::{Array, Dynamic, ImmutableString, Map};
+use rhai::{Array, Dynamic, FnPtr, ImmutableString, Map};
 use std::collections::BTreeMap;
 
 pub fn to_dynamic(data: &Data) -> Dynamic {
@@ -76,13 +76,33 @@ impl Budget {
     }
 }
 
-/// Counts the values in a value. Sixteen bytes of text count as one.
-pub fn size(value: &Dynamic) -> usize {
-    1 + if let Some(items) = value.read_lock::<Array>() {
-        items.iter().map(size).sum()
+/// Counts the values in a value, including those that a closure has captured. Sixteen bytes of text count as one. Returns
+/// `None` if it is far beyond the limits, or contains itself.
+pub fn size(value: &Dynamic) -> Option<usize> {
+    let mut total = 0;
+    add_size(value, 0, &mut total)?;
+    Some(total)
+}
+
+fn add_size(value: &Dynamic, depth: usize, total: &mut usize) -> Option<()> {
+    const SIZE_MAX: usize = 5 * limits::ITEMS;
+    /// Printing and comparing recurse into a value.
+    const DEPTH_MAX: usize = 4 * limits::DATA_DEPTH;
+    const BYTES_PER_VALUE: usize = 16;
+    *total += 1;
+    if depth > DEPTH_MAX {
+        return None;
+    } else if let Some(items) = value.read_lock::<Array>() {
+        items.iter().try_for_each(|item| add_size(item, depth + 1, total))?;
     } else if let Some(fields) = value.read_lock::<Map>() {
-        fields.values().map(size).sum()
-    } else {
-        value.read_lock::<ImmutableString>().map_or(0, |text| text.len() / 16)
+        for (name, field) in fields.iter() {
+            *total += name.len() / BYTES_PER_VALUE;
+            add_size(field, depth + 1, total)?;
+        }
+    } else if let Some(text) = value.read_lock::<ImmutableString>() {
+        *total += text.len() / BYTES_PER_VALUE;
+    } else if let Some(closure) = value.read_lock::<FnPtr>() {
+        closure.iter_curry().try_for_each(|captured| add_size(captured, depth + 1, total))?;
     }
+    (*total <= SIZE_MAX).then_some(())
 }

@@ -1,15 +1,12 @@
-//! Configures Rhai: its library, its limits, and the places where it must be stricter than usual.
+//! Configures Rhai: its limits, and the places where it must be stricter than usual.
 
 use super::convert::{describe, size};
 use super::host::{self, Fallible, Trace, Tracer};
+use super::library;
 use crate::protocol::script::message::Payload;
 use crate::protocol::script::{Cause, limits};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
-use rhai::packages::{self, Package};
-use rhai::{
-    ASTNode, Array, Dynamic, Engine, EvalContext, Expr, FnPtr, INT, ImmutableString, Map, NativeCallContext,
-    Stmt,
-};
+use rhai::{ASTNode, Array, Dynamic, Engine, EvalContext, Expr, FnPtr, INT, ImmutableString, Map, Stmt};
 use std::any::TypeId;
 use std::ops::{Range, RangeInclusive};
 
@@ -24,10 +21,9 @@ pub struct Interpreter {
 impl Interpreter {
     pub fn new() -> Self {
         let (mut engine, tracer) = (Engine::new_raw(), Tracer::default());
-        add_library(&mut engine);
+        library::register(&mut engine, &tracer);
         set_limits(&mut engine, &tracer);
         reject_unordered_comparisons(&mut engine, &tracer);
-        replace_sorting(&mut engine);
         trace_lines(&mut engine, &tracer);
         host::register(&mut engine, &tracer);
         engine.set_fail_on_invalid_map_property(true);
@@ -39,21 +35,6 @@ impl Interpreter {
         self.tracer.begin(trace);
         (run(&self.engine), self.tracer.end())
     }
-}
-
-/// Adds the standard library, except for `sleep`, `exit` and reflection, which are in the core package.
-fn add_library(engine: &mut Engine) {
-    packages::ArithmeticPackage::new().register_into_engine(engine);
-    packages::LogicPackage::new().register_into_engine(engine);
-    packages::BitFieldPackage::new().register_into_engine(engine);
-    packages::BasicMathPackage::new().register_into_engine(engine);
-    packages::BasicIteratorPackage::new().register_into_engine(engine);
-    packages::BasicStringPackage::new().register_into_engine(engine);
-    packages::MoreStringPackage::new().register_into_engine(engine);
-    packages::BasicArrayPackage::new().register_into_engine(engine);
-    packages::BasicMapPackage::new().register_into_engine(engine);
-    // `curry` can double a value in a way that the size limits miss.
-    engine.disable_symbol("eval").disable_symbol("curry");
 }
 
 /// Sets every limit, because Rhai's defaults differ between debug and release builds.
@@ -105,38 +86,6 @@ fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
     }
 }
 
-/// Replaces the functions that sort with a comparer. Rhai's own panic if it is not a total order, and hide its errors.
-fn replace_sorting(engine: &mut Engine) {
-    for name in ["sort", "sort_by"] {
-        engine.register_fn(name, sort).register_fn(
-            name,
-            |context: NativeCallContext<'_>, items: &mut Array, comparer: &str| {
-                sort(context, items, FnPtr::new(comparer)?)
-            },
-        );
-    }
-    for name in ["order", "order_by"] {
-        engine.register_fn(name, |context: NativeCallContext<'_>, mut items: Array, comparer: FnPtr| {
-            sort(context, &mut items, comparer).map(|()| items)
-        });
-    }
-}
-
-/// A stable insertion sort. The comparer returns a positive number or `false` if its arguments are out of order.
-#[expect(clippy::needless_pass_by_value, reason = "Rhai passes arguments by value")]
-fn sort(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> Fallible<()> {
-    for end in 1..items.len() {
-        for at in (1..=end).rev() {
-            let order = comparer.call_raw(&context, None, [items[at - 1].clone(), items[at].clone()])?;
-            if !order.as_int().map_or(order.as_bool() == Ok(false), |order| order > 0) {
-                break;
-            }
-            items.swap(at - 1, at);
-        }
-    }
-    Ok(())
-}
-
 fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
     let tracer = tracer.clone();
     #[expect(deprecated, reason = "Rhai marks its debugger as volatile in this way")]
@@ -144,7 +93,9 @@ fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
         |_, debugger| debugger,
         move |context, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) {
-                tracer.visit(position, data_work(&context, node));
+                let work = data_work(&context, node);
+                tracer.visit(position, work.unwrap_or(0));
+                work.ok_or_else(|| tracer.fail(Cause::Size))?;
             }
             Ok(DebuggerCommand::StepInto)
         },
@@ -152,17 +103,22 @@ fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
 }
 
 /// Estimates the cost of the data that an expression handles. Rhai counts copying an array as one operation.
-fn data_work(context: &EvalContext<'_, '_, '_, '_, '_, '_>, node: ASTNode<'_>) -> usize {
+///
+/// Returns `None` if the data is too large. Rhai's own limits miss some ways to grow, such as assigning to new keys, and no
+/// built-in function may get such a value.
+fn data_work(context: &EvalContext<'_, '_, '_, '_, '_, '_>, node: ASTNode<'_>) -> Option<usize> {
     match node {
-        ASTNode::Expr(Expr::Variable(variable, ..)) => context.scope().get(&variable.1).map_or(0, size) / 4,
+        ASTNode::Expr(Expr::Variable(variable, ..)) => {
+            Some(context.scope().get(&variable.1).map_or(Some(0), size)? / 4)
+        }
         // Most uses of `this` read one field.
-        ASTNode::Expr(Expr::ThisPtr(_)) => context.this_ptr().map_or(0, size) / 16,
+        ASTNode::Expr(Expr::ThisPtr(_)) => Some(context.this_ptr().map_or(Some(0), size)? / 16),
         ASTNode::Expr(Expr::MethodCall(call, _) | Expr::FnCall(call, _))
         | ASTNode::Stmt(Stmt::FnCall(call, _))
             if ["pad", "split", "split_rev", "to_chars", "replace"].contains(&call.name.as_str()) =>
         {
-            limits::ITEMS / 4
+            Some(limits::ITEMS / 4)
         }
-        _ => 0,
+        _ => Some(0),
     }
 }

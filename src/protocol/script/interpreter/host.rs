@@ -136,7 +136,9 @@ impl Tracer {
     pub fn count_operation(&self) -> Fallible<()> {
         self.attempt(|trace| {
             trace.operations += 1;
-            if trace.operations > limits::OPERATIONS { Err(Cause::Operations) } else { Ok(()) }
+            // Some built-in functions ignore an error in their callback. The first failure is the one that is reported.
+            let must_stop = trace.operations > limits::OPERATIONS || trace.failure.is_some();
+            if must_stop { Err(Cause::Operations) } else { Ok(()) }
         })
     }
 

@@ -6,6 +6,7 @@ mod engine;
 mod explain;
 mod history;
 mod host;
+mod library;
 mod outline;
 mod python;
 mod spelling;

@@ -1,0 +1,159 @@
+//! The part of Rhai's standard library that scripts get.
+//!
+//! The limit on operations does not reach into a built-in function, and the stage runs scripts on the page's own thread. So
+//! every function here must return quickly for any arguments within the size limits. Those that do not are replaced, and
+//! the test below tries them all.
+
+use super::host::{Fallible, Tracer};
+use crate::protocol::script::{Cause, limits};
+use rhai::packages::{self, Package};
+use rhai::{Array, Dynamic, Engine, FnPtr, INT, ImmutableString, NativeCallContext};
+
+/// Adds the standard library, except for `sleep`, `exit` and reflection, which are in the core package.
+pub fn register(engine: &mut Engine, tracer: &Tracer) {
+    packages::ArithmeticPackage::new().register_into_engine(engine);
+    packages::LogicPackage::new().register_into_engine(engine);
+    packages::BitFieldPackage::new().register_into_engine(engine);
+    packages::BasicMathPackage::new().register_into_engine(engine);
+    packages::BasicIteratorPackage::new().register_into_engine(engine);
+    packages::BasicStringPackage::new().register_into_engine(engine);
+    packages::MoreStringPackage::new().register_into_engine(engine);
+    packages::BasicArrayPackage::new().register_into_engine(engine);
+    packages::BasicMapPackage::new().register_into_engine(engine);
+    // `curry` can double a value in a way that the size limits miss.
+    engine.disable_symbol("eval").disable_symbol("curry");
+    replace_padding(engine, tracer);
+    replace_sorting(engine);
+}
+
+/// Replaces `pad`. Rhai's own never returns for empty padding, and its size check overflows for a huge length.
+fn replace_padding(engine: &mut Engine, tracer: &Tracer) {
+    let checked_length = |limit: usize| {
+        let tracer = tracer.clone();
+        move |length: INT| {
+            usize::try_from(length.max(0))
+                .ok()
+                .filter(|&length| length <= limit)
+                .ok_or_else(|| tracer.fail(Cause::Size))
+        }
+    };
+    let text_length = checked_length(limits::TEXT);
+    let pad_text = move |text: &mut ImmutableString, length: INT, padding: &str| -> Fallible<()> {
+        let missing = text_length(length)?.saturating_sub(text.chars().count());
+        text.make_mut().extend(padding.chars().cycle().take(missing));
+        Ok(())
+    };
+    let array_length = checked_length(limits::ITEMS);
+    engine.register_fn("pad", pad_text.clone());
+    engine.register_fn("pad", move |text: &mut ImmutableString, length: INT, padding: char| {
+        pad_text(text, length, &padding.to_string())
+    });
+    engine.register_fn("pad", move |items: &mut Array, length: INT, item: Dynamic| -> Fallible<()> {
+        items.resize(array_length(length)?.max(items.len()), item);
+        Ok(())
+    });
+}
+
+/// Replaces the functions that sort with a comparer. Rhai's own panic if it is not a total order, and hide its errors.
+fn replace_sorting(engine: &mut Engine) {
+    for name in ["sort", "sort_by"] {
+        engine.register_fn(name, sort).register_fn(
+            name,
+            |context: NativeCallContext<'_>, items: &mut Array, comparer: &str| {
+                sort(context, items, FnPtr::new(comparer)?)
+            },
+        );
+    }
+    for name in ["order", "order_by"] {
+        engine.register_fn(name, |context: NativeCallContext<'_>, mut items: Array, comparer: FnPtr| {
+            sort(context, &mut items, comparer).map(|()| items)
+        });
+    }
+}
+
+/// A stable insertion sort. The comparer returns a positive number or `false` if its arguments are out of order.
+#[expect(clippy::needless_pass_by_value, reason = "Rhai passes arguments by value")]
+fn sort(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> Fallible<()> {
+    for end in 1..items.len() {
+        for at in (1..=end).rev() {
+            let order = comparer.call_raw(&context, None, [items[at - 1].clone(), items[at].clone()])?;
+            if !order.as_int().map_or(order.as_bool() == Ok(false), |order| order > 0) {
+                break;
+            }
+            items.swap(at - 1, at);
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::protocol::Setup;
+    use crate::protocol::script::{Config, Stage};
+    use crate::sim::World;
+    use rhai::{Array, FnPtr, INT, ImmutableString, Map};
+    use std::any::TypeId;
+    use std::ops::{Range, RangeInclusive};
+
+    const LOWEST: &str = "(-9223372036854775807 - 1)";
+    const HIGHEST: &str = "9223372036854775807";
+
+    /// Values at the edges of a type.
+    fn extremes(kind: TypeId) -> Vec<String> {
+        let ranges = |dots: &str| {
+            [(LOWEST, HIGHEST), ("0", HIGHEST), ("2", "-1")].map(|(from, to)| format!("({from}{dots}{to})"))
+        };
+        let values: &[&str] = match kind {
+            _ if kind == TypeId::of::<Range<INT>>() => return ranges("..").into(),
+            _ if kind == TypeId::of::<RangeInclusive<INT>>() => return ranges("..=").into(),
+            _ if kind == TypeId::of::<INT>() => &[LOWEST, "-1", "0", "5", HIGHEST],
+            _ if kind == TypeId::of::<ImmutableString>() => &[r#""""#, r#""aß€""#],
+            _ if kind == TypeId::of::<char>() => &["'€'"],
+            _ if kind == TypeId::of::<bool>() => &["true"],
+            _ if kind == TypeId::of::<Array>() => &["[]", "[1, [2]]"],
+            _ if kind == TypeId::of::<Map>() => &["#{}", "#{ a: [1] }"],
+            _ if kind == TypeId::of::<FnPtr>() => &["|| captured", "|a, b| true"],
+            _ => &["()", "[1]", "captured"],
+        };
+        values.iter().map(|&value| value.to_owned()).collect()
+    }
+
+    /// A function that hangs or panics fails this test, also after an update of Rhai.
+    #[test]
+    fn every_function_returns_for_extreme_arguments() {
+        let functions = super::super::INTERPRETER.with(|interpreter| {
+            let signature = |it: rhai::FuncInfo<'_>| {
+                Some((it.metadata.name.to_string(), it.metadata.param_types.to_vec()))
+            };
+            interpreter.engine.collect_fn_metadata(None, signature, true)
+        });
+        let mut calls = 0;
+        for (name, parameters) in
+            functions.iter().filter(|(name, types)| !name.contains('$') && !types.is_empty())
+        {
+            let mut lists = vec![Vec::new()];
+            for &kind in parameters {
+                let longer = |list: &Vec<String>| -> Vec<_> {
+                    extremes(kind).into_iter().map(|value| [list.clone(), vec![value]].concat()).collect()
+                };
+                lists = lists.iter().flat_map(longer).collect();
+            }
+            for list in lists {
+                let (first, rest) = (&list[0], list[1..].join(", "));
+                let call = if name.starts_with(char::is_alphabetic) {
+                    format!("x.{name}({rest})")
+                } else {
+                    format!("x {name} {rest}")
+                };
+                let code = format!(
+                    "fn acceptor() {{ let captured = [1]; let x = {first}; {call}; #{{}} }} fn on_prepare(a, b) {{}}"
+                );
+                let config = Config::new(&code, Stage::Promise).resized(1, 1);
+                calls += usize::from(config.program().error().is_none());
+                println!("{code}");
+                World::new(Setup::Script(config).into());
+            }
+        }
+        assert!(calls > 2_000, "{calls}");
+    }
+}
