@@ -77,6 +77,7 @@ static COMMANDS: &[Command] = &[
     command("choose", DIGITS, "1 – 9", has_choices, |_, press| {
         Simulation::Choose(press.key.parse().unwrap_or(0)).into()
     }),
+    command("skip", &["0"], "0", AppState::has_point_at_stake, |_, _| Quiz::Skip.into()),
     command("deliver-round", &["Shift+d"], "Shift D", AppState::shows_cluster, |target, _| {
         Simulation::Round(Fate::Deliver, target).into()
     }),

@@ -7,7 +7,7 @@ use super::{
 impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
-        let request = request.into();
+        let request = self.give_up_point(request.into());
         if !self.divert_to_what_if(&request) && !self.lead_class(&request) && !self.turn_slide(&request) {
             self.apply_request(request);
         }
@@ -18,13 +18,9 @@ impl AppState {
     fn apply_request(&mut self, request: Request) {
         let (slide_place, is_back) = (self.slide_place(), request == Request::Jump(Jump::Back));
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
-        let skipped = self.skipped_by(&request);
         let is_from_bar = matches!(request, Request::Simulation(Simulation::Messages(..)));
         self.route_request(request);
         self.extension_mut().round_bar = self.updated_round_bar(is_from_bar);
-        if let Some(item) = skipped {
-            self.record_skip(item);
-        }
         self.update_attempt(mover, origin.as_ref().map(|origin| origin.to));
         self.update_review();
         self.record_advance(origin, takes_steps);
@@ -100,6 +96,7 @@ impl AppState {
             Quiz::Hands { item: Some(item), choice, by } => self.count_hands(item, choice, by),
             Quiz::Hands { item: None, choice, by } => self.count_prediction_hands(choice, by),
             Quiz::TogglePrediction => self.toggle_prediction(),
+            Quiz::Skip => {}
         }
     }
 

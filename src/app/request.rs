@@ -203,6 +203,9 @@ pub enum Quiz {
     },
     /// Toggle the prediction question about the next step.
     TogglePrediction,
+    /// Give up the first try at the open question or task, and show the answer.
+    #[doc(hidden)]
+    Skip,
 }
 
 /// A change to what is shown. It leaves the run unchanged.

@@ -98,7 +98,7 @@ pub fn App() -> Html {
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
                 { storage_warning }
-                { notice(&dispatch, state.notice()) }
+                { notice(&dispatch, state) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
                 if !shows_presentation(state) { { class::bar(&dispatch, state) } }

@@ -30,7 +30,7 @@ impl Reducible for Store {
 
     fn reduce(self: Rc<Self>, request: Request) -> Rc<Self> {
         let mut next = AppState::clone(&self.0);
-        next.handle(request);
+        next.handle_input(request);
         Rc::new(Self(Rc::new(next)))
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::common::student::{Student, act, at, page, take_course};
 use paxoscope::app::{
-    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Reading, Request,
-    Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
+    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Quiz, Reading,
+    Request, Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
 };
 use paxoscope::check::{Property, judge};
 use paxoscope::lesson::{Item, PracticeRole};
@@ -90,7 +90,7 @@ fn scores_round_trip_and_merge_across_tabs() {
     let base = Scores::clone(take_course(Student::Careless).scores());
     assert_eq!(Scores::from_json(&base.to_json()), base);
     let here = practise(&practise(&base, 1, false), 1, true);
-    let there = practise(take_course(Student::Diligent).scores(), 2, true);
+    let there = practise(&base, 2, true);
     let merged = here.merge(&base, &there);
     assert_eq!(merged, practise(&there, 1, false), "only the first answer to an exercise counts");
     assert_eq!(merged.next_exercise(PracticeRole::Learner, 0), 3);
@@ -147,7 +147,7 @@ fn takeaway_is_hidden_until_the_last_question_is_answered() {
 /// Returns a random gesture on the stage, the transport or the question.
 fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
     let (page, moves) = (page(state), page(state).session.history.world().progress());
-    match rng.random_range(0..12) {
+    match rng.random_range(0..13) {
         0 => Jump::Seek(rng.random_range(0..page.course.last_stop())).into(),
         1 => Jump::NextPart.into(),
         2 => Playback::TravelTo(rng.random_range(0..page.session.history.line().len())).into(),
@@ -158,6 +158,7 @@ fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
         7 if !moves.is_empty() => Simulation::Do(moves[rng.random_range(0..moves.len())].clone()).into(),
         8 if page.stop < page.course.last_stop() => Playback::Step.into(),
         9 => Playback::Undo.into(),
+        10 if page.stop < page.course.last_stop() => Quiz::Skip.into(),
         _ => Simulation::Round(Fate::Deliver, None).into(),
     }
 }
@@ -173,7 +174,7 @@ fn item_is_missed_only_if_it_was_open_and_answered_or_skipped() {
             let is_set = state.task().is_some_and(|task| !task.status.is_reached());
             let may_miss = match request {
                 Request::Simulation(Simulation::Choose(_)) => is_asked,
-                Request::Playback(Playback::Step) => is_asked || is_set,
+                Request::Quiz(Quiz::Skip) => is_asked || is_set,
                 Request::Task(TaskAction::Show) => is_set,
                 _ => false,
             };

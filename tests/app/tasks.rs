@@ -2,7 +2,8 @@
 
 use crate::common::student::{at, at_task, make, page};
 use paxoscope::app::{
-    AppState, Fate, Jump, Playback, Problem, Simulation, TaskAction, TaskStatus, is_enabled,
+    AppState, CourseAction, Fate, Jump, Playback, Problem, Scores, Simulation, TaskAction, TaskStatus,
+    is_enabled,
 };
 use paxoscope::protocol::Act;
 use paxoscope::sim::{Event, World};
@@ -126,12 +127,15 @@ fn shown_solution_plays_to_its_end_and_earns_nothing() {
 fn open_task_does_not_reveal_its_solution() {
     let state = at_task("phases");
     assert_eq!(state.open_until(), page(&state).session.history.position());
-    assert_eq!(state.next_words(), "skip, and show the solution");
+    assert_eq!(state.next_words(), "your move");
 }
 
 /// After two prepares, this lesson delivers the promises of A1 and A2, in that order.
 fn before_two_promises() -> AppState {
-    at("#/lesson/course-phases/3")
+    let mut state = at("#/lesson/course-phases/3");
+    // The question about them has been answered.
+    state.handle(CourseAction::Restore(Scores::from_json(r#"{"lessons":{"course-phases":{"0":"missed"}}}"#)));
+    state
 }
 
 #[test]

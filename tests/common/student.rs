@@ -58,9 +58,10 @@ pub fn act(state: &mut AppState, student: Student) {
         None if is_task_open && student == Student::Diligent => {
             Simulation::Do(page.course.run.events[page.session.history.position()].clone()).into()
         }
+        None if state.has_point_at_stake() => Quiz::Skip.into(),
         None => Playback::Step.into(),
     };
-    state.handle(request);
+    state.handle_input(request);
 }
 
 pub fn take_course(student: Student) -> AppState {

@@ -3,8 +3,10 @@
 pub(super) mod exam;
 pub(super) mod path;
 mod recording;
+mod remarking;
 pub(super) mod review;
 pub(super) mod scores;
+mod skipping;
 
 use super::homework::Student;
 use super::{AppState, Backup, Scores};
@@ -71,10 +73,16 @@ impl AppState {
             }
             CourseAction::Select { seed, problem, answer } => self.scores_mut().select(seed, problem, answer),
             CourseAction::HandIn(seed) => self.scores_mut().hand_in(seed, &exam::exam(seed)),
-            CourseAction::Restore(scores) => *self.scores_mut() = scores,
+            CourseAction::Restore(scores) => {
+                *self.scores_mut() = scores;
+                self.fit_scores_to_lessons();
+            }
             CourseAction::Identify(student) => self.scores_mut().set_student(student),
             CourseAction::Collect(stored) => self.add_backup(&stored),
-            CourseAction::Stored(scores) => self.scores_mut().adopt_finished_tests(&scores),
+            CourseAction::Stored(scores) => {
+                self.scores_mut().adopt(&scores);
+                self.fit_scores_to_lessons();
+            }
             CourseAction::Download(created) => self.write_hand_in(created),
         }
     }

@@ -2,13 +2,19 @@
 
 use crate::app::homework::responses::Answer;
 use crate::app::lesson::task::Graded;
-use crate::app::{AppState, LessonPage, Playback, Request, Score, TaskAction};
+use crate::app::{AppState, LessonPage, Score};
+use crate::protocol::saturating_u32;
 use crate::share::write_event;
 
 impl AppState {
     /// The open lesson, if its results are kept.
     fn scored_lesson(&self) -> Option<&LessonPage> {
         self.page.shown_lesson().filter(|page| self.catalogue().is_scored(&page.course.lesson.slug))
+    }
+
+    /// The open lesson, if answers are stored. A presentation's answers are the audience's.
+    pub(super) fn recorded_lesson(&self) -> Option<&LessonPage> {
+        self.scored_lesson().filter(|_| !self.presentation().is_seen())
     }
 
     /// The score in the open lesson, if it belongs to a course and has questions or tasks.
@@ -27,39 +33,12 @@ impl AppState {
         )
     }
 
-    /// Returns the question or task that this request skips. Only a step or *Show me* does, and only while the item is open.
-    pub(in crate::app) fn skipped_by(&self, request: &Request) -> Option<Graded> {
-        let is_step = matches!(request, Request::Playback(Playback::Step | Playback::Tick));
-        let page = self.page.shown_lesson().filter(|_| is_step || *request == TaskAction::Show.into())?;
-        let question = page.open_question().map(|(item, _)| item).filter(|_| is_step);
-        let task = self.task().filter(|task| !task.status.is_reached()).map(|task| task.item);
-        // Playback waits at a question.
-        let waits = *request == Playback::Tick.into() && page.waits_for_answer();
-        let item = question.or(task).filter(|_| !waits)?;
-        page.course.graded_in(page.at().part).find(|it| it.item == item)
-    }
-
-    /// Marks a skipped item as missed, unless it has a result or its question is still open.
-    pub(in crate::app) fn record_skip(&mut self, skipped: Graded) {
-        let Some(page) = self.scored_lesson() else { return };
-        let is_open =
-            page.at().part == skipped.part && page.open_question().is_some_and(|it| it.0 == skipped.item);
-        let item = page.course.item_id(self.catalogue(), skipped);
-        if !is_open
-            && item.is_some_and(|item| !self.scores().has_result(&page.course.lesson.slug, item.position))
-        {
-            self.record(skipped, Answer::Skipped, false);
-        }
-    }
-
-    /// Marks the open lesson's answers.
-    pub(in crate::app) fn record_answers(&mut self) {
-        let Some(page) = self.scored_lesson() else { return };
-        let answered = |place: Graded| {
-            let choice = *page.answers.get(&(place.part, place.item))?;
-            Some((place, choice, page.course.right_answer(place.part, place.item) == Some(choice)))
-        };
-        for (place, choice, is_right) in page.course.graded().filter_map(answered).collect::<Vec<_>>() {
+    /// Marks the answer to a question in the current part.
+    pub(in crate::app) fn record_choice(&mut self, item: usize, choice: usize) {
+        let Some(page) = self.recorded_lesson() else { return };
+        let is_right = page.right_answer(item) == Some(choice);
+        let place = page.course.graded_in(page.at().part).find(|place| place.item == item);
+        if let Some(place) = place {
             self.record(place, Answer::Choice(choice), is_right);
         }
     }
@@ -74,12 +53,30 @@ impl AppState {
         self.record_progress();
     }
 
-    /// Stores an answer in the open lesson. A presentation's answers are the audience's, and are not stored.
-    fn record(&mut self, place: Graded, answer: Answer, is_right: bool) {
-        let Some(page) = self.scored_lesson().filter(|_| !self.presentation().is_seen()) else { return };
-        let (slug, item) = (page.course.lesson.slug.clone(), page.course.item_id(self.catalogue(), place));
-        if let Some(item) = item.filter(|&item| !self.scores().has_recorded(&slug, item, &answer, is_right)) {
-            self.scores_mut().record(&slug, item, answer, is_right);
+    /// Stores an answer in the open lesson.
+    pub(super) fn record(&mut self, place: Graded, answer: Answer, is_right: bool) {
+        let Some(page) = self.recorded_lesson() else { return };
+        let slug = page.course.lesson.slug.clone();
+        if let Some(response) = page.course.response(self.catalogue(), place, answer) {
+            self.scores_mut().record(&slug, response, is_right);
+        }
+    }
+
+    /// The number of a task's scripted moves that the student has made by hand, in any tab or visit.
+    pub(in crate::app) fn stored_own_moves(&self, task: Graded) -> usize {
+        let stored = |page: &LessonPage| {
+            Some(self.scores().own_moves(&page.course.lesson.slug, page.course.position(task)?))
+        };
+        self.recorded_lesson().and_then(stored).unwrap_or(0) as usize
+    }
+
+    pub(in crate::app) fn store_own_moves(&mut self, task: Graded, count: usize) {
+        let Some(page) = self.recorded_lesson().filter(|_| count != self.stored_own_moves(task)) else {
+            return;
+        };
+        let slug = page.course.lesson.slug.clone();
+        if let Some(position) = page.course.position(task) {
+            self.scores_mut().set_own_moves(&slug, position, saturating_u32(count));
         }
     }
 }

@@ -5,13 +5,17 @@ use super::responses::Responses;
 use crate::app::{Backup, LabRecord, Scores};
 use crate::lesson::Catalogue;
 use crate::protocol::script::Stage;
+use foldhash::quality::FixedState;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::hash::BuildHasher;
 
 const VERSION: u32 = 1;
 const VERSION_KEY: &str = "\"paxoscope-hand-in\"";
 /// Each test takes some milliseconds to generate.
 const TESTS_MAX: usize = 500;
+/// Matching compares a lesson's responses with one another.
+const RESPONSES_MAX: usize = 5_000;
 
 /// A student's work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,6 +121,9 @@ impl HandIn {
         if file.tests.len() > TESTS_MAX {
             return Err(HandInError::Damaged(format!("it has more than {TESTS_MAX} tests")));
         }
+        if file.lessons.iter().count() > RESPONSES_MAX {
+            return Err(HandInError::Damaged(format!("it has more than {RESPONSES_MAX} answers")));
+        }
         Ok(file)
     }
 
@@ -126,11 +133,11 @@ impl HandIn {
         self.lab.get(stage.key())
     }
 
-    /// Whether two files are one download, apart from the student in them.
+    /// A hash of everything but the student. It is the same for copies of one download.
     #[doc(hidden)]
-    pub fn is_copy_of(&self, other: &HandIn) -> bool {
-        (&self.created, &self.lessons, &self.tests, &self.lab)
-            == (&other.created, &other.lessons, &other.tests, &other.lab)
+    pub fn hash_without_student(&self) -> u64 {
+        let work = (&self.created, &self.lessons, &self.tests, &self.lab);
+        FixedState::default().hash_one(serde_json::to_string(&work).expect("a hand-in file is serializable"))
     }
 
     pub(super) fn to_json(&self) -> String {

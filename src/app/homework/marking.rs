@@ -1,13 +1,15 @@
 //! Marks the answers in a hand-in file, and replays its runs.
 
-use super::responses::{Answer, ItemId, Response};
+use super::matching::{self, Basis, Match};
+use super::responses::{Answer, Fingerprint, ItemId, Responses, Wording};
 use super::{HandIn, earlier_tasks};
 use crate::app::lesson::task::Graded;
 use crate::app::{PlayedLesson, exam};
 use crate::lesson::task::Ending;
-use crate::lesson::{Catalogue, LessonError, Syllabus, Task};
+use crate::lesson::{Catalogue, Entry, LessonError, Syllabus, Task};
 use crate::share::read_event;
 use crate::sim::{Restrictions, World};
+use std::cell::OnceCell;
 
 /// A longer run is not replayed.
 const MOVES_MAX: usize = 5_000;
@@ -38,7 +40,12 @@ pub struct KeyItem {
     pub text: String,
     /// The options of a question. A task has none.
     pub options: Vec<String>,
-    id: ItemId,
+    pub(super) id: ItemId,
+    pub(super) fingerprint: Option<Fingerprint>,
+    /// The wording behind the id's checksum.
+    pub(super) wording: String,
+    /// The checksums of the wordings that differ from it by one typo.
+    pub(super) typos: OnceCell<Vec<u32>>,
     place: Graded,
 }
 
@@ -53,6 +60,19 @@ pub struct Marks {
     pub test: Option<Vec<Option<bool>>>,
     /// The number of tests in the file.
     pub tests_taken: usize,
+    /// The answers that fit no question or task of the course.
+    pub unmatched: Vec<Unmatched>,
+}
+
+/// An answer that could not be marked, by its place in the course as the student saw it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+#[doc(hidden)]
+pub struct Unmatched {
+    /// The lesson's slug.
+    pub lesson: String,
+    /// The position among the lesson's questions and tasks, from 0.
+    pub position: u32,
 }
 
 /// The mark for a question or task.
@@ -75,7 +95,7 @@ pub struct ItemMark {
 #[non_exhaustive]
 #[doc(hidden)]
 pub enum Caveat {
-    /// The item was worded differently when the student answered, so it was matched by its position.
+    /// The item was worded differently when the student answered.
     Reworded,
     /// The file has a run for the task, but the run does not solve it.
     FailedReplay,
@@ -88,18 +108,16 @@ impl AnswerKey {
         let catalogue = course.map(Catalogue::new).unwrap_or_default();
         let mut lessons = Vec::new();
         for entry in catalogue.homework() {
-            let (played, _) = PlayedLesson::play(catalogue, entry.slug, entry.source())
-                .map_err(|error| (entry.slug, error))?;
-            let item = |place| {
-                let (text, options) = played.wording(place);
-                Some(KeyItem { text, options, id: played.item_id(catalogue, place)?, place })
-            };
-            let items: Vec<KeyItem> = played.graded().filter_map(item).collect();
-            if !items.is_empty() {
-                lessons.push(KeyLesson { slug: entry.slug, items, played });
-            }
+            lessons.extend(KeyLesson::play(catalogue, entry).map_err(|error| (entry.slug, error))?);
         }
         Ok(AnswerKey { catalogue, lessons })
+    }
+
+    /// The key for a course's own lessons. A preview may have one with an error, which is left out.
+    pub(in crate::app) fn of_own_lessons(catalogue: Catalogue) -> Self {
+        let own = catalogue.homework().filter(|entry| entry.is_own() && entry.graded_count() > 0);
+        let lessons = own.filter_map(|entry| KeyLesson::play(catalogue, entry).ok()?).collect();
+        AnswerKey { catalogue, lessons }
     }
 
     /// The course's title, if the key is for a course folder.
@@ -126,54 +144,78 @@ impl AnswerKey {
                 .collect::<Vec<_>>()
         });
         Marks {
-            lessons: self
-                .lessons
-                .iter()
-                .map(|lesson| lesson.mark(file.lessons.in_lesson(lesson.slug)))
-                .collect(),
             test: tests.max_by_key(|marks| marks.iter().filter(|mark| **mark == Some(true)).count()),
             tests_taken: file.tests.len(),
+            ..self.mark_lessons(&file.lessons)
         }
+    }
+
+    pub(in crate::app) fn mark_lessons(&self, responses: &Responses) -> Marks {
+        let mut marks = Marks::default();
+        let matching::Matches { matches, mut unmatched } = matching::find(&self.lessons, responses);
+        for (index, lesson) in self.lessons.iter().enumerate() {
+            let mut mark = |(position, item): (usize, &KeyItem)| {
+                let is_here =
+                    |found: &&Match<'_>| found.place.lesson == index && found.place.item == position;
+                // A student who has answered again after an edit has several responses.
+                let first = matches.iter().find(is_here)?;
+                let latest =
+                    matches.iter().filter(is_here).max_by_key(|found| found.basis != Basis::Guess)?;
+                let mark = lesson.mark(item, first, latest);
+                if mark.is_none() {
+                    unmatched.push(latest.origin);
+                }
+                mark
+            };
+            marks.lessons.push(lesson.items.iter().enumerate().map(&mut mark).collect());
+        }
+        // A skipped item had no point to lose.
+        let answered = unmatched.into_iter().filter(|origin| origin.response.latest != Answer::Skipped);
+        marks.unmatched = answered
+            .map(|origin| Unmatched {
+                lesson: origin.slug.to_owned(),
+                position: origin.response.item.position,
+            })
+            .collect();
+        marks
     }
 }
 
 impl KeyLesson {
-    fn mark(&self, responses: &[Response]) -> Vec<Option<ItemMark>> {
-        let mark = |(item, response): (&KeyItem, Option<&Response>)| {
-            let Response { item: id, first, latest } = response?;
-            let is_right = self.is_right(item, latest);
-            let caveat = match latest {
-                Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
-                Answer::Choice(_) if id.checksum != item.id.checksum => Some(Caveat::Reworded),
-                _ => None,
-            };
-            Some(ItemMark {
-                first: self.is_right(item, first),
-                latest: is_right,
-                first_choice: if let Answer::Choice(choice) = first { Some(*choice) } else { None },
-                caveat,
-            })
+    /// Returns `None` if the lesson has no questions or tasks.
+    fn play(catalogue: Catalogue, entry: Entry) -> Result<Option<Self>, LessonError> {
+        let (played, _) = PlayedLesson::play(catalogue, entry.slug, entry.source())?;
+        let item = |place| {
+            let (id, fingerprint) = played.identify(catalogue, place)?;
+            let wording = played.wording(place);
+            let joined = wording.joined();
+            let Wording { text, options } = wording;
+            Some(KeyItem { text, options, id, fingerprint, wording: joined, typos: OnceCell::new(), place })
         };
-        self.items.iter().zip(self.pair(responses)).map(mark).collect()
+        let items: Vec<KeyItem> = played.graded().filter_map(item).collect();
+        Ok((!items.is_empty()).then_some(KeyLesson { slug: entry.slug, items, played }))
     }
 
-    /// Finds each item's response. The lesson may have been edited since, so an item may have moved or been reworded.
-    fn pair<'a>(&self, responses: &'a [Response]) -> Vec<Option<&'a Response>> {
-        let rules: [&dyn Fn(ItemId, ItemId) -> bool; 3] = [
-            &|item, answered| item == answered,
-            &|item, answered| item.checksum.is_some() && item.checksum == answered.checksum,
-            &|item, answered| {
-                item.position == answered.position
-                    && self.items.iter().all(|it| it.id.checksum != answered.checksum)
-            },
-        ];
-        let (mut paired, mut rest) = (vec![None; self.items.len()], Vec::from_iter(responses));
-        for matches in rules {
-            for (item, slot) in self.items.iter().zip(&mut paired).filter(|(_, slot)| slot.is_none()) {
-                *slot = rest.iter().rposition(|it| matches(item.id, it.item)).map(|index| rest.remove(index));
-            }
+    /// Returns `None` if it is unclear what the student has answered.
+    fn mark(&self, item: &KeyItem, first: &Match<'_>, latest: &Match<'_>) -> Option<ItemMark> {
+        let response = latest.origin.response;
+        let first_answer = first.translate(item, &first.origin.response.first);
+        let latest_answer = latest.translate(item, &response.latest)?;
+        let is_first_right = first_answer.as_ref().is_some_and(|answer| self.is_right(item, answer));
+        // The page that writes fingerprints replaces only wrong answers, so here the key has been corrected.
+        let was_misled = is_first_right && response.fingerprint.is_some() && !item.options.is_empty();
+        let is_right = was_misled || self.is_right(item, &latest_answer);
+        // A guess may keep a point, but never takes one away unnoticed.
+        if !is_right && latest.basis == Basis::Guess {
+            return None;
         }
-        paired
+        let caveat = match latest_answer {
+            Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
+            Answer::Choice(_) if latest.basis != Basis::Same => Some(Caveat::Reworded),
+            _ => None,
+        };
+        let first_choice = if let Some(Answer::Choice(choice)) = first_answer { Some(choice) } else { None };
+        Some(ItemMark { first: is_first_right, latest: is_right, first_choice, caveat })
     }
 
     fn is_right(&self, item: &KeyItem, answer: &Answer) -> bool {

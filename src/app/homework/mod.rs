@@ -6,11 +6,12 @@
 mod file;
 mod earlier_tasks;
 mod marking;
+mod matching;
 pub(super) mod responses;
 mod student;
 
 pub use file::{HandIn, HandInError, LabCode};
-pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks};
+pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks, Unmatched};
 pub use student::Student;
 
 use super::course::path::{PATH, RAFT_PATH};

@@ -5,17 +5,18 @@ use crate::app::lesson::task::Graded;
 use crate::lesson::{Catalogue, Inline, Item};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// An answer to a question or task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(in crate::app) enum Answer {
-    /// The student went on without answering, or asked to be shown.
+    /// The student chose to skip the item, or asked to be shown.
     Skipped,
     /// The index of an option, in the order of the lesson's source.
     Choice(usize),
     /// The moves from the start of a task, written as in a run file.
-    Run(Vec<serde_json::Value>),
+    Run(Rc<[serde_json::Value]>),
 }
 
 /// Identifies a question or task within its lesson.
@@ -28,12 +29,33 @@ pub(in crate::app) struct ItemId {
     pub checksum: Option<u32>,
 }
 
+/// What else recognizes an item of a course's own lesson after an edit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::app) struct Fingerprint {
+    /// The id that the author has given it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<String>,
+    /// The checksum of the question or instruction.
+    pub text: u32,
+    /// The checksum of each option.
+    pub options: Vec<u32>,
+}
+
 /// The first and the latest answer to a question or task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::app) struct Response {
     pub item: ItemId,
+    /// Built-in lessons and earlier releases have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fingerprint: Option<Fingerprint>,
     pub first: Answer,
     pub latest: Answer,
+}
+
+impl Response {
+    pub fn author_id(&self) -> Option<&str> {
+        self.fingerprint.as_ref()?.id.as_deref()
+    }
 }
 
 /// The responses in each lesson, by slug.
@@ -49,7 +71,11 @@ impl Responses {
         self.0.iter().flat_map(|(slug, responses)| responses.iter().map(move |it| (slug.as_str(), it)))
     }
 
-    pub(crate) fn in_lesson(&self, slug: &str) -> &[Response] {
+    pub(super) fn by_lesson(&self) -> impl Iterator<Item = (&str, &[Response])> {
+        self.0.iter().map(|(slug, responses)| (slug.as_str(), responses.as_slice()))
+    }
+
+    fn in_lesson(&self, slug: &str) -> &[Response] {
         self.0.get(slug).map(Vec::as_slice).unwrap_or_default()
     }
 
@@ -73,33 +99,83 @@ impl Responses {
 
     /// Stores the latest answer. An earlier first answer stays.
     pub(crate) fn update(&mut self, slug: &str, response: &Response) {
-        self.get_or_insert(slug, response).latest = response.latest.clone();
+        let stored = self.get_or_insert(slug, response);
+        stored.latest = response.latest.clone();
+        stored.fingerprint.clone_from(&response.fingerprint);
     }
 }
 
-pub(super) fn checksum(text: &str) -> u32 {
-    const CRC: crc::Crc<u32, crc::NoTable> = crc::Crc::<u32, crc::NoTable>::new(&crc::CRC_32_ISO_HDLC);
-    CRC.checksum(text.as_bytes())
+pub(super) static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
+
+/// The checksum of some texts in a row.
+pub(in crate::app) fn checksum(texts: impl IntoIterator<Item = impl AsRef<str>>) -> u32 {
+    let mut digest = CRC.digest();
+    for text in texts {
+        digest.update(text.as_ref().as_bytes());
+    }
+    digest.finalize()
+}
+
+/// The words of a question or task.
+pub(super) struct Wording {
+    pub text: String,
+    /// A task has none.
+    pub options: Vec<String>,
+}
+
+impl Wording {
+    /// The text behind [`ItemId::checksum`]. Hand-in files depend on it, so it must never change.
+    pub fn joined(&self) -> String {
+        format!("{}\n{}", self.text, self.options.join("\n"))
+    }
 }
 
 impl PlayedLesson {
-    /// The text of a question and its options, or of a task.
-    pub(super) fn wording(&self, place: Graded) -> (String, Vec<String>) {
+    pub(super) fn wording(&self, place: Graded) -> Wording {
         match &self.lesson.parts[place.part].items[place.item] {
-            Item::Ask(question) => (
-                Inline::plain(&question.text),
-                question.choices.iter().map(|it| Inline::plain(&it.text)).collect(),
-            ),
-            item => (item.task().map(|task| Inline::plain(&task.text)).unwrap_or_default(), Vec::new()),
+            Item::Ask(question) => Wording {
+                text: Inline::plain(&question.text),
+                options: question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect(),
+            },
+            item => Wording {
+                text: item.task().map(|task| Inline::plain(&task.text)).unwrap_or_default(),
+                options: Vec::new(),
+            },
         }
     }
 
-    pub(in crate::app) fn item_id(&self, catalogue: Catalogue, place: Graded) -> Option<ItemId> {
-        let (position, _) = (0..).zip(self.graded()).find(|(_, it)| *it == place)?;
-        let checksum = catalogue.find(&self.lesson.slug)?.is_own().then(|| {
-            let (text, options) = self.wording(place);
-            checksum(&[text, options.join("\n")].join("\n"))
-        });
-        Some(ItemId { position, checksum })
+    /// The position of a question or task among the lesson's.
+    pub(in crate::app) fn position(&self, place: Graded) -> Option<u32> {
+        (0..).zip(self.graded()).find(|(_, other)| *other == place).map(|(position, _)| position)
+    }
+
+    pub(super) fn identify(
+        &self,
+        catalogue: Catalogue,
+        place: Graded,
+    ) -> Option<(ItemId, Option<Fingerprint>)> {
+        let position = self.position(place)?;
+        let entry = catalogue.find(&self.lesson.slug)?;
+        if !entry.is_own() {
+            return Some((ItemId { position, checksum: None }, None));
+        }
+        let wording = self.wording(place);
+        let fingerprint = Fingerprint {
+            id: entry.graded_id(position as usize).map(str::to_owned),
+            text: checksum([&wording.text]),
+            options: wording.options.iter().map(|option| checksum([option])).collect(),
+        };
+        Some((ItemId { position, checksum: Some(checksum([wording.joined()])) }, Some(fingerprint)))
+    }
+
+    /// Returns the response of a student who gives only this answer.
+    pub(in crate::app) fn response(
+        &self,
+        catalogue: Catalogue,
+        place: Graded,
+        answer: Answer,
+    ) -> Option<Response> {
+        let (item, fingerprint) = self.identify(catalogue, place)?;
+        Some(Response { item, fingerprint, first: answer.clone(), latest: answer })
     }
 }

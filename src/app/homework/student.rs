@@ -43,6 +43,6 @@ impl Student {
     #[doc(hidden)]
     pub fn test_seed(&self) -> Option<u32> {
         let id = self.id();
-        (!id.is_empty()).then(|| super::responses::checksum(&id))
+        (!id.is_empty()).then(|| super::responses::checksum([&id]))
     }
 }

@@ -15,6 +15,8 @@ impl AppState {
         let part = page.at().part;
         page.rejoin();
         page.answers.get_or_insert((part, item), choice);
+        self.record_choice(item, choice);
+        let Page::Lesson(page) = &mut self.page else { return };
         // The run decides whether the answer is correct, so play until it does.
         if page.is_undecided(item) && page.follows_script() {
             page.session.history.remember();

@@ -149,9 +149,14 @@ impl LessonPage {
         Ok(())
     }
 
+    /// The number of the lesson's events that have happened, on its path or in another order.
+    pub(super) fn scripted_events(&self) -> usize {
+        self.detour().map_or(self.session.history.cursor().index(), |detour| detour.done)
+    }
+
     /// Updates the stop after the cursor has moved, to match the scripted events that have happened.
     pub fn follow_cursor(&mut self) {
-        let events = self.detour().map_or(self.session.history.cursor().index(), |detour| detour.done);
+        let events = self.scripted_events();
         if self.at().events != events {
             // The end of one part and the start of the next share a moment, so choose the nearest stop.
             let stops = &self.course.run.stops;

@@ -58,6 +58,28 @@ impl LessonPage {
         moments.filter_map(|moment| Some((moment.step.as_deref()?, &*moment.world)))
     }
 
+    /// The number of events in the lesson's solution of a task.
+    fn solution_length(&self, place: Graded) -> usize {
+        let stops = &self.course.run.stops;
+        stops[place.end].events - stops[place.start].events
+    }
+
+    /// The number of the solution's events that have happened at the cursor, in any order.
+    fn solution_progress(&self, place: Graded) -> usize {
+        let before = self.course.run.stops[place.start].events;
+        self.scripted_events().saturating_sub(before).min(self.solution_length(place))
+    }
+
+    /// Moves to the task's start if a detour has led there. `grade` replays a solution from the scripted state, in which the
+    /// messages have other ids.
+    fn begin_task_on_path(&mut self) {
+        let Some(place) = self.task().filter(|task| self.stop < task.end) else { return };
+        let start = self.course.moment(place.start);
+        if self.session.history.line().get(start.index()) != Some(&start) {
+            self.go(place.start);
+        }
+    }
+
     fn is_hopeless(&self, place: Graded) -> bool {
         let Some((task, restrictions)) = self.course.task(place).zip(self.course.restrictions(place)) else {
             return false;
@@ -81,6 +103,9 @@ pub(crate) struct Attempt {
     place: Graded,
     /// The number of hints shown.
     hints: usize,
+    /// The number of the solution's events that the user has made by hand. Up to there, any way of arriving at a step,
+    /// such as a reload or the Back button, leads to the user's own work.
+    own_moves: usize,
     credit: Credit,
     /// Whether the goal can no longer be reached from the cursor. That is too costly to find out in every render.
     is_hopeless: bool,
@@ -90,9 +115,37 @@ pub(crate) struct Attempt {
 enum Credit {
     /// Every move so far was the user's.
     Open,
-    /// The page has made a move.
+    /// The run has a move of the solution that the user has not made.
     Helped,
     Earned,
+}
+
+impl Attempt {
+    fn new(page: &LessonPage, place: Graded) -> Self {
+        let slug = page.course.lesson.slug.clone();
+        Attempt { slug, place, hints: 0, own_moves: 0, credit: Credit::Open, is_hopeless: false }
+    }
+
+    /// Follows the cursor to its new place. Returns whether the user has just solved the task.
+    fn follow(&mut self, page: &LessonPage, mover: Mover) -> bool {
+        let progress = page.solution_progress(self.place);
+        let is_at_goal = page.ending(self.place) == Some(Ending::Solved);
+        let is_own_move = mover == Mover::User && self.credit == Credit::Open;
+        if is_own_move && is_at_goal {
+            self.own_moves = page.solution_length(self.place);
+        } else if is_own_move {
+            self.own_moves = self.own_moves.max(progress);
+        } else if mover == Mover::Page && page.stop < self.place.end {
+            self.own_moves = self.own_moves.min(progress.saturating_sub(1));
+        }
+        self.credit = match is_at_goal {
+            _ if progress > self.own_moves => Credit::Helped,
+            true => Credit::Earned,
+            false => Credit::Open,
+        };
+        self.is_hopeless = page.is_hopeless(self.place);
+        is_own_move && is_at_goal
+    }
 }
 
 /// The state of a task.
@@ -127,12 +180,20 @@ pub struct TaskView {
     pub status: TaskStatus,
     /// The number of hints to show.
     pub hints: usize,
+    /// Whether *Show me* would give up the first try.
+    #[doc(hidden)]
+    pub is_at_stake: bool,
 }
 
 impl TaskStatus {
     /// Whether the goal has been reached.
     pub fn is_reached(self) -> bool {
         matches!(self, TaskStatus::Solved | TaskStatus::Shown)
+    }
+
+    /// Whether the task is still up to the user.
+    pub(in crate::app) fn is_open(self) -> bool {
+        !self.is_reached() && self != TaskStatus::Showing
     }
 }
 
@@ -152,8 +213,9 @@ pub enum TaskAction {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::app) enum Mover {
     User,
+    /// The page plays the lesson's script.
     Page,
-    /// The request only revisits moves, as undo does.
+    /// The request only moves the cursor, as undo, the scrubber and an address do.
     Nobody,
 }
 
@@ -175,7 +237,13 @@ impl AppState {
             None if attempt.is_some_and(|attempt| attempt.is_hopeless) => TaskStatus::OutOfReach,
             None => TaskStatus::Begun,
         };
-        Some(TaskView { item: place.item, status, hints: attempt.map_or(0, |attempt| attempt.hints) })
+        let hints = attempt.map_or(0, |attempt| attempt.hints);
+        Some(TaskView {
+            item: place.item,
+            status,
+            hints,
+            is_at_stake: status.is_open() && self.is_untried(place),
+        })
     }
 
     fn attempt_at(&self, page: &LessonPage) -> Option<&Attempt> {
@@ -214,43 +282,39 @@ impl AppState {
 
     /// Updates the attempt after a request that found the cursor at `origin`, and credits a solution.
     pub(in crate::app) fn update_attempt(&mut self, mover: Mover, origin: Option<MomentId>) {
+        let Page::Lesson(page) = &mut self.page else { return };
+        page.begin_task_on_path();
+        let has_moved = origin != Some(page.session.history.cursor());
         let Some(page) = self.page.shown_lesson() else { return };
-        let (slug, cursor) = (page.course.lesson.slug.clone(), page.session.history.cursor());
-        let mut attempt = self.attempt_at(page).cloned();
         // One gesture may pass the end of the solution, so judge the previous task before looking for the current one.
-        let mut solved = None;
-        if let Some(attempt) =
-            attempt.as_mut().filter(|it| it.credit == Credit::Open && origin != Some(cursor))
-        {
-            if mover == Mover::Page {
-                attempt.credit = Credit::Helped;
-            } else if mover == Mover::User && page.ending(attempt.place) == Some(Ending::Solved) {
-                (attempt.credit, solved) = (Credit::Earned, Some(attempt.place));
+        let mut attempt = self.attempt_at(page).cloned();
+        if let Some(attempt) = attempt.as_mut().filter(|_| has_moved) {
+            self.follow_attempt(attempt, mover, origin);
+        }
+        let Some(page) = self.page.shown_lesson() else { return };
+        let place = page.task();
+        if place != attempt.as_ref().map(|attempt| attempt.place) {
+            attempt = place.map(|place| Attempt::new(page, place));
+            if let Some(attempt) = &mut attempt {
+                self.follow_attempt(attempt, mover, origin);
             }
         }
+        self.extension_mut().attempt = attempt;
+    }
+
+    fn follow_attempt(&mut self, attempt: &mut Attempt, mover: Mover, origin: Option<MomentId>) {
+        let place = attempt.place;
+        attempt.own_moves = attempt.own_moves.max(self.stored_own_moves(place));
+        let Page::Lesson(page) = &mut self.page else { return };
+        let is_solved = attempt.follow(page, mover);
         // A gesture that solves the task ends with it. Otherwise it could pass the next question and reveal its answer.
-        if let (Some(place), Page::Lesson(page)) = (solved, &mut self.page)
-            && page.stop > place.end
-        {
-            let from = origin.unwrap_or(cursor);
+        if is_solved && page.stop > place.end {
+            let from = origin.unwrap_or(page.session.history.cursor());
             page.go(place.end);
             page.session.history.came_from(from);
         }
-        let Some(page) = self.page.shown_lesson() else { return };
-        let attempt = page.task().map(|place| {
-            let new = Attempt { slug, place, hints: 0, credit: Credit::Helped, is_hopeless: false };
-            let mut attempt = attempt.filter(|attempt| attempt.place == place).unwrap_or(new);
-            if origin != Some(cursor) {
-                attempt.is_hopeless = page.is_hopeless(place);
-            }
-            if cursor == page.course.moment(place.start) {
-                Attempt { credit: Credit::Open, ..attempt }
-            } else {
-                attempt
-            }
-        });
-        self.extension_mut().attempt = attempt;
-        if let Some(place) = solved {
+        self.store_own_moves(place, attempt.own_moves);
+        if is_solved {
             self.record_solved_task(place);
         }
     }

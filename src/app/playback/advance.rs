@@ -1,7 +1,7 @@
 //! The steps that the last gesture took, which the page animates and narrates together.
 
 use crate::app::lesson::task::Mover;
-use crate::app::{AppState, Jump, Page, Playback, Request, Simulation, TaskAction};
+use crate::app::{AppState, Page, Playback, Request, TaskAction};
 use crate::protocol::Setup;
 use crate::scene::{self, StepGroup, Transition};
 use crate::sim::MomentId;
@@ -36,10 +36,12 @@ impl Request {
     /// Who makes the request's moves, for the purpose of crediting a task.
     pub(in crate::app) fn mover(&self) -> Mover {
         match self {
-            Request::Simulation(Simulation::Finish(_)) => Mover::Page,
             Request::Simulation(_) => Mover::User,
-            Request::Playback(Playback::Undo | Playback::Redo) | Request::Jump(Jump::Back) => Mover::Nobody,
-            _ => Mover::Page,
+            Request::Playback(
+                Playback::Step | Playback::Tick | Playback::RunTo(_) | Playback::RunToTyped(_),
+            )
+            | Request::Task(TaskAction::Show) => Mover::Page,
+            _ => Mover::Nobody,
         }
     }
 }

@@ -151,6 +151,9 @@ impl AppState {
         {
             return say("next-slide", &[]);
         }
+        if let Some(description) = self.describe_point_at_stake() {
+            return description;
+        }
         if let Some(description) = self.describe_way_on().or_else(|| self.describe_next_round()) {
             return description;
         }

@@ -94,6 +94,7 @@ impl AppState {
         self.progress.has_toured |= backup.progress.has_toured;
         self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());
         self.scores_mut().add(&backup.scores);
+        self.fit_scores_to_lessons();
         self.add_lab_record(&backup.lab);
         let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
         self.author.kept =

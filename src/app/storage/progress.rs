@@ -1,6 +1,6 @@
 //! Persistent reading progress and preferences, such as the theme.
 
-use crate::app::{AppState, Page, Score};
+use crate::app::{AppState, Page};
 use crate::protocol::Map;
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ pub struct Progress {
 pub struct Reached {
     /// The furthest stop reached.
     pub stop: usize,
-    /// Whether the last stop was reached. A lesson of the course also needs all its questions and tasks passed.
+    /// Whether the last stop was reached. A lesson with a score needs full marks instead.
     #[serde(rename = "done")]
     pub is_done: bool,
 }
@@ -129,15 +129,14 @@ impl Theme {
 
 impl AppState {
     pub(crate) fn record_progress(&mut self) {
-        self.record_answers();
         if let Page::Lesson(page) = &self.page {
-            let (slug, last) = (page.course.lesson.slug.clone(), page.course.last_stop());
-            let is_passed = self.lesson_score().is_none_or(Score::is_complete);
-            self.progress.record(
-                &slug,
-                page.stop,
-                is_passed.then_some(if self.shows_article() { 0 } else { last }),
-            );
+            let goal = match self.lesson_score() {
+                // Full marks finish a lesson, wherever the last point was earned.
+                Some(score) => score.is_complete().then_some(0),
+                None if self.shows_article() => Some(0),
+                None => Some(page.course.last_stop()),
+            };
+            self.progress.record(&page.course.lesson.slug, page.stop, goal);
         }
     }
 }

@@ -166,7 +166,12 @@ impl Entry {
 
     /// The number of questions and tasks in the lesson.
     pub(crate) fn graded_count(&self) -> usize {
-        self.text().outline().graded_count
+        self.text().outline().graded_ids.len()
+    }
+
+    /// The id that the author has given the question or task at this position.
+    pub(crate) fn graded_id(&self, position: usize) -> Option<&'static str> {
+        self.text().outline().graded_ids.get(position)?.as_deref()
     }
 
     /// Returns this entry with a different text language.

@@ -1,7 +1,7 @@
 //! Parses a lesson's source text.
 
 use super::markdown::{Findings, Piece};
-use super::structure::Fence;
+use super::structure::{Fence, fence_id};
 use super::{ask, comments, front, lint, markdown, task};
 use crate::lesson::playing::run;
 #[cfg(feature = "full")]
@@ -136,6 +136,7 @@ fn read_parts(
     let untitled =
         || Part { title: title.clone(), scenes: Vec::new(), items: Vec::new(), notes: String::new() };
     let (mut intro, mut parts) = (Vec::new(), Vec::new());
+    let mut ids = Vec::new();
     let body = Span::within(source, front.end..source.len());
     let (text, mut found) = (comments::remove(body, warnings), Findings::default());
     let pieces = markdown::parse(Span { text: &text, ..body }, catalogue, &mut found);
@@ -159,6 +160,12 @@ fn read_parts(
                 None => intro.push((&block).into()),
             },
             Piece::Fence(content, fence) => {
+                if let (Fence::Ask | Fence::Task, Some(id)) = (fence, fence_id(source, content)) {
+                    if ids.contains(&id) {
+                        warnings.push(content.error("lesson-repeated-id", &[("text", id.into())]));
+                    }
+                    ids.push(id);
+                }
                 let mut part = parts.pop().unwrap_or_else(untitled);
                 match fence {
                     Fence::Run => {

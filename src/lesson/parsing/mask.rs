@@ -4,6 +4,7 @@
 //! that as one element, and the reader then looks at the source.
 
 use super::html;
+use super::structure::{Fence, split_id};
 use crate::lesson::prose::MathStyle;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::ops::Range;
@@ -78,8 +79,8 @@ fn folds(source: &str, tags: &[html::Tag]) -> Vec<Range<usize>> {
 pub(super) fn has_lesson_block(text: &str) -> bool {
     let mut fences = text.lines().filter(|line| line.starts_with("```") || line.starts_with("~~~"));
     fences.any(|line| {
-        ["run", "ask", "task", "figure", "notes"]
-            .contains(&&*line.trim_matches(['`', '~', ' ']).to_lowercase())
+        let (language, _) = split_id(line.trim_matches(['`', '~', ' ']));
+        language.parse::<Fence>().is_ok()
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::file::split_heading;
 use super::markdown::{self, Findings, Piece};
-use super::structure::Fence;
+use super::structure::{Fence, fence_id};
 use super::{comments, front, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
@@ -20,8 +20,8 @@ pub(in crate::lesson) struct Outline {
     pub scenes: Vec<String>,
     /// The keys of the properties whose last expectation is `broken`.
     pub violated: Vec<&'static str>,
-    /// The number of questions and tasks.
-    pub graded_count: usize,
+    /// An entry for each question and task, with the id that its author has given it.
+    pub graded_ids: Vec<Option<String>>,
 }
 
 pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outline, LessonError> {
@@ -54,10 +54,9 @@ pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outli
                 }
                 match fence {
                     Fence::Run => holds.extend(content.lines().filter_map(|line| verdict(&notation, line))),
-                    Fence::Ask => outline.graded_count += 1,
-                    Fence::Task => {
-                        outline.graded_count +=
-                            usize::from(cfg!(feature = "full") && task::has_goal(content));
+                    Fence::Task if !cfg!(feature = "full") || !task::has_goal(content) => {}
+                    Fence::Ask | Fence::Task => {
+                        outline.graded_ids.push(fence_id(&source, content).map(str::to_owned));
                     }
                     Fence::Figure | Fence::Notes => {}
                 }

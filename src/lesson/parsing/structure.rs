@@ -1,6 +1,7 @@
 //! Questions about a lesson's body that need only its outline: its blocks, its code and its first heading.
 
 use super::mask::{HIDDEN, OPTIONS, formula, mask, unmask};
+use crate::lesson::source::Span;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 use std::ops::{Range, RangeInclusive};
 
@@ -105,4 +106,10 @@ pub(super) fn title(body: &str) -> Option<String> {
 pub(super) fn split_id(heading: &str) -> (&str, Option<&str>) {
     let split = heading.strip_suffix('}').and_then(|text| text.rsplit_once("{#"));
     split.map_or((heading, None), |(title, id)| (title.trim_end(), id.split_whitespace().next()))
+}
+
+/// Returns the id after the opening fence of a block with this content, as in `ask {#majority}`.
+pub(super) fn fence_id<'a>(source: &'a str, content: Span<'_>) -> Option<&'a str> {
+    let fence = source.lines().nth(content.place.line.checked_sub(2)?)?;
+    split_id(fence.trim_end()).1
 }

@@ -113,7 +113,7 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
     use_effect_with(dispatch.clone(), |dispatch| {
         let dispatch = dispatch.clone();
         let listener = on_change(&saved::SCORES, move || {
-            dispatch.dispatch(CourseAction::Stored(Scores::from_json(&saved::SCORES.read())));
+            dispatch.dispatch(CourseAction::Stored(Scores::from_json(&saved::SCORES.load())));
         });
         move || drop(listener)
     });

@@ -7,7 +7,7 @@ use super::section::link;
 use crate::app::{AppState, CourseAction, ExamProblem, Score, Scores, Section, exam};
 use crate::text::{say, spoken};
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::components::common::words::{button, flag, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
@@ -81,14 +81,59 @@ fn ExamPage(&ExamProps { seed, ref scores, course, ref home }: &ExamProps) -> Ht
                     { problem(dispatch, (seed, index), it, given(index), progress) }
                 }
             </ol>
+            if progress == Progress::Open {
+                <FinishTest {seed} {unanswered} home={home.clone()} />
+            } else {
+                <p class="actions">{ back(home) }</p>
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FinishProps {
+    seed: u32,
+    unanswered: u32,
+    home: Section,
+}
+
+/// The button that finishes the test. If problems are unanswered, it asks first.
+#[component]
+fn FinishTest(&FinishProps { seed, unanswered, ref home }: &FinishProps) -> Html {
+    use_language();
+    let dispatch = &use_dispatch();
+    let is_asking = use_state_eq(|| false);
+    let finish = send(dispatch, CourseAction::HandIn(seed));
+    let ask = is_asking.setter();
+    let ask = Callback::from(move |_| ask.set(true));
+    let go_on = is_asking.setter();
+    let go_on = Callback::from(move |_| {
+        go_on.set(false);
+        dom::focus_first(".exam [data-unanswered] input");
+    });
+    use_effect_with(*is_asking, |&is_asking| {
+        if is_asking {
+            dom::focus_first(".hand-in-warning .solid");
+        }
+    });
+    let count = [("count", unanswered.into())];
+    html! {
+        <>
             <p class="actions">
-                if progress == Progress::Open {
-                    { button("solid", localized("test-finish"), send(dispatch, CourseAction::HandIn(seed))) }
-                    if unanswered > 0 { { leaf("span", "quiet", say("test-unanswered", &[("count", unanswered.into())])) } }
-                }
+                { button("solid", localized("test-finish"), if unanswered > 0 { ask } else { finish.clone() }) }
+                if unanswered > 0 { { leaf("span", "quiet", say("test-unanswered", &count)) } }
                 { back(home) }
             </p>
-        </div>
+            if *is_asking && unanswered > 0 {
+                <div class="hand-in-warning" role="alert">
+                    { leaf("p", "", say("test-confirm", &count)) }
+                    <p class="actions">
+                        { button("solid", localized("test-go-on"), go_on) }
+                        { button("line", localized("test-finish-anyway"), finish) }
+                    </p>
+                </div>
+            }
+        </>
     }
 }
 
@@ -160,7 +205,7 @@ fn problem(
     };
     html! {
         <li>
-            <fieldset disabled={progress != Progress::Open}>
+            <fieldset disabled={progress != Progress::Open} data-unanswered={flag(given.is_none())}>
                 <legend>{ format!("{}. {}", index + 1, problem.question) }</legend>
                 { for problem.table.as_ref().map(vote_table) }
                 { for problem.logs.as_ref().map(log_table) }

@@ -6,11 +6,17 @@ task-hint-label = Tipp:
 task-retry = Noch einmal
 task-try = Selbst versuchen
 task-show = Zeig es mir
+task-give-up = Zeig es mir (zählt als falsch)
 task-solved = Gelöst.
 task-shown = Das ist eine Lösung.
 task-failed = So nicht.
 task-out-of-reach = Von hier aus ist das Ziel nicht mehr erreichbar. Nimm deine letzten Schritte zurück oder versuch es noch einmal.
 task-forbidden = Dieser Lauf enthält einen Zug, den die Aufgabe nicht erlaubt.
+skip-question = Wähle zuerst eine Antwort. Eine übersprungene Frage zählt als falsch, bis du sie wiederholst.
+skip-task = Du bist dran: Führe die Züge auf der Bühne aus. Eine übersprungene Aufgabe zählt als falsch, bis du sie wiederholst.
+skip-confirm = Überspringen
+next-your-answer = deine Antwort
+next-your-move = dein Zug
 next-solution = überspringen und Lösung zeigen
 next-after-task = weiter mit der Lösung der Lektion
 move-forbidden = Nicht erlaubt: { $moves }.
@@ -78,6 +84,12 @@ test-lead = Test { $seed }. Bearbeite die Aufgaben ohne die Lektionen, wie in ei
 test-review = Du kannst zuerst wiederholen, was du in den Lektionen nicht richtig hattest.
 test-finish = Test beenden
 test-unanswered = { $count } noch ohne Antwort
+test-confirm = { $count ->
+        [one] Eine Aufgabe hat keine Antwort und zählt als falsch.
+       *[other] { $count } Aufgaben haben keine Antwort und zählen als falsch.
+    } Einen beendeten Test kannst du nicht mehr ändern.
+test-go-on = Weiterarbeiten
+test-finish-anyway = Trotzdem beenden
 test-score = Du hast { $passed } von { $total } richtig.
 test-skipped = Nicht beantwortet.
 test-another = Noch ein Test

@@ -238,6 +238,7 @@ command-previous-part = Voriger Teil der Lektion
 command-next-part = Nächster Teil der Lektion
 command-faster = Schneller
 command-slower = Langsamer
+command-skip = Frage oder Aufgabe überspringen
 command-choose = Das n-te Ereignis oder die n-te Antwort wählen
 command-deliver = Nachricht zustellen
 command-drop = Nachricht verwerfen

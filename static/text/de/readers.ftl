@@ -233,6 +233,7 @@ lesson-is-possible = eine Fortsetzung, die dorthin führt
 lesson-is-impossible = dass keine Fortsetzung dorthin führt
 lesson-no-continuation = keine solche Fortsetzung in { $runs } zufälligen Läufen
 lesson-impossible-undecided = keine Fortsetzung, aber auch keinen Beweis, dass es keine gibt. Die Referenz zum Lektionsformat nennt die Fakten, für die sich „impossible“ beweisen lässt
+lesson-repeated-id = Eine andere Frage oder Aufgabe hat die ID „{ $text }“, daher kennzeichnet sie keine von beiden
 lesson-task-no-goal = Dieser „task“-Block hat keine Zeile „goal:“ und wird deshalb als Code gezeigt
 lesson-task-parts = Eine Aufgabe braucht einen Text, eine Zeile „hint:“ und eine Erklärung nach „=“
 lesson-task-fail = Eine Zeile „fail:“ ist ein Satz, gefolgt von ihren Fakten in geschweiften Klammern

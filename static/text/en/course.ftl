@@ -6,11 +6,17 @@ task-hint-label = Hint:
 task-retry = Try again
 task-try = Try it yourself
 task-show = Show me
+task-give-up = Show me (counts as missed)
 task-solved = Solved.
 task-shown = That is one solution.
 task-failed = Not this way.
 task-out-of-reach = The goal can no longer be reached from here. Undo your last moves, or try again.
 task-forbidden = This run contains a move that the task does not allow.
+skip-question = Choose an answer first. A skipped question counts as missed until you retry it.
+skip-task = It is your turn: make the moves on the stage. A skipped task counts as missed until you retry it.
+skip-confirm = Skip it
+next-your-answer = your answer
+next-your-move = your move
 next-solution = skip, and show the solution
 next-after-task = go on, with the lesson’s solution
 move-forbidden = Not allowed: { $moves }.
@@ -78,6 +84,12 @@ test-lead = Test { $seed }. Work through the problems without the lessons, as in
 test-review = You can first go back to what you missed in the lessons.
 test-finish = Finish the test
 test-unanswered = { $count } not answered yet
+test-confirm = { $count ->
+        [one] One problem has no answer and will count as wrong.
+       *[other] { $count } problems have no answer and will count as wrong.
+    } You cannot change a finished test.
+test-go-on = Keep working
+test-finish-anyway = Finish anyway
 test-score = You got { $passed } of { $total } right.
 test-skipped = Not answered.
 test-another = Take another test

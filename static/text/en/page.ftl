@@ -218,6 +218,7 @@ command-previous-part = Previous part of the lesson
 command-next-part = Next part of the lesson
 command-faster = Faster
 command-slower = Slower
+command-skip = Skip the question or task
 command-choose = Pick the nth available event or answer
 command-deliver = Deliver the message
 command-drop = Drop the message

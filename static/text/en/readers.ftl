@@ -232,6 +232,7 @@ lesson-is-possible = a continuation that leads there
 lesson-is-impossible = that no continuation leads there
 lesson-no-continuation = no such continuation in { $runs } random runs
 lesson-impossible-undecided = no continuation, but also no proof that there is none. The lesson reference lists the facts for which "impossible" can be proved
+lesson-repeated-id = Another question or task has the id "{ $text }", so it cannot identify either
 lesson-task-no-goal = This "task" block has no "goal:" line, so it is shown as code
 lesson-task-parts = A task needs a text, a "hint:" line and an explanation after "="
 lesson-task-fail = A "fail:" line is a sentence followed by its facts in braces

@@ -49,7 +49,7 @@ pub fn card(dispatch: &Dispatch, page: &LessonPage, task: &Task, view: Option<Ta
 }
 
 /// Renders the task's buttons. One that does not apply stays in place, so that it keeps the focus.
-fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: TaskView) -> Html {
+fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, is_at_stake, .. }: TaskView) -> Html {
     let action = |class: &'static str, label, action: TaskAction, applies: bool| {
         html! {
             <button type="button" {class} aria-disabled={(!applies).then_some("true")}
@@ -68,7 +68,7 @@ fn buttons(dispatch: &Dispatch, task: &Task, TaskView { status, hints, .. }: Tas
         <p class="actions">
             { action("line small", "task-hint", TaskAction::Hint, is_open && hints < task.hints.len()) }
             { retry }
-            { action("line small", "task-show", TaskAction::Show, status != TaskStatus::Showing) }
+            { action("line small", if is_at_stake { "task-give-up" } else { "task-show" }, TaskAction::Show, status != TaskStatus::Showing) }
             if matches!(status, TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach) {
                 { button("line small", localized("command-undo"), send(dispatch, Playback::Undo)) }
             }

@@ -1,6 +1,6 @@
 //! Error messages: a bar for recoverable errors and a card for internal ones.
 
-use crate::app::{Problem, ViewChange};
+use crate::app::{AppState, Problem, Quiz, ViewChange};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
@@ -28,13 +28,16 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
     }
 }
 
-/// Renders a message that something has succeeded.
-pub fn notice(dispatch: &Dispatch, text: Option<&str>) -> Html {
+/// Renders a message that something has succeeded, or the reminder of an open question.
+pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
     html! {
         <div class="update notice" role="status">
-            if let Some(text) = text {
+            if let Some(text) = state.notice() {
                 <div>
                     { leaf("p", "", text) }
+                    if state.skip_reminder().as_deref() == Some(text) {
+                        { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
+                    }
                     { button("line small", localized("command-close"), send(dispatch, ViewChange::Close)) }
                 </div>
             }

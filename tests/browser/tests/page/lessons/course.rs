@@ -33,7 +33,10 @@ async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()>
             if page.holds("!document.querySelector('.narration')").await? {
                 break;
             }
-            page.press("ArrowRight").await?;
+            let is_asked = page
+                .holds("/your (answer|move)/.test(document.querySelector('.next-step')?.textContent)")
+                .await?;
+            page.key(if is_asked { "0" } else { "ArrowRight" }).await?;
         }
         wait_for_text(page, "main h1", "Final test").await?;
         page.goto_route("#/learn").await?;
@@ -71,12 +74,43 @@ async fn task_is_solved_on_the_stage_and_its_score_survives_a_reload() -> Result
 }
 
 #[tokio::test]
+async fn arrow_key_asks_before_it_skips_a_question() -> Result<()> {
+    first_visit("#/lesson/course-problem/9", async |page| {
+        for _ in 0..4 {
+            page.key("ArrowRight").await?;
+        }
+        wait_for_text(page, ".notice", "Choose an answer first").await?;
+        let has_miss = "!!localStorage.getItem('paxoscope.scores.1@/')?.includes('missed')";
+        ensure!(!page.holds(has_miss).await?);
+        page.check_light_and_dark("the reminder").await?;
+        page.click("button", "Skip it").await?;
+        page.wait_until(has_miss).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn task_is_solved_across_a_reload() -> Result<()> {
+    first_visit("#/lesson/course-phases/10", async |page| {
+        page.resize(LAPTOP).await?;
+        page.click("button", "P₂: Prepare 2").await?;
+        page.wait_until("location.hash.endsWith('/11')").await?;
+        page.reload().await?;
+        page.click("button", "P₂: Deliver all").await?;
+        wait_for_text(page, ".task-card", "Solved.").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
     first_visit("#/learn/test/1", async |page| {
         page.wait_for(".exam fieldset").await?;
         let right = paxoscope::app::exam(1)[0].correct + 1;
         press(page, &format!(".exam li:first-child label:nth-of-type({right})")).await?;
         page.click("button", "Finish the test").await?;
+        wait_for_text(page, ".hand-in-warning", "12 problems have no answer").await?;
+        page.click("button", "Finish anyway").await?;
         wait_for_text(page, ".exam-result", "You got 1 of 13 right.").await?;
         page.check_light_and_dark("a marked test").await?;
         press(page, ".exam-result li a").await?;

@@ -38,6 +38,7 @@ async fn student_answers_takes_their_own_test_and_hands_in() -> Result<()> {
     let right = exam(Student::new("", "42").test_seed().context("a seed")?)[0].correct + 1;
     page.wait_for(&format!(".exam li:first-child label:nth-of-type({right})")).await?.click().await?;
     page.click("button", "Finish the test").await?;
+    page.click("button", "Finish anyway").await?;
     page.wait_until("document.querySelector('.exam-result')?.textContent.includes('1 of 13')").await?;
     ensure!(
         page.evaluate("document.querySelectorAll('.exam [data-answer], .exam li > p').length").await? == 0

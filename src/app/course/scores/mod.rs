@@ -1,8 +1,10 @@
 //! The student's results in lessons, practice and tests. They are stored beside [`Progress`](crate::app::Progress).
 
+mod merging;
+
 use super::exam::ExamProblem;
-use crate::app::homework::Student;
-use crate::app::homework::responses::{Answer, ItemId, Response, Responses};
+use crate::app::homework::responses::{Answer, Response, Responses};
+use crate::app::homework::{ItemMark, Student};
 use crate::lesson::PracticeRole;
 use crate::protocol::saturating_u32;
 use serde::{Deserialize, Serialize};
@@ -12,7 +14,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Scores {
-    /// For each lesson, the latest result of each question or task, by its position among them.
+    /// For each lesson, the result of each question or task, by its position among them. A pass is final.
     lessons: BTreeMap<String, BTreeMap<u32, Mark>>,
     /// The first result of each of them that has changed since.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -26,6 +28,12 @@ pub struct Scores {
     responses: Responses,
     #[serde(skip_serializing_if = "Student::is_empty")]
     student: Student,
+    /// For each task, the number of its solution's events that the student has made by hand.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    own_moves: BTreeMap<String, BTreeMap<u32, u32>>,
+    /// For each of a course's own lessons, the checksum of the course that its positions refer to.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    editions: BTreeMap<String, u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -101,100 +109,6 @@ impl Scores {
         serde_json::to_string(self).expect("scores are serializable")
     }
 
-    /// Merges with the `stored` scores, which another tab may have changed. A result is this tab's if it differs from
-    /// `base`, which this tab saved last.
-    #[must_use]
-    pub fn merge(&self, base: &Scores, stored: &Scores) -> Scores {
-        let mut next = stored.clone();
-        let tables = [
-            (&self.lessons, &base.lessons, &mut next.lessons),
-            (&self.first_attempts, &base.first_attempts, &mut next.first_attempts),
-            (&self.practice, &base.practice, &mut next.practice),
-        ];
-        for (here, base, next) in tables {
-            for (key, marks) in here {
-                copy_changes(marks, base.get(key), next.entry(key.clone()).or_default());
-            }
-        }
-        copy_changes(&self.tests, Some(&base.tests), &mut next.tests);
-        next.tests.extend(stored.finished_since(base));
-        for (slug, response) in self.responses.iter() {
-            if base.responses.get(slug, response.item) != Some(response) {
-                next.responses.update(slug, response);
-            }
-            next.responses.get_or_insert(slug, response);
-        }
-        if self.student != base.student || next.student.is_empty() {
-            next.student = self.student.clone();
-        }
-        next
-    }
-
-    /// The tests that are finished here but not in `earlier`.
-    fn finished_since(&self, earlier: &Scores) -> Vec<(u32, Sitting)> {
-        let is_finished = |scores: &Scores, seed| scores.sitting(seed).is_some_and(|it| it.score.is_some());
-        let finished =
-            self.sittings().filter(|(seed, _)| is_finished(self, *seed) && !is_finished(earlier, *seed));
-        finished.map(|(seed, sitting)| (seed, sitting.clone())).collect()
-    }
-
-    /// Takes over the tests that another tab has finished, so that none can be taken twice.
-    pub(super) fn adopt_finished_tests(&mut self, stored: &Scores) {
-        self.tests.extend(stored.finished_since(self));
-    }
-
-    /// Adds the results of a backup. Where both have one, the better counts.
-    pub(crate) fn add(&mut self, other: &Scores) {
-        self.add_responses(other);
-        if self.student.is_empty() {
-            self.student = other.student.clone();
-        }
-        for (slug, marks) in &other.lessons {
-            for (&index, &latest) in marks {
-                // If either first attempt was a miss, that one counts.
-                let firsts = [self.first_attempt(slug, index), other.first_attempt(slug, index)];
-                let is_passed = latest == Mark::Passed || self.mark(slug, index) == Some(Mark::Passed);
-                if firsts.contains(&Some(Mark::Missed)) && is_passed {
-                    self.first_attempts.entry(slug.clone()).or_default().insert(index, Mark::Missed);
-                }
-            }
-        }
-        for (table, others) in [(&mut self.lessons, &other.lessons), (&mut self.practice, &other.practice)] {
-            for (key, marks) in others {
-                let own = table.entry(key.clone()).or_default();
-                for (&index, &mark) in marks {
-                    if mark == Mark::Passed || !own.contains_key(&index) {
-                        own.insert(index, mark);
-                    }
-                }
-            }
-        }
-        let rank = |sitting: &Sitting| (sitting.score.map(|score| score.passed), sitting.answers.len());
-        for (&seed, sitting) in &other.tests {
-            if self.sitting(seed).is_none_or(|own| rank(own) < rank(sitting)) {
-                self.tests.insert(seed, sitting.clone());
-            }
-        }
-    }
-
-    /// Adds the answers behind the results that [`Self::add`] keeps.
-    fn add_responses(&mut self, other: &Scores) {
-        for (slug, theirs) in other.responses.iter() {
-            let index = theirs.item.position;
-            let is_missed = |scores: &Scores| scores.first_attempt(slug, index) == Some(Mark::Missed);
-            let is_passed = |scores: &Scores| scores.mark(slug, index) == Some(Mark::Passed);
-            let (takes_first, takes_latest) =
-                (is_missed(other) && !is_missed(self), is_passed(other) && !is_passed(self));
-            let own = self.responses.get_or_insert(slug, theirs);
-            if takes_first {
-                own.first = theirs.first.clone();
-            }
-            if takes_latest {
-                own.latest = theirs.latest.clone();
-            }
-        }
-    }
-
     /// The score in a lesson that has this many questions and tasks.
     pub(crate) fn in_lesson(&self, slug: &str, total: usize) -> Score {
         let marks = self.lessons.get(slug).into_iter().flatten();
@@ -202,14 +116,15 @@ impl Scores {
     }
 
     /// Like [`Self::in_lesson`], but counts only the first attempt at each question and task.
-    pub(super) fn first_in_lesson(&self, slug: &str, total: u32) -> Score {
+    pub(in crate::app::course) fn first_in_lesson(&self, slug: &str, total: u32) -> Score {
         Score::of((0..total).filter_map(|index| self.first_attempt(slug, index)), total as usize)
     }
 
     /// The number of a lesson's passes that an earlier release stored without their answers.
     #[cfg(feature = "ui")]
     pub(crate) fn passes_without_answer(&self, slug: &str) -> usize {
-        let marks = self.lessons.get(slug).into_iter().flatten();
+        // The results in an edition come from answers, which may have had other positions.
+        let marks = self.lessons.get(slug).filter(|_| self.edition(slug).is_none()).into_iter().flatten();
         marks
             .filter(|(index, mark)| **mark == Mark::Passed && !self.responses.has_position(slug, **index))
             .count()
@@ -223,18 +138,12 @@ impl Scores {
         &self.student
     }
 
-    pub(super) fn set_student(&mut self, student: Student) {
+    pub(in crate::app::course) fn set_student(&mut self, student: Student) {
         self.student = student;
     }
 
-    pub(super) fn has_result(&self, slug: &str, index: u32) -> bool {
+    pub(in crate::app::course) fn has_result(&self, slug: &str, index: u32) -> bool {
         self.mark(slug, index).is_some()
-    }
-
-    /// Whether this is the latest answer and its result.
-    pub(super) fn has_recorded(&self, slug: &str, item: ItemId, answer: &Answer, is_right: bool) -> bool {
-        self.mark(slug, item.position) == Some(Mark::of(is_right))
-            && self.responses.get(slug, item).is_some_and(|response| response.latest == *answer)
     }
 
     fn mark(&self, slug: &str, index: u32) -> Option<Mark> {
@@ -245,21 +154,72 @@ impl Scores {
         self.first_attempts.get(slug).and_then(|marks| marks.get(&index)).copied().or(self.mark(slug, index))
     }
 
-    pub(super) fn has_passed(&self, slug: &str, index: usize) -> bool {
+    pub(in crate::app::course) fn has_passed(&self, slug: &str, index: usize) -> bool {
         u32::try_from(index).is_ok_and(|index| self.mark(slug, index) == Some(Mark::Passed))
     }
 
-    pub(super) fn record(&mut self, slug: &str, item: ItemId, answer: Answer, is_right: bool) {
-        let (index, mark) = (item.position, Mark::of(is_right));
-        // An earlier release may have stored a miss without its answer.
-        let was_missed = self.first_attempt(slug, index) == Some(Mark::Missed)
-            && !self.responses.has_position(slug, index);
-        let first = if was_missed { Answer::Skipped } else { answer.clone() };
-        self.responses.update(slug, &Response { item, first, latest: answer });
-        let earlier = self.lessons.entry(slug.to_owned()).or_default().insert(index, mark);
-        if let Some(earlier) = earlier.filter(|earlier| *earlier != mark) {
-            self.first_attempts.entry(slug.to_owned()).or_default().entry(index).or_insert(earlier);
+    /// Stores an answer. A wrong one does not take away a point: the student may only be curious about its consequence.
+    pub(in crate::app::course) fn record(&mut self, slug: &str, mut response: Response, is_right: bool) {
+        let index = response.item.position;
+        if !is_right && self.mark(slug, index) == Some(Mark::Passed) {
+            return;
         }
+        // An earlier release may have stored a miss without its answer.
+        if self.first_attempt(slug, index) == Some(Mark::Missed) && !self.responses.has_position(slug, index)
+        {
+            response.first = Answer::Skipped;
+        }
+        self.responses.update(slug, &response);
+        let mark = Mark::of(is_right);
+        self.set_marks(slug, index, self.first_attempt(slug, index).unwrap_or(mark), mark);
+    }
+
+    fn set_marks(&mut self, slug: &str, index: u32, first: Mark, latest: Mark) {
+        self.lessons.entry(slug.to_owned()).or_default().insert(index, latest);
+        if first != latest {
+            self.first_attempts.entry(slug.to_owned()).or_default().insert(index, first);
+        } else if let Some(firsts) = self.first_attempts.get_mut(slug) {
+            firsts.remove(&index);
+        }
+    }
+
+    pub(in crate::app::course) fn edition(&self, slug: &str) -> Option<u32> {
+        self.editions.get(slug).copied()
+    }
+
+    /// Replaces a lesson's results by those in an edition of the course.
+    pub(in crate::app::course) fn replace_marks(
+        &mut self,
+        slug: &str,
+        edition: u32,
+        marks: &[Option<ItemMark>],
+    ) {
+        self.forget_marks(slug);
+        self.editions.insert(slug.to_owned(), edition);
+        for (index, mark) in (0..).zip(marks) {
+            if let Some(mark) = mark {
+                self.set_marks(slug, index, Mark::of(mark.first), Mark::of(mark.latest));
+            }
+        }
+    }
+
+    fn forget_marks(&mut self, slug: &str) {
+        self.lessons.remove(slug);
+        self.first_attempts.remove(slug);
+    }
+
+    pub(in crate::app::course) fn own_moves(&self, slug: &str, index: u32) -> u32 {
+        self.own_moves.get(slug).and_then(|tasks| tasks.get(&index)).copied().unwrap_or(0)
+    }
+
+    pub(in crate::app::course) fn set_own_moves(&mut self, slug: &str, index: u32, count: u32) {
+        self.own_moves.entry(slug.to_owned()).or_default().insert(index, count);
+    }
+
+    /// The lessons that have results, all of them passes.
+    pub(in crate::app::course) fn lessons_without_miss(&self) -> impl Iterator<Item = &str> {
+        let slugs = self.lessons.keys().map(String::as_str);
+        slugs.filter(|slug| self.has_results_in(slug) && self.missed_in(slug).next().is_none())
     }
 
     pub(crate) fn has_results_in(&self, slug: &str) -> bool {
@@ -267,7 +227,7 @@ impl Scores {
     }
 
     /// The positions of a lesson's missed questions and tasks.
-    pub(super) fn missed_in(&self, slug: &str) -> impl Iterator<Item = usize> {
+    pub(in crate::app::course) fn missed_in(&self, slug: &str) -> impl Iterator<Item = usize> {
         let marks = self.lessons.get(slug).into_iter().flatten();
         marks.filter(|(_, mark)| **mark == Mark::Missed).map(|(index, _)| *index as usize)
     }
@@ -303,36 +263,23 @@ impl Scores {
         (1..u32::MAX).find(|&seed| self.sitting(seed).is_none_or(|it| it.score.is_none())).unwrap_or(0)
     }
 
-    pub(super) fn practise(&mut self, role: PracticeRole, seed: u32, is_right: bool) {
+    pub(in crate::app::course) fn practise(&mut self, role: PracticeRole, seed: u32, is_right: bool) {
         self.practice.entry(role.key().to_owned()).or_default().entry(seed).or_insert(Mark::of(is_right));
     }
 
-    pub(super) fn select(&mut self, seed: u32, problem: usize, answer: usize) {
+    pub(in crate::app::course) fn select(&mut self, seed: u32, problem: usize, answer: usize) {
         let sitting = self.tests.entry(seed).or_default();
         if sitting.score.is_none() {
             sitting.answers.insert(problem, answer);
         }
     }
 
-    pub(super) fn hand_in(&mut self, seed: u32, problems: &[ExamProblem]) {
+    pub(in crate::app::course) fn hand_in(&mut self, seed: u32, problems: &[ExamProblem]) {
         let sitting = self.tests.entry(seed).or_default();
         let marks = problems
             .iter()
             .enumerate()
             .map(|(at, it)| Mark::of(sitting.answers.get(&at) == Some(&it.correct)));
         sitting.score = Some(Score::of(marks, problems.len()));
-    }
-}
-
-/// Copies the entries of `here` that differ from `base`, or are missing in `next`.
-fn copy_changes<V: Clone + PartialEq>(
-    here: &BTreeMap<u32, V>,
-    base: Option<&BTreeMap<u32, V>>,
-    next: &mut BTreeMap<u32, V>,
-) {
-    for (key, value) in here {
-        if base.and_then(|base| base.get(key)) != Some(value) || !next.contains_key(key) {
-            next.insert(*key, value.clone());
-        }
     }
 }

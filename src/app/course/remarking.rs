@@ -1,0 +1,46 @@
+//! Brings stored scores up to date with the lessons, which the lecturer may have edited since.
+
+use crate::app::AppState;
+use crate::app::homework::AnswerKey;
+use crate::app::homework::responses::checksum;
+use crate::app::storage::progress::Reached;
+
+impl AppState {
+    /// Call this whenever scores arrive from storage or a backup.
+    pub(in crate::app) fn fit_scores_to_lessons(&mut self) {
+        self.mark_own_lessons_again();
+        self.finish_passed_lessons();
+    }
+
+    /// Marks the answers as `grade` would, once for each edition of the course. Results are stored by position, so a new
+    /// question would otherwise show the tick of the one that it has displaced.
+    fn mark_own_lessons_again(&mut self) {
+        let catalogue = self.catalogue();
+        let Some(course) = catalogue.syllabus() else { return };
+        if self.scores().responses().is_empty() {
+            return;
+        }
+        let edition = checksum(course.sources.iter().flat_map(|(slug, source)| [slug, source]));
+        if course.sources.keys().all(|slug| self.scores().edition(slug) == Some(edition)) {
+            return;
+        }
+        let key = AnswerKey::of_own_lessons(catalogue);
+        let marks = key.mark_lessons(self.scores().responses()).lessons;
+        for slug in course.sources.keys() {
+            let index = key.lessons().iter().position(|lesson| lesson.slug == slug);
+            self.scores_mut().replace_marks(slug, edition, index.map_or(&[], |index| &marks[index]));
+        }
+    }
+
+    /// Finishes the lessons with full marks. The last point may have come from another tab or a backup.
+    fn finish_passed_lessons(&mut self) {
+        let (catalogue, scores) = (self.catalogue(), self.scores().clone());
+        for entry in scores.lessons_without_miss().filter_map(|slug| catalogue.find(slug)) {
+            let is_done = self.progress.lessons.get(entry.slug).is_some_and(|reached| reached.is_done);
+            // Counting a lesson's questions parses it, so test the cheaper condition first.
+            if !is_done && scores.in_lesson(entry.slug, entry.graded_count()).is_complete() {
+                self.progress.lessons.get_or_insert(entry.slug.to_owned(), Reached::default()).is_done = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,287 @@
+//! Finds the question or task that a response belongs to.
+//!
+//! During a term, a lecturer may add, move and reword questions, and rename or split lessons. A response has no text, only
+//! its old position and checksums. The rules below are tried from the surest to the least sure, and each needs a single
+//! candidate. docs/files.md lists them for lecturers.
+
+use super::responses::{Answer, CRC, Response, Responses};
+use super::{KeyItem, KeyLesson};
+
+/// A response, and the lesson under which it is stored.
+#[derive(Clone, Copy)]
+pub(super) struct Origin<'a> {
+    pub slug: &'a str,
+    pub response: &'a Response,
+}
+
+/// The indices of an item in the answer key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct KeyPlace {
+    pub lesson: usize,
+    pub item: usize,
+}
+
+/// How sure a match is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Basis {
+    /// The wording is unchanged.
+    Same,
+    /// The wording has changed, but the item is recognizable.
+    Reworded,
+    /// Only the item's place among its neighbours is the same.
+    Guess,
+}
+
+pub(super) struct Match<'a> {
+    pub origin: Origin<'a>,
+    pub place: KeyPlace,
+    pub basis: Basis,
+}
+
+#[derive(Default)]
+pub(super) struct Matches<'a> {
+    /// Those of one lesson are in the order in which the student first answered.
+    pub matches: Vec<Match<'a>>,
+    pub unmatched: Vec<Origin<'a>>,
+}
+
+pub(super) fn find<'a>(key: &[KeyLesson], responses: &'a Responses) -> Matches<'a> {
+    let mut found = Matches::default();
+    for (slug, responses) in responses.by_lesson() {
+        let lesson = OldLesson::new(key, slug, responses);
+        for (response, known) in responses.iter().zip(&lesson.known) {
+            let origin = Origin { slug, response };
+            match known.map(|place| (place, lesson.basis(response, place))).or_else(|| lesson.infer(response))
+            {
+                Some((place, basis)) => found.matches.push(Match { origin, place, basis }),
+                // A built-in lesson that is not part of the homework.
+                None if lesson.home.is_none() && response.item.checksum.is_none() => {}
+                None => found.unmatched.push(origin),
+            }
+        }
+    }
+    // Responses under a lesson's former name are older than those under its present one.
+    let (mut matches, present): (Vec<_>, Vec<_>) =
+        found.matches.into_iter().partition(|found| found.origin.slug != key[found.place.lesson].slug);
+    matches.extend(present);
+    Matches { matches, ..found }
+}
+
+/// A lesson as the student saw it.
+struct OldLesson<'a> {
+    key: &'a [KeyLesson],
+    responses: &'a [Response],
+    /// The lesson of the key that it has become.
+    home: Option<usize>,
+    /// For each response, the item that has its id or its wording.
+    known: Vec<Option<KeyPlace>>,
+}
+
+impl<'a> OldLesson<'a> {
+    fn new(key: &'a [KeyLesson], slug: &str, responses: &'a [Response]) -> Self {
+        let likeness = |&index: &usize| {
+            let is_here =
+                |response: &&Response| key[index].items.iter().any(|item| item.is_known_by(response));
+            (responses.iter().filter(is_here).count(), key[index].slug == slug)
+        };
+        let home = (0..key.len()).max_by_key(likeness).filter(|index| likeness(index) != (0, false));
+        let mut lesson = OldLesson { key, responses, home, known: Vec::new() };
+        lesson.known = responses.iter().map(|response| lesson.recognize(response)).collect();
+        lesson
+    }
+
+    fn item(&self, place: KeyPlace) -> &'a KeyItem {
+        &self.key[place.lesson].items[place.item]
+    }
+
+    fn places_in(&self, lesson: usize) -> impl Iterator<Item = KeyPlace> + use<> {
+        (0..self.key[lesson].items.len()).map(move |item| KeyPlace { lesson, item })
+    }
+
+    fn basis(&self, response: &Response, place: KeyPlace) -> Basis {
+        if self.item(place).id.checksum == response.item.checksum { Basis::Same } else { Basis::Reworded }
+    }
+
+    /// Finds the item by its id or its wording: in this lesson, and otherwise in any.
+    fn recognize(&self, response: &Response) -> Option<KeyPlace> {
+        let here: Vec<KeyPlace> = self.home.into_iter().flat_map(|home| self.places_in(home)).collect();
+        let having = |test: fn(&KeyItem, &Response) -> bool| -> Vec<KeyPlace> {
+            here.iter().copied().filter(|&place| test(self.item(place), response)).collect()
+        };
+        if let [place] = having(KeyItem::has_id_of)[..] {
+            return Some(place);
+        }
+        let same_position = || here.iter().copied().find(|&place| self.item(place).id == response.item);
+        match &having(KeyItem::has_wording_of)[..] {
+            // Built-in lessons keep their positions.
+            _ if response.item.checksum.is_none() => same_position(),
+            [] => {
+                let everywhere = (0..self.key.len()).flat_map(|lesson| self.places_in(lesson));
+                only(everywhere.filter(|&place| self.item(place).is_known_by(response)))
+            }
+            [place] => Some(*place),
+            twins => self.twin(response, twins).or_else(same_position),
+        }
+    }
+
+    /// Questions with the same wording keep their order, which tells them apart if the student has answered them all.
+    fn twin(&self, response: &Response, twins: &[KeyPlace]) -> Option<KeyPlace> {
+        let answered = || self.responses.iter().filter(|other| other.item.checksum == response.item.checksum);
+        let rank = answered().filter(|other| other.item.position < response.item.position).count();
+        twins.get(rank).copied().filter(|_| answered().count() == twins.len())
+    }
+
+    /// Finds an item whose wording has changed.
+    fn infer(&self, response: &Response) -> Option<(KeyPlace, Basis)> {
+        let home = self.home?;
+        let could_be = |place: &KeyPlace| self.item(*place).could_be(response);
+        let free =
+            || self.places_in(home).filter(could_be).filter(|place| !self.known.contains(&Some(*place)));
+        let similar = only(free().filter(|&place| self.item(place).has_text_of(response)))
+            .or_else(|| only(free().filter(|&place| self.item(place).corrects_typo_in(response))));
+        if let Some(place) = similar {
+            return Some((place, Basis::Reworded));
+        }
+        let index = self.between_neighbours(home, response)?;
+        let place = self.places_in(home).nth(index).filter(could_be)?;
+        self.item(place).may_share_options_with(response).then_some((place, Basis::Guess))
+    }
+
+    /// Returns the new index of an item whose known neighbours have both moved equally far. Nothing has then been added or
+    /// removed between them.
+    fn between_neighbours(&self, home: usize, response: &Response) -> Option<usize> {
+        let position = response.item.position as usize;
+        // The lecturer has replaced a built-in lesson by an edited copy.
+        if response.item.checksum.is_none() {
+            return Some(position);
+        }
+        let moves = self.responses.iter().zip(&self.known).filter_map(|(other, place)| {
+            let place = place.filter(|place| place.lesson == home)?;
+            Some(Move { from: other.item.position as usize, to: place.item })
+        });
+        let before = moves.clone().filter(|it| it.from < position).max_by_key(|it| it.from);
+        let after = moves.filter(|it| it.from > position).min_by_key(|it| it.from);
+        // The lesson's start and end count as neighbours too.
+        let last_answered = self.responses.iter().map(|other| other.item.position as usize).max()?;
+        let start = Move { from: 0, to: 0 };
+        let end = Move { from: last_answered, to: self.key[home].items.len() - 1 };
+        let index = before.unwrap_or(start).apply(position)?;
+        (after.unwrap_or(end).apply(position) == Some(index)).then_some(index)
+    }
+}
+
+/// An item's change of position.
+#[derive(Clone, Copy)]
+struct Move {
+    from: usize,
+    to: usize,
+}
+
+impl Move {
+    /// Moves another position equally far.
+    fn apply(self, position: usize) -> Option<usize> {
+        position.checked_add(self.to)?.checked_sub(self.from)
+    }
+}
+
+fn only<T>(mut candidates: impl Iterator<Item = T>) -> Option<T> {
+    candidates.next().filter(|_| candidates.next().is_none())
+}
+
+impl KeyItem {
+    fn is_known_by(&self, response: &Response) -> bool {
+        self.has_id_of(response) || self.has_wording_of(response)
+    }
+
+    fn has_id_of(&self, response: &Response) -> bool {
+        response
+            .author_id()
+            .is_some_and(|id| self.fingerprint.as_ref().and_then(|new| new.id.as_deref()) == Some(id))
+    }
+
+    fn has_wording_of(&self, response: &Response) -> bool {
+        self.id.checksum.is_some() && self.id.checksum == response.item.checksum
+    }
+
+    fn has_text_of(&self, response: &Response) -> bool {
+        self.fingerprint
+            .as_ref()
+            .zip(response.fingerprint.as_ref())
+            .is_some_and(|(new, old)| new.text == old.text)
+    }
+
+    /// A question with another text and none of the old options is a new one.
+    fn may_share_options_with(&self, response: &Response) -> bool {
+        let Some((new, old)) = self.fingerprint.as_ref().zip(response.fingerprint.as_ref()) else {
+            return true;
+        };
+        new.options.is_empty() || new.options.iter().any(|option| old.options.contains(option))
+    }
+
+    /// Whether the response is of the right kind, and has no other id. A question may have gained its id since.
+    fn could_be(&self, response: &Response) -> bool {
+        let is_task = self.options.is_empty();
+        let is_right_kind = match response.latest {
+            Answer::Skipped => true,
+            Answer::Choice(_) => !is_task,
+            Answer::Run(_) => is_task,
+        };
+        is_right_kind && (response.author_id().is_none() || self.has_id_of(response))
+    }
+
+    fn corrects_typo_in(&self, response: &Response) -> bool {
+        let typos = || self.typos.get_or_init(|| typo_checksums(&self.wording));
+        response.item.checksum.is_some_and(|checksum| typos().contains(&checksum))
+    }
+}
+
+/// Returns the checksum of every text in which one character is added, left out, replaced or swapped with the next. There are
+/// at most some 200,000, so one of them equals another question's checksum about once in 20,000 times.
+fn typo_checksums(text: &str) -> Vec<u32> {
+    const LENGTH_MAX: usize = 1_000;
+    if text.len() > LENGTH_MAX {
+        return Vec::new();
+    }
+    let alphabet = || (' '..='~').chain("äöüß".chars());
+    let mut checksums = Vec::new();
+    for (at, current) in text.char_indices().chain([(text.len(), ' ')]) {
+        let mut before = CRC.digest();
+        before.update(&text.as_bytes()[..at]);
+        let mut add = |typed: &[char], rest: &str| {
+            let mut digest = before.clone();
+            digest.update(String::from_iter(typed).as_bytes());
+            digest.update(rest.as_bytes());
+            checksums.push(digest.finalize());
+        };
+        let after = text.get(at + current.len_utf8()..).unwrap_or_default();
+        for typed in alphabet() {
+            add(&[typed], &text[at..]);
+            add(&[typed], after);
+        }
+        add(&[], after);
+        if let Some(next) = after.chars().next() {
+            add(&[next, current], &after[next.len_utf8()..]);
+        }
+    }
+    checksums
+}
+
+impl Match<'_> {
+    /// Returns an answer in terms of the item's present options, or `None` if the chosen option is gone.
+    pub(super) fn translate(&self, item: &KeyItem, answer: &Answer) -> Option<Answer> {
+        let fingerprints = self.origin.response.fingerprint.as_ref().zip(item.fingerprint.as_ref());
+        let (&Answer::Choice(choice), Some((old, new))) = (answer, fingerprints) else {
+            return Some(answer.clone());
+        };
+        if old.options == new.options {
+            return Some(answer.clone());
+        }
+        let chosen = old.options.get(choice)?;
+        let moved = new.options.iter().position(|option| option == chosen);
+        // The chosen option has been reworded if each of the others is in its place, or has been reworded too.
+        let is_in_place = |(before, now): (&u32, &u32)| before == now || !old.options.contains(now);
+        let is_reworded =
+            old.options.len() == new.options.len() && old.options.iter().zip(&new.options).all(is_in_place);
+        moved.or(is_reworded.then_some(choice)).map(Answer::Choice)
+    }
+}

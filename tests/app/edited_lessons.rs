@@ -1,0 +1,133 @@
+//! Answers follow their questions when a lecturer edits the course, in `grade` and in the page.
+
+use crate::common::student::{Student, act, at, page};
+use paxoscope::app::homework::{self, AnswerKey, HandIn};
+use paxoscope::app::{AppState, CourseAction, Scores};
+use paxoscope::lesson::Syllabus;
+use serde_json::Value;
+
+const FIVE: &str = "ask\nHow many of five form a majorty?\n- Two\n+ Three\n- Five";
+const TWICE: &str = "ask {#twice}\nMay an acceptor vote twice?\n+ Yes\n- No";
+const ADOPT: &str = "ask\nWhich vote is adopted?\n- The first\n- The commonest\n+ The highest";
+const NEW: &str = "ask\nIs a promise a vote?\n- Yes\n+ No";
+
+type Lessons<'a> = &'a [(&'a str, &'a [&'a str])];
+
+fn course(lessons: Lessons<'_>) -> Syllabus {
+    let mut syllabus = Syllabus::default();
+    syllabus.built_in = Some([].into());
+    for (slug, questions) in lessons {
+        let parts =
+            questions.iter().map(|question| format!("\n## Part\n\n```{question}\n= That is why.\n```\n"));
+        let source = String::from_iter(
+            ["---\ntitle: T\nproposers: A\nacceptors: x\n---\n".to_owned()].into_iter().chain(parts),
+        );
+        syllabus.sources.insert((*slug).to_owned(), source);
+        syllabus.order.push((*slug).to_owned());
+    }
+    syllabus
+}
+
+/// A student who has answered these questions of `week1` rightly.
+fn student(questions: &[&str]) -> AppState {
+    course(&[("week1", questions)]).install();
+    let mut state = at("#/lesson/week1");
+    while !state.lesson_score().expect("a score").is_complete() {
+        act(&mut state, Student::Diligent);
+    }
+    state
+}
+
+fn hand_in(state: &mut AppState) -> Value {
+    state.handle(CourseAction::Identify(homework::Student::new("Ada", "1")));
+    state.handle(CourseAction::Download("2027-01-15T10:00:00.000Z".to_owned()));
+    serde_json::from_str(&state.errands.finished().last().expect("a download").text).expect("JSON")
+}
+
+/// The file as commit b6d5466f would have written it.
+fn released(mut file: Value) -> Value {
+    for response in file["lessons"]["week1"].as_array_mut().expect("responses") {
+        response.as_object_mut().expect("a response").remove("fingerprint").expect("a fingerprint");
+    }
+    file
+}
+
+/// Returns a sign for each question (+ right, - wrong, . unanswered), and a ? for each unmatched answer.
+fn grade(file: &Value, lessons: Lessons<'_>) -> String {
+    let marks = AnswerKey::new(Some(course(lessons)))
+        .expect("a key")
+        .mark(&HandIn::parse(&file.to_string()).expect("a file"));
+    let signs = marks
+        .lessons
+        .iter()
+        .flatten()
+        .map(|mark| mark.map_or('.', |mark| if mark.latest { '+' } else { '-' }));
+    signs.chain(marks.unmatched.iter().map(|_| '?')).collect()
+}
+
+#[test]
+fn answer_is_matched_or_reported_after_any_edit() {
+    let file = hand_in(&mut student(&[FIVE, TWICE, ADOPT]));
+    let corrected = FIVE.replace("majorty", "majority");
+    let reworded = FIVE.replace("How many of five form a majorty", "What is a quorum of five");
+    let reordered = "ask\nHow many of five form a majorty?\n+ Three\n- Two\n- Five";
+    let new_option = FIVE.replace("Three", "Any three");
+    let rewritten = "ask {#twice}\nCan it vote again?\n+ It can\n- It cannot";
+    let other_id = "ask {#other}\nMay a learner vote?\n+ Yes\n- No";
+    let new_key = "ask\nHow many of five form a majorty?\n+ Two\n- Three\n- Five";
+    // Each case has the marks of a new file, and then those of a released one.
+    let cases: &[(Lessons<'_>, &str, &str)] = &[
+        (&[("week1", &[NEW, &corrected, TWICE, ADOPT])], ".+++", ".+++"),
+        (&[("week-01", &[FIVE, TWICE, ADOPT])], "+++", "+++"),
+        (&[("week-01", &[ADOPT, NEW, &corrected, TWICE])], "+.++", "+.++"),
+        (&[("week1", &[NEW]), ("week2", &[FIVE, TWICE, ADOPT])], ".+++", ".+++"),
+        (&[("a", &[FIVE]), ("b", &[TWICE, ADOPT])], "+++", "+++"),
+        (&[("week1", &[&reworded, TWICE, ADOPT])], "+++", "+++"),
+        (&[("week1", &[NEW, &reworded, TWICE, ADOPT])], "..++?", "..++?"),
+        (&[("week1", &[reordered, TWICE, ADOPT])], "+++", ".++?"),
+        (&[("week1", &[&new_option, TWICE, ADOPT])], "+++", "+++"),
+        (&[("week1", &[rewritten, FIVE, ADOPT])], "+++", ".++?"),
+        (&[("week1", &[FIVE, other_id, ADOPT])], "+.+?", "+++"),
+        (&[("week1", &[FIVE, NEW, ADOPT])], "+.+?", "+.+?"),
+        (&[("week1", &[new_key, TWICE, ADOPT])], "-++", "-++"),
+        (&[("week1", &[FIVE, ADOPT])], "++?", "++?"),
+        (&[("other", &[NEW])], ".???", ".???"),
+    ];
+    for (lessons, expected, expected_released) in cases {
+        let marks = [grade(&file, lessons), grade(&released(file.clone()), lessons)];
+        assert_eq!(marks, [*expected, *expected_released], "{lessons:?}");
+    }
+}
+
+#[test]
+fn questions_with_the_same_wording_keep_their_order() {
+    let [yes, no] = ["ask\nIs it chosen?\n+ Yes\n- No", "ask\nIs it chosen?\n- Yes\n+ No"];
+    assert_eq!(grade(&hand_in(&mut student(&[yes, no])), &[("week1", &[NEW, yes, no])]), ".++");
+}
+
+#[test]
+fn page_shows_the_marks_that_grade_gives() {
+    let stored = Scores::clone(student(&[FIVE, TWICE, ADOPT]).scores());
+    let edited: Lessons<'_> = &[("week-01", &[NEW, FIVE, TWICE, ADOPT])];
+    for lessons in [edited, &[("week1", edited[0].1)]] {
+        course(lessons).install();
+        let mut state = at(&format!("#/lesson/{}", lessons[0].0));
+        state.handle(CourseAction::Restore(stored.clone()));
+        let saved = state.scores().merge(&stored, &stored);
+        state.handle(CourseAction::Restore(saved));
+        assert_eq!(state.lesson_score().map(|score| (score.passed, score.total)), Some((3, 4)));
+        assert!(
+            state.has_point_at_stake() && page(&state).stop == 0,
+            "the new question is still to be answered"
+        );
+        act(&mut state, Student::Diligent);
+        assert_eq!(grade(&hand_in(&mut state), lessons), "++++");
+    }
+}
+
+#[test]
+fn repeated_id_gets_a_warning() {
+    let warnings = |questions| paxoscope::lesson::warnings(&course(&[("a", questions)]).sources["a"]);
+    assert_eq!(warnings(&[TWICE, NEW]), []);
+    assert!(warnings(&[TWICE, TWICE])[0].message.contains("has the id \"twice\""));
+}
