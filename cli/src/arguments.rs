@@ -37,7 +37,7 @@ pub enum Command {
     Check(Check),
     /// Grade the files that students have handed in
     #[command(
-        after_help = "Exit status: 0 if every file was graded, 1 if one is broken, foreign or a duplicate."
+        after_help = "Exit status: 0 if every file was graded, 1 if one has a problem: it is broken, foreign or a duplicate, or needs your decision."
     )]
     Grade(Grade),
 }
@@ -53,6 +53,27 @@ pub struct Grade {
     /// Also write the grades for a spreadsheet, with a column for each lesson and stage; - is standard output
     #[arg(long, value_name = "FILE")]
     pub csv: Option<PathBuf>,
+    /// A CSV sheet exported from Moodle or Canvas. A copy with the totals is written beside it, as NAME-graded.csv
+    #[arg(long, value_name = "FILE")]
+    pub gradebook: Option<PathBuf>,
+    /// The gradebook's column for the totals, by its title. It is added if there is none
+    #[arg(long, value_name = "TITLE", requires = "gradebook")]
+    pub column: Option<String>,
+    #[command(flatten)]
+    pub time_limit: TimeLimit,
+}
+
+#[derive(Args, Clone, Copy)]
+pub struct TimeLimit {
+    /// Stop the check of one program after this many seconds
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u32).range(1..))]
+    time_limit: u32,
+}
+
+impl TimeLimit {
+    pub fn duration(self) -> std::time::Duration {
+        std::time::Duration::from_secs(self.time_limit.into())
+    }
 }
 
 #[derive(Args)]
@@ -69,6 +90,11 @@ pub struct Check {
     /// The address of your Paxoscope page, which links then start with
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
     pub site: String,
+    #[command(flatten)]
+    pub time_limit: TimeLimit,
+    /// Set for the child process that checks one file
+    #[arg(long, hide = true)]
+    pub sandboxed: bool,
 }
 
 #[derive(Args)]

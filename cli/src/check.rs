@@ -1,6 +1,7 @@
 //! `check`: judges students' programs as the lab does. docs/lab.md describes the output.
 
 use crate::arguments::Check;
+use crate::sandbox::{self, Stop};
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, LabReport, Requirement, Status};
 use paxoscope::protocol::Setup;
@@ -8,18 +9,20 @@ use paxoscope::protocol::script::{Config, Stage};
 use paxoscope::scene::lab::{coverage, failure_view, requirement_text};
 use paxoscope::share::{Run, write_link};
 use paxoscope::text::{Terms, say, script_error, script_warnings};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+use std::ffi::OsStr;
 use std::fmt::Write;
 use std::path::Path;
 use std::process::ExitCode;
+use std::time::Duration;
 
 /// The grade of a file that cannot be read or parsed.
-pub const INVALID: &str = "invalid";
+const INVALID: &str = "invalid";
 
-#[derive(Default, Serialize)]
-struct Checked {
+#[derive(Default, Serialize, Deserialize)]
+pub struct Checked {
     file: String,
-    verdict: &'static str,
+    pub verdict: String,
     /// Why there are no verdicts, or not all of them.
     error: Option<String>,
     stage: Option<Stage>,
@@ -28,16 +31,16 @@ struct Checked {
     covered: Option<Covered>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 struct Verdict {
-    name: &'static str,
-    status: &'static str,
+    name: String,
+    status: String,
     message: String,
     #[serde(flatten)]
     failure: Option<Failure>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 struct Failure {
     step: usize,
     explanation: String,
@@ -46,7 +49,7 @@ struct Failure {
     link: Option<String>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 struct Covered {
     /// `None` unless the exhaustive search was completed.
     exhaustive_states: Option<u64>,
@@ -59,11 +62,16 @@ struct Covered {
 }
 
 pub fn run(options: &Check) -> Result<ExitCode> {
+    if options.sandboxed {
+        return run_as_child(options);
+    }
     let mut results = Vec::new();
     for file in &options.files {
-        let mut checked = check(file, options).unwrap_or_else(|error| Checked {
-            verdict: INVALID,
-            error: Some(format!("{error:#}")),
+        let result = check_in_child(file, options.stage, &options.site, options.time_limit.duration())?;
+        let mut checked = result.unwrap_or_else(|stop| Checked {
+            verdict: Grade::Error.key().to_owned(),
+            error: Some(stop.to_string()),
+            stage: Some(options.stage.unwrap_or_default()),
             ..Checked::default()
         });
         checked.file = file.display().to_string();
@@ -75,7 +83,7 @@ pub fn run(options: &Check) -> Result<ExitCode> {
     if options.json {
         crate::files::write("-".as_ref(), &(serde_json::to_string_pretty(&results)? + "\n"))?;
     }
-    let has = |is_kind: fn(&str) -> bool| results.iter().any(|it| is_kind(it.verdict));
+    let has = |is_kind: fn(&str) -> bool| results.iter().any(|it| is_kind(&it.verdict));
     Ok(if has(|it| it == INVALID) {
         1
     } else if has(|it| it != Grade::Safe.key()) {
@@ -84,6 +92,33 @@ pub fn run(options: &Check) -> Result<ExitCode> {
         0
     }
     .into())
+}
+
+/// Checks a file in a child process. Even reading it must happen there, because that replays a run.
+pub fn check_in_child(
+    file: &Path,
+    stage: Option<Stage>,
+    site: &str,
+    time_limit: Duration,
+) -> Result<Result<Checked, Stop>> {
+    let options =
+        stage.map(|stage| format!("--stage={}", stage.key())).into_iter().chain([format!("--site={site}")]);
+    let options: Vec<String> = options.collect();
+    let arguments: Vec<&OsStr> =
+        options.iter().map(OsStr::new).chain([OsStr::new("--"), file.as_os_str()]).collect();
+    let output = sandbox::check(&arguments, time_limit)?;
+    Ok(output.and_then(|json| serde_json::from_slice(&json).map_err(|_| Stop::Crash)))
+}
+
+fn run_as_child(options: &Check) -> Result<ExitCode> {
+    sandbox::enter(options.time_limit.duration());
+    let checked = check(&options.files[0], options).unwrap_or_else(|error| Checked {
+        verdict: INVALID.to_owned(),
+        error: Some(format!("{error:#}")),
+        ..Checked::default()
+    });
+    crate::files::write("-".as_ref(), &serde_json::to_string(&checked)?)?;
+    Ok(ExitCode::SUCCESS)
 }
 
 /// Reads the code from a source file, or from a run that contains it.
@@ -125,7 +160,7 @@ fn check(file: &Path, options: &Check) -> Result<Checked> {
     }
     Ok(Checked {
         file: String::new(),
-        verdict: report.grade().context("the check has not ended")?.key(),
+        verdict: report.grade().context("the check has not ended")?.key().to_owned(),
         error: report.is_too_slow.then(|| say("lab-too-slow", &[])),
         stage: Some(program.stage()),
         warnings,
@@ -150,7 +185,7 @@ fn verdict(requirement: Requirement, status: &Status, site: &str) -> Verdict {
         message = view.headline;
         failure = Some(Failure { step: view.step, explanation: view.sentence, lines: view.lines, link });
     }
-    Verdict { name: requirement.key(), status: status.key(), message, failure }
+    Verdict { name: requirement.key().to_owned(), status: status.key().to_owned(), message, failure }
 }
 
 fn covered(report: &LabReport, script_calls: u64) -> Covered {

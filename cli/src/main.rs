@@ -11,6 +11,7 @@ mod grade;
 mod lessons;
 mod page;
 mod reach;
+mod sandbox;
 
 use anstream::eprintln;
 use arguments::Command;

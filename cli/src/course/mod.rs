@@ -14,9 +14,11 @@ mod references;
 mod settings;
 mod summary;
 mod template;
+mod weights;
 
 pub use preview::preview;
 pub use template::create;
+pub use weights::Weights;
 
 use anyhow::{Result, ensure};
 use diagnostic::{Diagnostic, Severity};
@@ -36,6 +38,8 @@ pub struct CourseFolder {
     /// The lessons, in the order that the folder gives them.
     pub files: Vec<LessonFile>,
     pub diagnostics: Vec<Diagnostic>,
+    /// `None` if `course.toml` sets none.
+    pub weights: Option<Weights>,
     /// The course as the page needs it, but without the sources and diagnostics above.
     syllabus: Syllabus,
     /// The pictures that lessons show, by their name on the site.
@@ -68,7 +72,16 @@ impl CourseFolder {
         );
         let mut syllabus = settings.syllabus(&files, &mut diagnostics);
         syllabus.lab = lab::read(folder, &mut diagnostics);
-        Ok(CourseFolder { files, diagnostics, syllabus, pictures: BTreeMap::new(), paths, generator })
+        let weights = settings.weights();
+        Ok(CourseFolder {
+            files,
+            diagnostics,
+            weights,
+            syllabus,
+            pictures: BTreeMap::new(),
+            paths,
+            generator,
+        })
     }
 
     fn resolve_references(&mut self, folder: &Path) {

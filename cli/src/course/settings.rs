@@ -4,6 +4,7 @@
 use super::diagnostic::{Diagnostic, Severity, suggestion};
 use super::lesson_files::LessonFile;
 use super::paths::{folded, slug_of, stem};
+use super::weights::Weights;
 use anyhow::{Result, anyhow};
 use paxoscope::app::{FIRST_LESSON, Progress, learning_path};
 use paxoscope::lesson::{Syllabus, decks, index};
@@ -19,7 +20,7 @@ pub const FILE: &str = "course.toml";
 const LEARN_PAXOS: &str = "learn-paxos";
 
 /// Each setting, with advice for a value that cannot be read.
-const KEYS: [(&str, &str); 7] = [
+const KEYS: [(&str, &str); 8] = [
     ("title", r#"Put text in quotes, as in title = "My course"."#),
     ("description", r#"Put text in quotes, as in description = "Three weeks of consensus"."#),
     ("order", r#"Write a list of names in quotes, as in order = ["week2", "week1"]."#),
@@ -30,7 +31,9 @@ const KEYS: [(&str, &str); 7] = [
     ("subfolders", "Write subfolders = true or false, in lower case and without quotes."),
     ("personal-test", "Write personal-test = true or false, in lower case and without quotes."),
     ("solutions", "Write solutions = true or false, in lower case and without quotes."),
+    ("weights", WEIGHTS_ADVICE),
 ];
+const WEIGHTS_ADVICE: &str = "End the file with [weights], and below it lines such as lessons = 40, for lessons, first-try, test and lab.";
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
@@ -42,6 +45,7 @@ struct Values {
     subfolders: bool,
     personal_test: bool,
     solutions: Option<bool>,
+    weights: Option<Weights>,
 }
 
 #[derive(Deserialize)]
@@ -103,6 +107,10 @@ impl Settings {
 
     pub fn has_subfolders(&self) -> bool {
         self.values.subfolders
+    }
+
+    pub fn weights(&self) -> Option<Weights> {
+        self.values.weights
     }
 
     /// Whether `order` names a file.
@@ -256,6 +264,8 @@ fn remedy(source: &str, at: usize, message: &str) -> &'static str {
     let entry = source[..line_end].lines().rev().find_map(|line| line.split_once(['=', ':']));
     if message.contains("duplicate") {
         "Remove one of the lines."
+    } else if source[..line_end].to_lowercase().contains("[weights]") {
+        WEIGHTS_ADVICE
     } else if message.contains("escape") || message.contains("unicode") {
         "Double the backslash, or put the text in single quotes."
     } else {

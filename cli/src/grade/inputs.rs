@@ -1,12 +1,13 @@
 //! Finds the hand-in files in folders and archives. Nothing is extracted to disk.
 
+use super::uploader::{System, Uploader};
 use crate::files;
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::homework::{HandIn, HandInError};
 use paxoscope::share::decode_text;
 use std::fs::File;
 use std::io::{BufReader, Cursor, Read, Seek};
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use walkdir::WalkDir;
 use zip::ZipArchive;
 
@@ -26,16 +27,19 @@ const CLASS_ARCHIVE: Limits = Limits { files: 20_000, bytes: 500 * MB, inner: So
 /// A student may have zipped their file. That archive must not use up what the class is allowed.
 const STUDENT_ARCHIVE: Limits = Limits { files: 20, bytes: 2 * FILE_BYTES_MAX, inner: None };
 
-/// A file, and what it holds.
-pub struct Found {
+/// Where a file was found.
+#[derive(Clone)]
+pub struct Source {
     /// The path, continued inside an archive.
-    pub name: String,
-    pub file: Result<HandIn>,
+    pub path: String,
+    pub uploader: Option<Uploader>,
 }
 
-/// Reads every file once, except for `output`, which an earlier run may have left in a folder.
-pub fn read(inputs: &[PathBuf], output: Option<&Path>) -> Vec<Found> {
-    let mut found = Vec::new();
+/// Receives each file as it is read. Only one is in memory at a time, however large the archive.
+type Visit<'a> = &'a mut dyn FnMut(Source, Result<HandIn>);
+
+/// Reads every file once, except for the `others` that belong to the command, which may lie in the same folder.
+pub fn read(inputs: &[PathBuf], others: &[&Path], visit: Visit<'_>) {
     for input in inputs {
         let walk = WalkDir::new(input).follow_links(true).sort_by_file_name().into_iter();
         for entry in walk.filter_entry(|it| it.depth() == 0 || !is_clutter(&it.file_name().to_string_lossy()))
@@ -43,25 +47,25 @@ pub fn read(inputs: &[PathBuf], output: Option<&Path>) -> Vec<Found> {
             let path =
                 entry.as_ref().map_or_else(|error| error.path().unwrap_or(input), |entry| entry.path());
             let name = path.display().to_string();
+            let uploader = Uploader::in_path(&name.replace(MAIN_SEPARATOR, "/"));
+            let source = Source { path: name, uploader };
+            let is_other = || others.iter().any(|other| files::is_same(other, path));
             let result = match &entry {
-                Ok(entry)
-                    if entry.file_type().is_dir() || output.is_some_and(|it| files::is_same(it, path)) =>
-                {
-                    Ok(())
-                }
+                Ok(entry) if entry.file_type().is_dir() || is_other() => Ok(()),
                 Ok(entry) if entry.depth() > 0 && !entry.file_type().is_file() => {
                     Err(HandInError::Foreign.into())
                 }
-                Ok(_) => read_path(path, &name, &mut found),
+                Ok(_) => read_path(path, &source, visit),
                 Err(error) => Err(anyhow::anyhow!(
                     "cannot be read: {}",
                     error.io_error().map_or_else(|| error.to_string(), ToString::to_string)
                 )),
             };
-            found.extend(result.err().map(|error| Found { name, file: Err(error) }));
+            if let Err(error) = result {
+                visit(source, Err(error));
+            }
         }
     }
-    found
 }
 
 pub fn has_extension(path: impl AsRef<Path>, extension: &str) -> bool {
@@ -73,13 +77,32 @@ fn is_clutter(name: &str) -> bool {
     name.starts_with("._") || [".DS_Store", ".git", "__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
 }
 
-fn read_path(path: &Path, name: &str, found: &mut Vec<Found>) -> Result<()> {
+fn read_path(path: &Path, source: &Source, visit: Visit<'_>) -> Result<()> {
     let file = BufReader::new(File::open(path).context("cannot be read")?);
-    if has_extension(path, "zip") {
-        return read_archive(file, name, &mut { CLASS_ARCHIVE }, found);
+    if !has_extension(path, "zip") {
+        visit(source.clone(), Ok(parse(&read_bytes(file, &mut { u64::MAX })?)?));
+        return Ok(());
     }
-    found.push(Found { name: name.to_owned(), file: Ok(parse(&read_bytes(file, &mut { u64::MAX })?)?) });
-    Ok(())
+    let archive = open(file)?;
+    // The name of a class's archive can look like Canvas's name for a student's, as in `week_1_2_all.zip`.
+    let is_upload = |uploader: &Uploader| uploader.system == System::Moodle || count_files(&archive) == 1;
+    let source = Source { uploader: source.uploader.clone().filter(is_upload), ..source.clone() };
+    read_archive(archive, &source, &mut { CLASS_ARCHIVE }, visit)
+}
+
+fn open<R: Read + Seek>(file: R) -> Result<ZipArchive<R>> {
+    ZipArchive::new(file).context("not a readable ZIP archive")
+}
+
+/// The path of an archive's entry, unless it is a folder or clutter.
+fn file_path(archive: &ZipArchive<impl Read + Seek>, index: usize) -> Option<String> {
+    let path = archive.name_for_index(index).and_then(Result::ok);
+    let path = path.map_or_else(|| format!("file {}", index + 1), |path| path.replace('\\', "/"));
+    (!path.ends_with('/') && !path.split('/').any(is_clutter)).then_some(path)
+}
+
+fn count_files(archive: &ZipArchive<impl Read + Seek>) -> usize {
+    (0..archive.len()).filter_map(|index| file_path(archive, index)).count()
 }
 
 /// Reads a file within the size limit, and takes what it has read from `budget`.
@@ -103,21 +126,17 @@ fn parse(bytes: &[u8]) -> Result<HandIn> {
     Ok(file)
 }
 
-/// Adds the files of an archive. After an error, those read so far stay.
+/// Visits the files of an archive, up to an error.
 fn read_archive(
-    source: impl Read + Seek,
-    name: &str,
+    mut archive: ZipArchive<impl Read + Seek>,
+    outer: &Source,
     left: &mut Limits,
-    found: &mut Vec<Found>,
+    visit: Visit<'_>,
 ) -> Result<()> {
-    let (limits, mut archive) = (*left, ZipArchive::new(source).context("not a readable ZIP archive")?);
-    let count = found.len();
+    let limits = *left;
+    ensure!(count_files(&archive) > 0, "the archive is empty");
     for index in 0..archive.len() {
-        let path = archive.name_for_index(index).and_then(Result::ok);
-        let path = path.map_or_else(|| format!("file {}", index + 1), |path| path.replace('\\', "/"));
-        if path.ends_with('/') || path.split('/').any(is_clutter) {
-            continue;
-        }
+        let Some(path) = file_path(&archive, index) else { continue };
         ensure!(
             left.files > 0 && left.bytes > 0,
             "expands to more than {} files or {} MB, so the rest was not read",
@@ -125,21 +144,23 @@ fn read_archive(
             limits.bytes / MB
         );
         left.files -= 1;
-        let name = format!("{name}/{path}");
+        let uploader = outer.uploader.clone().or_else(|| Uploader::in_path(&path));
+        let source = Source { path: format!("{}/{path}", outer.path), uploader };
         let bytes =
             archive.by_index(index).context("cannot be read").and_then(|it| read_bytes(it, &mut left.bytes));
         let result = bytes.and_then(|bytes| match limits.inner.filter(|_| has_extension(&path, "zip")) {
             Some(&allowed) => {
                 let mut inner = allowed;
-                let result = read_archive(Cursor::new(bytes), &name, &mut inner, found);
+                let result = read_archive(open(Cursor::new(bytes))?, &source, &mut inner, visit);
                 left.files = left.files.saturating_sub(allowed.files - inner.files);
                 left.bytes = left.bytes.saturating_sub(allowed.bytes - inner.bytes);
                 result
             }
-            None => parse(&bytes).map(|file| found.push(Found { name: name.clone(), file: Ok(file) })),
+            None => parse(&bytes).map(|file| visit(source.clone(), Ok(file))),
         });
-        found.extend(result.err().map(|error| Found { name, file: Err(error) }));
+        if let Err(error) = result {
+            visit(source, Err(error));
+        }
     }
-    ensure!(found.len() > count, "the archive is empty");
     Ok(())
 }

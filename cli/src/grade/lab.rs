@@ -1,64 +1,80 @@
-//! Checks the students' code on all cores.
+//! Checks the students' code on all cores, each program in its own process.
 
-use crate::check::INVALID;
-use anyhow::Result;
+use crate::check::check_in_child;
+use crate::sandbox::Stop;
+use anyhow::{Context, Result};
 use indicatif::{ProgressBar, ProgressStyle};
-use paxoscope::app::homework::HandIn;
-use paxoscope::check::lab::{CodeCheck, Grade};
-use paxoscope::protocol::Setup;
-use paxoscope::protocol::script::{Config, Stage};
+use paxoscope::check::lab::Grade;
+use paxoscope::protocol::script::Stage;
 use rayon::prelude::*;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::fs;
+use std::hash::{BuildHasher, RandomState};
+use std::path::PathBuf;
 use std::time::Duration;
+use tempfile::TempDir;
 
-/// The interpreter recurses, and its limits assume the main thread's stack.
-const STACK_BYTES: usize = 16 << 20;
+/// Identifies a distinct program.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ProgramId {
+    pub stage: Stage,
+    hash: u64,
+}
 
-/// The verdict on a program: its grade, or `None` if it does not parse.
-#[derive(Clone, Copy)]
-pub struct Verdict(Option<Grade>);
+/// The programs to check. They wait in a temporary folder, so that they take no memory.
+pub struct Programs {
+    folder: TempDir,
+    /// Its keys are random, so nobody can write a program with the hash of a correct one.
+    hasher: RandomState,
+    files: BTreeMap<ProgramId, PathBuf>,
+}
+
+/// The word that `paxoscope check` prints for a program, or why the check gave none.
+pub struct Verdict(Result<String, Stop>);
+
+pub type Verdicts = BTreeMap<ProgramId, Verdict>;
 
 impl Verdict {
-    pub fn is_pass(self) -> bool {
-        self.0 == Some(Grade::Safe)
+    pub fn is_pass(&self) -> bool {
+        self.key() == Grade::Safe.key()
     }
 
-    /// The word that `paxoscope check` prints.
-    pub fn key(self) -> &'static str {
-        self.0.map_or(INVALID, Grade::key)
+    pub fn key(&self) -> &str {
+        self.0.as_deref().unwrap_or(Grade::Error.key())
     }
-}
 
-/// The verdicts on all programs.
-pub struct Verdicts<'a>(BTreeMap<(Stage, &'a str), Verdict>);
-
-impl Verdicts<'_> {
-    pub fn of(&self, file: &HandIn, stage: Stage) -> Option<Verdict> {
-        self.0.get(&(stage, file.code(stage)?.code.as_str())).copied()
+    pub fn stop(&self) -> Option<Stop> {
+        self.0.as_ref().err().copied()
     }
 }
 
-/// Checks each distinct program once.
-pub fn check<'a>(files: impl Iterator<Item = &'a HandIn>) -> Result<Verdicts<'a>> {
-    let programs: BTreeSet<(Stage, &str)> = files
-        .flat_map(|file| Stage::all().filter_map(|stage| Some((stage, file.code(stage)?.code.as_str()))))
-        .collect();
-    let style = ProgressStyle::with_template("Checking code {wide_bar} {pos}/{len}, about {eta} left")?;
-    let bar = ProgressBar::new(programs.len() as u64).with_style(style);
-    bar.enable_steady_tick(Duration::from_millis(500));
-    let threads = rayon::ThreadPoolBuilder::new().stack_size(STACK_BYTES).build()?;
-    let verdicts = threads.install(|| {
-        let checked =
-            programs.into_iter().par_bridge().map(|(stage, code)| ((stage, code), verdict(stage, code)));
-        checked.inspect(|_| bar.inc(1)).collect()
-    });
-    bar.finish_and_clear();
-    Ok(Verdicts(verdicts))
-}
+impl Programs {
+    pub fn new() -> Result<Self> {
+        let folder = TempDir::new().context("cannot create a temporary folder")?;
+        Ok(Programs { folder, hasher: RandomState::new(), files: BTreeMap::new() })
+    }
 
-fn verdict(stage: Stage, code: &str) -> Verdict {
-    let config = Config::new(code, stage);
-    let parses = config.program().error().is_none_or(|error| !error.is_syntax());
-    let check = Setup::of_script(config).filter(|_| parses).and_then(|setup| CodeCheck::new(&setup));
-    Verdict(check.and_then(|check| check.run().grade()))
+    pub fn add(&mut self, stage: Stage, code: &str) -> Result<ProgramId> {
+        let id = ProgramId { stage, hash: self.hasher.hash_one(code) };
+        if !self.files.contains_key(&id) {
+            let file = self.folder.path().join(format!("{}.rhai", self.files.len()));
+            fs::write(&file, code).with_context(|| format!("cannot write {}", file.display()))?;
+            self.files.insert(id, file);
+        }
+        Ok(id)
+    }
+
+    pub fn check(self, time_limit: Duration) -> Result<Verdicts> {
+        let style = ProgressStyle::with_template("Checking code {wide_bar} {pos}/{len}, about {eta} left")?;
+        let bar = ProgressBar::new(self.files.len() as u64).with_style(style);
+        bar.enable_steady_tick(Duration::from_millis(500));
+        let check = |(&id, file): (&ProgramId, &PathBuf)| {
+            let checked = check_in_child(file, Some(id.stage), "", time_limit)?;
+            bar.inc(1);
+            Ok((id, Verdict(checked.map(|checked| checked.verdict))))
+        };
+        let verdicts = self.files.iter().par_bridge().map(check).collect();
+        bar.finish_and_clear();
+        verdicts
+    }
 }

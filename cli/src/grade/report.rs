@@ -1,63 +1,14 @@
 //! The results: a table for the terminal, and a spreadsheet.
 
-use super::lab::Verdicts;
-use super::roster::{Row, Work};
+use super::Results;
+use super::roster::Row;
+use super::uploader::Uploader;
+use super::work::{columns, count};
 use anyhow::Result;
-use paxoscope::app::exam;
-use paxoscope::app::homework::{AnswerKey, Caveat, ItemMark};
 use paxoscope::protocol::script::Stage;
 use paxoscope::share::write_csv;
 use std::io::Write;
 use tabwriter::TabWriter;
-
-/// The names of the main scores, each with its maximum.
-fn headings(key: &AnswerKey) -> [(&'static str, usize); 4] {
-    let items = key.lessons().iter().map(|lesson| lesson.items.len()).sum();
-    [("Lessons", items), ("First try", items), ("Test", exam(1).len()), ("Lab", Stage::all().count())]
-}
-
-fn count<'a>(
-    marks: impl IntoIterator<Item = &'a Option<ItemMark>>,
-    counts: impl Fn(&ItemMark) -> bool,
-) -> usize {
-    marks.into_iter().flatten().filter(|mark| counts(mark)).count()
-}
-
-/// The scores under [`headings`]. A test that was not taken, and a lab without code, have none.
-fn scores(Work { file, marks }: &Work, verdicts: &Verdicts<'_>) -> [Option<usize>; 4] {
-    let stages: Vec<_> = Stage::all().filter_map(|stage| verdicts.of(file, stage)).collect();
-    [
-        Some(count(marks.lessons.iter().flatten(), |mark| mark.latest)),
-        Some(count(marks.lessons.iter().flatten(), |mark| mark.first)),
-        marks.test.as_ref().map(|test| test.iter().filter(|mark| **mark == Some(true)).count()),
-        (!stages.is_empty()).then(|| stages.iter().filter(|verdict| verdict.is_pass()).count()),
-    ]
-}
-
-/// What the lecturer should know about the scores.
-fn notes(key: &AnswerKey, Work { file, marks }: &Work) -> String {
-    let lessons = |caveat| {
-        let lessons = key.lessons().iter().zip(&marks.lessons);
-        let affected = lessons.filter(|(_, marks)| count(*marks, |mark| mark.caveat == Some(caveat)) > 0);
-        affected.map(|(lesson, _)| lesson.slug).collect::<Vec<_>>()
-    };
-    let helped = Stage::all().filter(|&stage| file.code(stage).is_some_and(|code| code.solution_shown));
-    let lists = [
-        ("a run does not solve its task in", lessons(Caveat::FailedReplay)),
-        ("answered an earlier wording of", lessons(Caveat::Reworded)),
-        ("saw the lab's solution for", helped.map(Stage::key).collect()),
-    ];
-    let notes = lists
-        .iter()
-        .filter(|(_, names)| !names.is_empty())
-        .map(|(what, names)| format!("{what} {}", names.join(", ")));
-    let tests = match (&marks.test, marks.tests_taken) {
-        (None, 1..) => Some("took a test that is not the one for this number".to_owned()),
-        (Some(_), count @ 2..) => Some(format!("began {count} tests")),
-        _ => None,
-    };
-    notes.chain(tests).collect::<Vec<_>>().join("; ")
-}
 
 /// Replaces the characters with which a student's text could move the cursor or reverse a row.
 pub fn printable(text: &str) -> String {
@@ -66,55 +17,79 @@ pub fn printable(text: &str) -> String {
     text.replace(is_unsafe, " ")
 }
 
-pub fn table(key: &AnswerKey, rows: &[Row], verdicts: &Verdicts<'_>) -> Result<String> {
-    let (mut table, headings) = (TabWriter::new(Vec::new()), headings(key));
-    writeln!(table, "Name\tNumber\t{}\tNotes", headings.map(|(name, _)| name).join("\t"))?;
-    for Row { path, student, work, problem } in rows {
-        let mut cells = student
-            .as_ref()
-            .map_or_else(|| vec!["-".to_owned(); 2], |it| vec![it.name.clone(), it.number.clone()]);
-        let scores = work.as_ref().map(|work| scores(work, verdicts)).unwrap_or_default();
-        cells.extend(
-            scores
-                .iter()
-                .zip(headings)
-                .map(|(score, (_, most))| score.map_or("-".to_owned(), |it| format!("{it}/{most}"))),
-        );
-        cells.push(match (problem, work) {
-            (Some(problem), _) => format!("{path}: {problem}"),
-            (None, work) => work.as_ref().map(|work| notes(key, work)).unwrap_or_default(),
-        });
-        writeln!(table, "{}", cells.iter().map(|cell| printable(cell)).collect::<Vec<_>>().join("\t"))?;
-    }
-    Ok(String::from_utf8(table.into_inner()?)?.lines().flat_map(|line| [line.trim_end(), "\n"]).collect())
+/// Writes points with at most two decimals.
+pub fn points(value: f64) -> String {
+    format!("{value:.2}").trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Scores are bare numbers, because a spreadsheet reads 3/4 as a date.
-pub fn csv(key: &AnswerKey, rows: &[Row], verdicts: &Verdicts<'_>) -> String {
-    let lessons = key.lessons().iter().map(|lesson| (lesson.slug, lesson.items.len()));
-    let out_of = |(name, most): (&str, usize)| format!("{name} (of {most})");
-    let head: Vec<String> = (["Name", "Number"].into_iter().map(str::to_owned))
-        .chain(headings(key).map(out_of))
-        .chain(["Problem", "Notes", "File", "Created"].map(str::to_owned))
-        .chain(Stage::all().map(|stage| format!("Lab: {}", stage.key())))
-        .chain(lessons.map(out_of))
-        .collect();
-    let cells = |Row { path, student, work, problem }: &Row| {
-        let student = student.clone().unwrap_or_default();
-        let scores = work.as_ref().map(|work| scores(work, verdicts)).unwrap_or_default();
-        let mut cells = vec![student.name, student.number];
-        cells.extend(scores.map(|score| score.map(|it| it.to_string()).unwrap_or_default()));
-        let notes = work.as_ref().map(|work| notes(key, work));
-        cells.extend([problem.clone().unwrap_or_default(), notes.unwrap_or_default(), path.clone()]);
-        if let Some(Work { file, marks }) = work {
-            cells.push(file.created.clone());
-            cells.extend(
-                Stage::all().map(|stage| verdicts.of(file, stage).map_or("", |it| it.key()).to_owned()),
-            );
-            cells.extend(marks.lessons.iter().map(|marks| count(marks, |mark| mark.latest).to_string()));
+impl Results {
+    fn scores(&self, row: &Row) -> [Option<usize>; 4] {
+        row.work.as_ref().map(|work| work.scores(&self.verdicts)).unwrap_or_default()
+    }
+
+    /// The total, if the course has weights.
+    fn total(&self, row: &Row) -> Option<String> {
+        Some(points(self.share(row)? * self.weights?.sum()))
+    }
+
+    pub fn table(&self) -> Result<String> {
+        let mut table = TabWriter::new(Vec::new());
+        let columns = columns(&self.key);
+        let names: Vec<&str> =
+            columns.iter().map(|column| column.name).chain(self.weights.map(|_| "Total")).collect();
+        writeln!(table, "Name\tNumber\t{}\tNotes", names.join("\t"))?;
+        for row in &self.rows {
+            let mut cells = vec![row.name(), row.student.as_ref().map(|student| student.number.clone())];
+            for (score, column) in self.scores(row).into_iter().zip(&columns) {
+                cells.push(score.map(|score| format!("{score}/{}", column.most)));
+            }
+            if let Some(weights) = self.weights {
+                cells.push(self.total(row).map(|total| format!("{total}/{}", points(weights.sum()))));
+            }
+            let remarks = [&row.problems[..], &row.notes].concat().join("; ");
+            cells.push(Some(if row.problems.is_empty() {
+                remarks
+            } else {
+                format!("{}: {remarks}", row.path)
+            }));
+            let cells: Vec<String> =
+                cells.iter().map(|cell| printable(cell.as_deref().unwrap_or("-"))).collect();
+            writeln!(table, "{}", cells.join("\t"))?;
         }
-        cells.resize(head.len(), String::new());
-        cells
-    };
-    write_csv([head.clone()].into_iter().chain(rows.iter().map(cells)))
+        Ok(String::from_utf8(table.into_inner()?)?.lines().flat_map(|line| [line.trim_end(), "\n"]).collect())
+    }
+
+    /// Scores are bare numbers, because a spreadsheet reads 3/4 as a date.
+    pub fn csv(&self) -> String {
+        let out_of = |name: &str, most: usize| format!("{name} (of {most})");
+        let mut head = vec!["Name".to_owned(), "Number".to_owned()];
+        head.extend(columns(&self.key).map(|column| out_of(column.name, column.most)));
+        head.extend(["Problem", "Notes", "File", "Created"].map(str::to_owned));
+        head.extend(Stage::all().map(|stage| format!("Lab: {}", stage.key())));
+        head.extend(self.key.lessons().iter().map(|lesson| out_of(lesson.slug, lesson.items.len())));
+        let details_end = head.len();
+        head.extend(["Uploader", "Counts"].map(str::to_owned));
+        head.extend(self.weights.map(|weights| format!("Total (of {})", points(weights.sum()))));
+        let cells = |row: &Row| {
+            let number = row.student.as_ref().map(|student| student.number.clone());
+            let mut cells = vec![row.name().unwrap_or_default(), number.unwrap_or_default()];
+            cells.extend(self.scores(row).map(|score| score.map(|it| it.to_string()).unwrap_or_default()));
+            cells.extend([row.problems.join("; "), row.notes.join("; "), row.path.clone()]);
+            if let Some(work) = &row.work {
+                cells.push(work.created.clone());
+                let verdict =
+                    |stage| work.verdict(stage, &self.verdicts).map_or("", |it| it.key()).to_owned();
+                cells.extend(Stage::all().map(verdict));
+                cells.extend(
+                    work.marks.lessons.iter().map(|marks| count(marks, |mark| mark.latest).to_string()),
+                );
+            }
+            cells.resize(details_end, String::new());
+            cells.push(row.uploader.as_ref().map(Uploader::label).unwrap_or_default());
+            cells.push(if row.counts() { "yes" } else { "no" }.to_owned());
+            cells.extend(self.weights.map(|_| self.total(row).unwrap_or_default()));
+            cells
+        };
+        write_csv([head].into_iter().chain(self.rows.iter().map(cells)))
+    }
 }

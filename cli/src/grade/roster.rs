@@ -1,65 +1,166 @@
-//! Marks each file, and finds those that are for another course or repeat a student.
+//! Decides whose work each file is, and which of a student's files counts.
+//!
+//! A student can type any name and number, so only a file of the same person may replace another. Wherever two people seem
+//! to be involved, both files count and the lecturer is told.
 
-use super::inputs::Found;
-use paxoscope::app::homework::{AnswerKey, HandIn, Marks, Student};
+use super::inputs::Source;
+use super::lab::{Programs, Verdicts};
+use super::names::{Name, normal_number};
+use super::uploader::Uploader;
+use super::work::{Work, shortened};
+use anyhow::Result;
+use paxoscope::app::homework::{AnswerKey, HandIn, Student};
 use std::cmp::Reverse;
 
 /// A file's row in the results.
 pub struct Row {
     pub path: String,
+    pub uploader: Option<Uploader>,
+    /// The student as typed into the file.
     pub student: Option<Student>,
+    pub typed_name: Name,
+    pub typed_number: String,
     /// `None` if the file could not be marked.
     pub work: Option<Work>,
-    /// Why the file does not count. A duplicate is marked all the same, so that the lecturer can choose.
-    pub problem: Option<String>,
+    /// Whether a newer file replaces it. It is marked all the same, so that the lecturer can choose.
+    pub is_replaced: bool,
+    /// What the lecturer must look at.
+    pub problems: Vec<String>,
+    pub notes: Vec<String>,
 }
 
-pub struct Work {
-    pub file: HandIn,
-    pub marks: Marks,
-}
+impl Row {
+    /// Marks a file, and adds its code to the programs to check.
+    pub fn new(
+        key: &AnswerKey,
+        source: Source,
+        file: Result<HandIn>,
+        programs: &mut Programs,
+    ) -> Result<Self> {
+        let student = file.as_ref().ok().map(|file| file.student.clone());
+        let Student { name, number, .. } = student.clone().unwrap_or_default();
+        let mut row = Row {
+            path: source.path,
+            uploader: source.uploader,
+            student,
+            typed_name: Name::new(&name),
+            typed_number: normal_number(&number),
+            work: None,
+            is_replaced: false,
+            problems: Vec::new(),
+            notes: Vec::new(),
+        };
+        match file.map_err(|error| format!("{error:#}")).and_then(|file| of_course(key, file)) {
+            Ok(file) => row.work = Some(Work::new(key, &file, programs)?),
+            // A parser's error may quote much of the file.
+            Err(problem) => row.problems.push(problem.chars().take(400).collect()),
+        }
+        Ok(row)
+    }
 
-/// Returns a row for each file: the students by name, each with their newest file first, and then the unreadable files.
-pub fn mark(key: &AnswerKey, found: Vec<Found>) -> Vec<Row> {
-    let mut rows: Vec<Row> = found.into_iter().map(|found| row(key, found)).collect();
-    rows.sort_by_cached_key(|row| Reverse(row.work.as_ref().map(|work| work.file.created.clone())));
-    for index in 0..rows.len() {
-        if let Some(problem) = rows[..index].iter().find_map(|earlier| duplicate(&rows[index], earlier)) {
-            rows[index].problem = Some(problem);
+    pub fn counts(&self) -> bool {
+        self.work.is_some() && !self.is_replaced
+    }
+
+    pub fn uploader_name(&self) -> Option<Name> {
+        self.uploader.as_ref()?.name.as_deref().map(Name::new)
+    }
+
+    /// Whether the file has another name in it than its uploader's.
+    pub fn names_another(&self) -> bool {
+        self.student.is_some() && self.uploader_name().is_some_and(|name| !name.resembles(&self.typed_name))
+    }
+
+    /// The name of the person who gets the marks.
+    pub fn name(&self) -> Option<String> {
+        let typed =
+            self.student.as_ref().filter(|_| !self.names_another()).map(|student| student.name.clone());
+        typed.or_else(|| self.uploader.as_ref().map(Uploader::label))
+    }
+
+    fn is_same_person(&self, other: &Row) -> bool {
+        let has_same_number = self.typed_number == other.typed_number;
+        let has_same_name = || self.typed_name.resembles(&other.typed_name);
+        match (&self.uploader, &other.uploader) {
+            // A classmate's file among a student's uploads does not replace their own.
+            (Some(own), Some(theirs)) => own == theirs && (has_same_number || has_same_name()),
+            _ => has_same_number && has_same_name() && !self.names_another() && !other.names_another(),
         }
     }
-    rows.sort_by_cached_key(|row| {
-        (row.student.is_none(), row.student.as_ref().map(|it| slug::slugify(&it.name)))
-    });
-    rows
 }
 
-fn row(key: &AnswerKey, Found { name: path, file }: Found) -> Row {
-    let file = match file {
-        Ok(file) => file,
-        Err(error) => return Row { path, student: None, work: None, problem: Some(format!("{error:#}")) },
-    };
-    let problem = match (file.course.as_deref(), key.course()) {
-        (Some(theirs), None) => Some(format!("from the course \"{theirs}\"; name its folder with --course")),
-        (None, Some(ours)) => Some(format!("from a site without a course, not from \"{ours}\"")),
-        (Some(theirs), Some(ours)) if theirs != ours => {
-            Some(format!("from the course \"{theirs}\", not \"{ours}\""))
+fn of_course(key: &AnswerKey, file: HandIn) -> Result<HandIn, String> {
+    match (file.course.as_deref(), key.course()) {
+        (Some(theirs), None) => {
+            Err(format!("from the course \"{}\"; name its folder with --course", shortened(theirs)))
         }
-        _ => None,
-    };
-    let student = Some(file.student.clone());
-    Row { path, student, work: problem.is_none().then(|| Work { marks: key.mark(&file), file }), problem }
+        (None, Some(ours)) => Err(format!("from a site without a course, not from \"{ours}\"")),
+        (Some(theirs), Some(ours)) if theirs != ours => {
+            Err(format!("from the course \"{}\", not \"{ours}\"", shortened(theirs)))
+        }
+        _ => Ok(file),
+    }
 }
 
-/// Explains why a file repeats one that is at least as new, if it does.
-fn duplicate(row: &Row, earlier: &Row) -> Option<String> {
-    let (file, other) = (&row.work.as_ref()?.file, &earlier.work.as_ref()?.file);
-    let why = match (file.student.id() == other.student.id(), file.is_copy_of(other)) {
-        (true, true) => "the same as",
-        (true, false) if file.created == other.created => "the same student number as",
-        (true, false) => "the same student number as the newer",
-        (false, true) => "apart from the name and number, the same as",
-        (false, false) => return None,
+/// Adds the problems and notes of all rows. It sorts the students by name, each with their newest file first, and then the
+/// files of unknown origin.
+pub fn review(key: &AnswerKey, rows: &mut [Row], verdicts: &Verdicts) {
+    rows.sort_by_key(|row| Reverse(row.work.as_ref().and_then(|work| work.time)));
+    for index in 0..rows.len() {
+        let (newer, rest) = rows.split_at_mut(index);
+        let row = &mut rest[0];
+        let Some(work) = &row.work else { continue };
+        row.problems.extend(work.problems(key, verdicts));
+        row.notes.extend(work.notes(key));
+        if let Some(student) = row.student.as_ref().filter(|_| row.names_another()) {
+            row.problems
+                .push(format!("the file is in the name of {}, who is not its uploader", student.name));
+        }
+        match newer.iter_mut().find(|other| other.counts() && other.is_same_person(row)) {
+            Some(newest) => replace(row, newest, verdicts),
+            None => newer
+                .iter_mut()
+                .filter(|other| other.work.is_some())
+                .for_each(|other| compare_people(row, other)),
+        }
+    }
+    rows.sort_by_cached_key(|row| (row.name().is_none(), row.name().map(slug::slugify)));
+}
+
+fn replace(older: &mut Row, newest: &mut Row, verdicts: &Verdicts) {
+    let Some((old, new)) = older.work.as_ref().zip(newest.work.as_ref()) else { return };
+    let why = match (old.hash == new.hash, older.typed_number == newest.typed_number) {
+        (true, _) => "the same as",
+        (false, true) if old.time == new.time => "the same student number as",
+        (false, true) => "the same student number as the newer",
+        (false, false) => "the same uploader as the newer",
     };
-    Some(format!("duplicate: {why} {}", earlier.path))
+    older.problems.push(format!("duplicate: {why} {}", newest.path));
+    older.is_replaced = true;
+    // The student may have changed browsers, and handed in only part of their work the second time.
+    let [old, new] = [old, new].map(|work| work.scores(verdicts).map(|score| score.unwrap_or(0)));
+    if old.iter().zip(&new).any(|(old, new)| old > new) {
+        add_once(&mut newest.problems, "an older file has a higher score:", &older.path);
+    }
+}
+
+/// Flags what the files of two people have in common.
+fn compare_people(older: &mut Row, newer: &mut Row) {
+    const COPY: &str = "duplicate: apart from the name and number, the same as";
+    const NUMBER: &str = "the same student number is in the file of another person:";
+    let hash = |row: &Row| row.work.as_ref().map(|work| work.hash);
+    if hash(older) == hash(newer) {
+        add_once(&mut older.problems, COPY, &newer.path);
+        add_once(&mut newer.problems, COPY, &older.path);
+    } else if older.typed_number == newer.typed_number && newer.counts() {
+        add_once(&mut older.notes, NUMBER, &newer.path);
+        add_once(&mut newer.problems, NUMBER, &older.path);
+    }
+}
+
+/// Adds a remark about another file, unless there is one of its kind. A whole class may share one file.
+fn add_once(remarks: &mut Vec<String>, kind: &str, path: &str) {
+    if !remarks.iter().any(|remark| remark.starts_with(kind)) {
+        remarks.push(format!("{kind} {path}"));
+    }
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 use zip::write::{SimpleFileOptions, ZipWriter};
 
 /// A file with one answer to the first question of `course-quorums`, whose second option is right.
-fn file(name: &str, number: &str, choice: usize) -> Value {
+pub fn file(name: &str, number: &str, choice: usize) -> Value {
     let answer = json!({"item": {"position": 1}, "first": {"choice": 0}, "latest": {"choice": choice}});
     json!({
         "paxoscope-hand-in": 1, "student": {"name": name, "number": number}, "course": null,
@@ -16,11 +16,11 @@ fn file(name: &str, number: &str, choice: usize) -> Value {
     })
 }
 
-fn bytes(file: &Value) -> Vec<u8> {
+pub fn bytes(file: &Value) -> Vec<u8> {
     file.to_string().into_bytes()
 }
 
-fn archive(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
+pub fn archive(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in files {
         archive.start_file(*name, SimpleFileOptions::default()).unwrap();
@@ -45,7 +45,7 @@ fn grade(files: &[(&str, Vec<u8>)], options: &[&str]) -> (i32, String, String) {
     )
 }
 
-fn row<'a>(text: &'a str, part: &str) -> &'a str {
+pub fn row<'a>(text: &'a str, part: &str) -> &'a str {
     text.lines().find(|line| line.contains(part)).unwrap_or_else(|| panic!("no `{part}` in {text}"))
 }
 
@@ -56,7 +56,7 @@ fn moodle_and_canvas_archives_give_a_row_per_student() {
     let moodle = archive(&[
         ("Zoë Ng_11_assignsubmission_file/paxoscope-1.json", bytes(&file("Zoë Ng", "1", 1))),
         ("__MACOSX/._paxoscope-1.json", vec![0, 5]),
-        ("Coder_12_assignsubmission_file/work.ZIP", archive(&[("paxoscope-2.json", bytes(&coder))])),
+        ("Participant_12_assignsubmission_file/work.ZIP", archive(&[("paxoscope-2.json", bytes(&coder))])),
     ]);
     let canvas = archive(&[("adaz_LATE_7_8_paxoscope-3.json", bytes(&file("Ada", "3", 1)))]);
     let (code, table, csv) = grade(&[("moodle.zip", moodle), ("submissions.zip", canvas)], &[]);
@@ -108,7 +108,81 @@ fn each_problem_file_gets_a_row_and_stops_nothing() {
         assert!(row(&table, name).contains(cause), "{name}\n{table}");
     }
     assert_eq!(code, 1);
-    assert!(row(&csv, "\"Ada\"").starts_with(r#""Ada","5","1","0","","","","","#), "{csv}");
+    assert!(row(&csv, "\"Ada\"").starts_with(r#""Ada","5","1","0","","","duplicate: apart from"#), "{csv}");
+}
+
+#[test]
+fn typed_number_does_not_displace_a_classmate() {
+    let dated = |name, number, choice, second: u32| {
+        let mut file = file(name, number, choice);
+        file["created"] = json!(format!("2027-01-15T10:00:{second:02}.000Z"));
+        bytes(&file)
+    };
+    let mut undated = file("Eve Ng", "5", 0);
+    undated["created"] = json!("yesterday");
+    let class = archive(&[
+        ("Ada Ng_11_assignsubmission_file/ada.json", dated("Ada Ng", "1", 1, 10)),
+        ("Bob Ng_12_assignsubmission_file/bob.json", dated("Bob Ng", "1", 0, 11)),
+        ("Cy Ng_13_assignsubmission_file/cy.json", dated("Ada Ng", "1", 0, 12)),
+        ("Di Ng_14_assignsubmission_file/di-old.json", dated("Di Ng", "004", 1, 13)),
+        ("Di Ng_14_assignsubmission_file/di-new.json", dated("Di Ng", "4", 0, 14)),
+        ("eve-undated.json", bytes(&undated)),
+        ("eve.json", dated("Eve Ng", "005", 1, 15)),
+        ("fay.json", dated("Fay Ng", "5", 0, 16)),
+        ("nggil_7_70_gil.json", dated("Gil Ng", "7", 1, 17)),
+        ("nghal_LATE_8_80_hal.json", dated("Hal Ng", "8", 1, 17)),
+        ("Ivy Ng_19_assignsubmission_file/ivy.pdf", b"%PDF".to_vec()),
+    ]);
+    let (code, _, csv) = grade(&[("week_1_2_all.zip", class)], &[]);
+    let mut reader = csv::Reader::from_reader(csv.as_bytes());
+    let counts = reader.headers().unwrap().iter().position(|title| title == "Counts").unwrap();
+    let rows: Vec<csv::StringRecord> = reader.records().map(Result::unwrap).collect();
+    for (path, name, is_counted, problem) in [
+        ("ada.json", "Ada Ng", "yes", ""),
+        ("bob.json", "Bob Ng", "yes", "the same student number is in the file of another person"),
+        ("cy.json", "Cy Ng", "yes", "in the name of Ada Ng"),
+        ("di-old.json", "Di Ng", "no", "duplicate: the same student number as the newer"),
+        ("di-new.json", "Di Ng", "yes", "an older file has a higher score"),
+        ("eve-undated.json", "Eve Ng", "no", "duplicate"),
+        ("eve.json", "Eve Ng", "yes", ""),
+        ("fay.json", "Fay Ng", "yes", "another person"),
+        ("gil.json", "Gil Ng", "yes", "apart from the name and number"),
+        ("hal.json", "Hal Ng", "yes", "apart from the name and number"),
+        ("ivy.pdf", "Ivy Ng", "no", "not a hand-in file"),
+    ] {
+        let row = rows.iter().find(|row| row[8].ends_with(path)).unwrap();
+        assert_eq!(
+            (&row[0], &row[counts], row[6].is_empty()),
+            (name, is_counted, problem.is_empty()),
+            "{row:?}"
+        );
+        assert!(row[6].contains(problem), "{row:?}");
+    }
+    assert_eq!(code, 1);
+}
+
+#[test]
+fn answers_that_fit_no_question_are_a_problem() {
+    let mut file = file("Ada", "1", 1);
+    file["lessons"]["week9"] =
+        json!([{"item": {"position": 2, "checksum": 7}, "first": "skipped", "latest": {"choice": 0}}]);
+    let (code, table, _) = grade(&[("ada.json", bytes(&file))], &[]);
+    assert!(code == 1 && row(&table, "Ada").contains("unmatched answers: 1 fit no question"), "{table}");
+    assert!(row(&table, "Ada").contains("week9 #3"), "{table}");
+}
+
+/// A correct program needs the whole check, which no machine finishes in a second.
+#[test]
+fn program_that_takes_too_long_is_stopped_and_the_others_are_graded() {
+    let mut slow = file("Bob", "2", 1);
+    slow["lab"] = json!({"whole": {"code": Stage::Whole.solution()}});
+    let files = [("ada.json", bytes(&file("Ada", "1", 1))), ("bob.json", bytes(&slow))];
+    let (code, table, _) = grade(&files, &["--time-limit", "1"]);
+    assert!(
+        row(&table, "Bob").contains("0/6") && row(&table, "Bob").contains("stopped after 1 s"),
+        "{table}"
+    );
+    assert!(code == 1 && row(&table, "Ada").contains("1/107"), "{table}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod exit_codes;
 mod explore;
 mod files;
 mod grade;
+mod gradebook;
 
 use std::process::{Command, Output};
 

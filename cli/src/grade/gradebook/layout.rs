@@ -1,0 +1,219 @@
+//! Recognizes the sheets that Moodle and Canvas export: where the students are, and where their totals go.
+//!
+//! The formats follow Canvas's `lib/gradebook_exporter.rb` and `lib/gradebook_importer.rb`, and Moodle's
+//! `mod/assign/gradingtable.php`, `mod/assign/feedback/offline` and `grade/export`. Moodle translates its titles, so the
+//! English and German ones are listed.
+
+use super::sheet::Sheet;
+use crate::grade::uploader::System;
+use anyhow::{Context, Result, bail, ensure};
+
+/// The title of a new column.
+const DEFAULT_TITLE: &str = "Paxoscope";
+const POINTS_POSSIBLE: &str = "Points Possible";
+
+/// A student's row in the sheet.
+pub struct Enrolled {
+    pub row: usize,
+    /// Empty if grading is anonymous.
+    pub name: String,
+    /// The id that also appears in the names of uploaded files.
+    pub id: Option<(System, String)>,
+    /// The cells that could hold the student number.
+    pub numbers: Vec<String>,
+}
+
+pub struct Layout {
+    pub students: Vec<Enrolled>,
+    /// The column for the totals.
+    pub column: usize,
+    pub maximum: Maximum,
+    pub has_decimal_comma: bool,
+    /// What the lecturer must know to import the sheet.
+    pub advice: &'static str,
+}
+
+/// The points for full marks.
+#[derive(Clone, Copy)]
+pub enum Maximum {
+    Given(f64),
+    /// The sum of the weights. It must be written into this row, if there is one.
+    Ours(Option<usize>),
+}
+
+impl Layout {
+    /// Finds the column with this title, or else the likeliest one. A column is added if there is none.
+    pub fn of(sheet: &mut Sheet, title: Option<&str>) -> Result<Self> {
+        if let (Some(0), Some(id)) = (sheet.find(&["Student", "LastName"]), sheet.find(&["ID"])) {
+            canvas(sheet, id, title)
+        } else if let Some(0) = sheet.find(&["Identifier", "ID"]) {
+            moodle_worksheet(sheet, title)
+        } else if let (Some(first), Some(last)) =
+            (sheet.find(&["First name", "Vorname"]), sheet.find(&["Last name", "Surname", "Nachname"]))
+        {
+            moodle_gradebook(sheet, [first, last], title)
+        } else {
+            bail!(
+                "its first row is not that of a Canvas gradebook, a Moodle grading worksheet or a Moodle gradebook \
+                 in English or German"
+            )
+        }
+    }
+}
+
+fn canvas(sheet: &mut Sheet, id: usize, title: Option<&str>) -> Result<Layout> {
+    let identity_end = sheet.find(&["Section"]).unwrap_or(id) + 1;
+    // An assignment's title ends with its id, as in "Homework 1 (4711)".
+    let is_assignment = |title: &str| split_suffix(title).is_some_and(|(_, id)| id.parse::<u64>().is_ok());
+    let assignments: Vec<usize> =
+        (identity_end..sheet.titles().len()).filter(|&index| is_assignment(&sheet.titles()[index])).collect();
+    let end = assignments.last().map_or(identity_end, |last| last + 1);
+    let column = choose_or_add(sheet, &assignments, title, end, "")?;
+    let is_student = |row: &Vec<String>| !row[id].trim().is_empty();
+    let points_row =
+        sheet.rows.iter().position(|row| row[0].trim() == POINTS_POSSIBLE).unwrap_or_else(|| {
+            let index = 1 + sheet.rows[1..].iter().take_while(|row| !is_student(row)).count();
+            let mut row = vec![String::new(); sheet.titles().len()];
+            row[0] = format!("    {POINTS_POSSIBLE}");
+            sheet.rows.insert(index, row);
+            index
+        });
+    let rows = sheet.rows.iter().enumerate().skip(1).filter(|(_, row)| is_student(row));
+    let students = rows.map(|(index, row)| Enrolled {
+        row: index,
+        name: row[..id].join(", "),
+        id: Some((System::Canvas, row[id].trim().to_owned())),
+        numbers: row[id + 1..identity_end.max(id + 2) - 1].to_vec(),
+    });
+    Ok(Layout {
+        // Canvas lists the account behind its Student View.
+        students: students.filter(|student| student.name != "Student, Test").collect(),
+        column,
+        maximum: number(&sheet.rows[points_row][column])
+            .map_or(Maximum::Ours(Some(points_row)), Maximum::Given),
+        has_decimal_comma: sheet.rows[points_row].iter().any(|cell| has_decimal_comma(cell)),
+        advice: "Import it in Canvas under Grades > Import.",
+    })
+}
+
+fn moodle_worksheet(sheet: &Sheet, title: Option<&str>) -> Result<Layout> {
+    let column = sheet.find(&["Grade", "Bewertung"]).context("it has no column \"Grade\"")?;
+    ensure!(
+        title.is_none_or(|title| sheet.find(&[title]) == Some(column)),
+        "a grading worksheet has only one column for grades, so leave out --column"
+    );
+    ensure!(
+        sheet.find(&["Scale", "Skala"]).is_none(),
+        "the assignment is graded on a scale; set its grade type to Point"
+    );
+    let maximum =
+        sheet.find(&["Maximum grade", "Bestwertung"]).and_then(|index| Some(&sheet.rows.get(1)?[index]));
+    let name = sheet.find(&["Full name", "Vollständiger Name"]);
+    let identity = 1..sheet.find(&["Status"]).unwrap_or(column);
+    let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
+        row: index,
+        name: name.map(|name| row[name].clone()).unwrap_or_default(),
+        // The identifier is "Participant 123".
+        id: Some((System::Moodle, row[0].chars().filter(char::is_ascii_digit).collect())),
+        numbers: row[identity.clone()].to_vec(),
+    });
+    Ok(Layout {
+        students: students.collect(),
+        column,
+        maximum: maximum.and_then(|cell| number(cell)).map_or(Maximum::Ours(None), Maximum::Given),
+        has_decimal_comma: maximum.is_some_and(|cell| has_decimal_comma(cell)),
+        advice: "Upload it in the assignment under \"Upload grading worksheet\". To replace grades, allow updating records \
+                 that have been modified more recently.",
+    })
+}
+
+fn moodle_gradebook(sheet: &mut Sheet, [first, last]: [usize; 2], title: Option<&str>) -> Result<Layout> {
+    let titles = sheet.titles();
+    let has_points =
+        |title: &str| split_suffix(title).is_some_and(|(_, kind)| ["Real", "Punkte"].contains(&kind));
+    let is_total = |title: &str| [" total (", " gesamt (", "Summe "].iter().any(|word| title.contains(word));
+    let grades: Vec<usize> = (0..titles.len()).filter(|&index| has_points(&titles[index])).collect();
+    let items: Vec<usize> = grades.iter().copied().filter(|&index| !is_total(&titles[index])).collect();
+    let end = sheet
+        .find(&["Last downloaded from this course", "Zuletzt aus diesem Kurs geladen"])
+        .unwrap_or(titles.len());
+    let identity_end = grades.first().copied().unwrap_or(end);
+    let column = choose_or_add(sheet, &items, title, end, "-")?;
+    let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
+        row: index,
+        name: format!("{} {}", row[first], row[last]),
+        id: None,
+        numbers: row[..identity_end].to_vec(),
+    });
+    Ok(Layout {
+        students: students.collect(),
+        column,
+        maximum: Maximum::Ours(None),
+        has_decimal_comma: false,
+        advice: "Import it in Moodle under Grades > Import > CSV file. Map the email address and this one column, whose grade \
+                 item must have that maximum.",
+    })
+}
+
+/// Chooses among the columns for grades. Without a title, it takes the one that is named after Paxoscope, or the only one if
+/// that is still empty. A new column is inserted at `end`.
+fn choose_or_add(
+    sheet: &mut Sheet,
+    columns: &[usize],
+    title: Option<&str>,
+    end: usize,
+    blank: &str,
+) -> Result<usize> {
+    let wanted = title.unwrap_or(DEFAULT_TITLE).trim();
+    let title_of = |index: usize| sheet.titles()[index].trim();
+    let names = |index: usize| {
+        let whole = title_of(index);
+        let bare = split_suffix(whole).map_or(whole, |(bare, _)| bare);
+        // Moodle writes "Assignment: Homework 1 (Real)".
+        [whole, bare, bare.split_once(": ").map_or(bare, |(_, name)| name)].map(str::to_lowercase)
+    };
+    let having = |test: &dyn Fn(usize) -> bool| -> Vec<usize> {
+        columns.iter().copied().filter(|&index| test(index)).collect()
+    };
+    let mut found = having(&|index| names(index).contains(&wanted.to_lowercase()));
+    if found.is_empty() && title.is_none() {
+        found = having(&|index| title_of(index).to_lowercase().contains(&wanted.to_lowercase()));
+    }
+    let is_empty = |index: usize| {
+        sheet.rows[1..].iter().all(|row| row[0].trim() == POINTS_POSSIBLE || number(&row[index]).is_none())
+    };
+    match (&found[..], columns) {
+        (&[index], _) => Ok(index),
+        ([], &[index]) if title.is_none() && is_empty(index) => Ok(index),
+        ([], _) => {
+            ensure!(
+                sheet.find(&[wanted]).is_none(),
+                "the column \"{wanted}\" is not an assignment's; export a fresh sheet, or choose another --column"
+            );
+            sheet.insert_column(end, wanted, blank);
+            Ok(end)
+        }
+        _ => {
+            let titles: Vec<&str> = found.iter().map(|&index| title_of(index)).collect();
+            bail!("several columns fit; choose one with --column: {}", titles.join(", "))
+        }
+    }
+}
+
+/// Splits `Title (suffix)`.
+fn split_suffix(title: &str) -> Option<(&str, &str)> {
+    title.trim_end().strip_suffix(')')?.rsplit_once(" (")
+}
+
+/// Reads a number whose last dot or comma is the decimal mark, as Canvas does.
+fn number(cell: &str) -> Option<f64> {
+    let (whole, fraction) = cell.trim().rsplit_once(['.', ',']).unwrap_or((cell.trim(), "0"));
+    format!("{}.{fraction}", whole.replace(['.', ','], ""))
+        .parse()
+        .ok()
+        .filter(|_| whole.ends_with(|c: char| c.is_ascii_digit()))
+}
+
+fn has_decimal_comma(cell: &str) -> bool {
+    number(cell).is_some() && cell.rfind(',') > cell.rfind('.')
+}

@@ -1,0 +1,140 @@
+//! What is kept of a hand-in file once it is marked, and its scores.
+
+use super::lab::{ProgramId, Programs, Verdict, Verdicts};
+use crate::course::Weights;
+use anyhow::Result;
+use paxoscope::app::exam;
+use paxoscope::app::homework::{AnswerKey, Caveat, HandIn, ItemMark, Marks};
+use paxoscope::protocol::script::Stage;
+use std::time::SystemTime;
+
+/// Long lists of answers are cut off after this many.
+const LISTED_MAX: usize = 5;
+/// Text from a file is cut off after this many characters.
+const QUOTED_MAX: usize = 100;
+
+pub struct Work {
+    pub marks: Marks,
+    /// The time as written in the file.
+    pub created: String,
+    /// `None` if that is not a time. Such a file is older than any other.
+    pub time: Option<SystemTime>,
+    /// The same for copies of one download, whatever their names and numbers.
+    pub hash: u64,
+    programs: Vec<ProgramId>,
+    solutions_shown: Vec<Stage>,
+    /// Describes the answers that could not be marked.
+    unmatched: Option<String>,
+}
+
+/// One of the main scores.
+pub struct Column {
+    pub name: &'static str,
+    pub most: usize,
+}
+
+/// The main scores, in the order of [`Weights::all`].
+pub fn columns(key: &AnswerKey) -> [Column; 4] {
+    let items = key.lessons().iter().map(|lesson| lesson.items.len()).sum();
+    [("Lessons", items), ("First try", items), ("Test", exam(1).len()), ("Lab", Stage::all().count())]
+        .map(|(name, most)| Column { name, most })
+}
+
+pub fn count<'a>(
+    marks: impl IntoIterator<Item = &'a Option<ItemMark>>,
+    counts: impl Fn(&ItemMark) -> bool,
+) -> usize {
+    marks.into_iter().flatten().filter(|mark| counts(mark)).count()
+}
+
+pub fn shortened(text: &str) -> String {
+    text.chars().take(QUOTED_MAX).collect()
+}
+
+impl Work {
+    pub fn new(key: &AnswerKey, file: &HandIn, programs: &mut Programs) -> Result<Self> {
+        let mut marks = key.mark(file);
+        let unmatched = std::mem::take(&mut marks.unmatched);
+        let places =
+            unmatched.iter().map(|it| format!("{} #{}", shortened(&it.lesson), u64::from(it.position) + 1));
+        let listed = places.take(LISTED_MAX).collect::<Vec<_>>().join(", ");
+        let more = if unmatched.len() > LISTED_MAX { ", …" } else { "" };
+        let stages = || Stage::all().filter_map(|stage| Some((stage, file.code(stage)?)));
+        Ok(Work {
+            marks,
+            created: shortened(&file.created),
+            time: humantime::parse_rfc3339_weak(&file.created).ok(),
+            hash: file.hash_without_student(),
+            programs: stages().map(|(stage, work)| programs.add(stage, &work.code)).collect::<Result<_>>()?,
+            solutions_shown: stages()
+                .filter(|(_, work)| work.solution_shown)
+                .map(|(stage, _)| stage)
+                .collect(),
+            unmatched: (!unmatched.is_empty()).then(|| {
+                format!(
+                    "unmatched answers: {} fit no question of the course as it is now ({listed}{more})",
+                    unmatched.len()
+                )
+            }),
+        })
+    }
+
+    pub fn verdict<'a>(&self, stage: Stage, verdicts: &'a Verdicts) -> Option<&'a Verdict> {
+        verdicts.get(self.programs.iter().find(|program| program.stage == stage)?)
+    }
+
+    /// The scores under [`columns`]. A test that was not taken, and a lab without code, have none.
+    pub fn scores(&self, verdicts: &Verdicts) -> [Option<usize>; 4] {
+        let stages: Vec<_> = Stage::all().filter_map(|stage| self.verdict(stage, verdicts)).collect();
+        [
+            Some(count(self.marks.lessons.iter().flatten(), |mark| mark.latest)),
+            Some(count(self.marks.lessons.iter().flatten(), |mark| mark.first)),
+            self.marks.test.as_ref().map(|test| test.iter().filter(|mark| **mark == Some(true)).count()),
+            (!stages.is_empty()).then(|| stages.iter().filter(|verdict| verdict.is_pass()).count()),
+        ]
+    }
+
+    /// The weighted share of the points, from 0 to 1.
+    #[expect(clippy::cast_precision_loss, reason = "scores are small")]
+    pub fn share(&self, key: &AnswerKey, verdicts: &Verdicts, weights: Weights) -> f64 {
+        let scores = self.scores(verdicts).into_iter().zip(columns(key));
+        let shares = scores.map(|(score, column)| score.unwrap_or(0) as f64 / column.most.max(1) as f64);
+        shares.zip(weights.all()).map(|(share, weight)| share * weight).sum::<f64>() / weights.sum()
+    }
+
+    /// The reasons why the scores may be too low.
+    pub fn problems(&self, key: &AnswerKey, verdicts: &Verdicts) -> Vec<String> {
+        let failed = list("a run does not solve its task in", &self.lessons_with(key, Caveat::FailedReplay));
+        let stopped = Stage::all().filter_map(|stage| {
+            Some(format!("lab {}: {}", stage.key(), self.verdict(stage, verdicts)?.stop()?))
+        });
+        self.unmatched.clone().into_iter().chain(failed).chain(stopped).collect()
+    }
+
+    /// What else the lecturer should know about the scores.
+    pub fn notes(&self, key: &AnswerKey) -> Vec<String> {
+        let helped: Vec<&str> = self.solutions_shown.iter().map(|stage| stage.key()).collect();
+        let tests = match (&self.marks.test, self.marks.tests_taken) {
+            (None, 1..) => Some("took a test that is not the one for this number".to_owned()),
+            (Some(_), count @ 2..) => Some(format!("began {count} tests")),
+            _ => None,
+        };
+        let notes = [
+            list("answered an earlier wording of", &self.lessons_with(key, Caveat::Reworded)),
+            list("saw the lab's solution for", &helped),
+            tests,
+            self.time.is_none().then(|| format!("\"{}\" is not a valid time", self.created)),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+
+    fn lessons_with(&self, key: &AnswerKey, caveat: Caveat) -> Vec<&'static str> {
+        let lessons = key.lessons().iter().zip(&self.marks.lessons);
+        let affected = lessons.filter(|(_, marks)| count(*marks, |mark| mark.caveat == Some(caveat)) > 0);
+        affected.map(|(lesson, _)| lesson.slug).collect()
+    }
+}
+
+fn list(what: &str, names: &[&str]) -> Option<String> {
+    (!names.is_empty()).then(|| format!("{what} {}", names.join(", ")))
+}
