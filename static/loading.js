@@ -105,7 +105,7 @@ function followReader() {
   articleTop = article.getBoundingClientRect().top;
   // The browser also scrolls, when the window's size changes or a picture arrives.
   const stop = stopInView(article);
-  const hash = stop === placed.stop ? placed.hash : placed.hash.replace(LESSON, `$1/${stop}`).replace(/\?at=[^&]*$|(?<=\?)at=[^&]*&/, "");
+  const hash = stop === placed.stop ? placed.hash : placed.hash.replace(LESSON, `$1/${stop}`).replace(/\?at=[^&]*$|(\?)at=[^&]*&/, "$1");
   if (hash !== location.hash) history.replaceState(null, "", hash);
 }
 
@@ -149,6 +149,33 @@ async function showProgress(response, size) {
   }
 }
 
+/**
+ * Returns the routes of a page's listed lessons and of all its course's lessons.
+ * @param {Document} page
+ */
+function lessonRoutes(page) {
+  const { sources = {} } = JSON.parse(page.querySelector("script#course")?.textContent ?? "{}");
+  // This page's lists have left the document.
+  const lists = page === document ? homes : [page.body];
+  const listed = lists.flatMap((list) => Array.from(list.querySelectorAll("a"), (link) => link.dataset.live));
+  return [...listed, ...Object.keys(sources).map((slug) => `#/lesson/${slug}/0`)];
+}
+
+/**
+ * Reloads the page if the address names a lesson that only the host's page has. This page may have come from a cache, or have
+ * been open since before the lesson was published.
+ * @param {(string | undefined)[]} ownRoutes
+ * @param {string} address
+ */
+async function openNewLesson(ownRoutes, address) {
+  const [, lesson] = LESSON.exec(new URL(address).hash) ?? [];
+  const route = `${lesson}/0`.toLowerCase();
+  if (!lesson || ownRoutes.includes(route)) return;
+  const html = await fetch(location.pathname + location.search, { cache: "no-cache" }).then((response) => response.text()).catch(() => "");
+  const isPublished = lessonRoutes(new DOMParser().parseFromString(html, "text/html")).includes(route);
+  if (isPublished && location.href === address) location.reload();
+}
+
 async function startModule() {
   const bindings = /** @type {HTMLLinkElement | null} */ (document.querySelector("link[rel=modulepreload]"));
   const module = /** @type {HTMLLinkElement | null} */ (document.querySelector("link[data-size]"));
@@ -157,6 +184,9 @@ async function startModule() {
   const isParsed = document.readyState !== "loading" || new Promise((resolve) => document.addEventListener("readystatechange", resolve));
   const [response, { default: init }] = await Promise.all([fetch(module.href), import(bindings.href), isParsed]);
   if (!response.ok) throw new Error(`${module.href}: status ${response.status}`);
+  const ownRoutes = lessonRoutes(document);
+  addEventListener("hashchange", ({ newURL }) => openNewLesson(ownRoutes, newURL));
+  openNewLesson(ownRoutes, location.href);
   await Promise.all([showProgress(response.clone(), Number(module.dataset.size)), init({ module_or_path: response })]);
 }
 
@@ -169,7 +199,10 @@ function showFailure(error) {
   bar?.querySelector("button")?.removeAttribute("hidden");
 }
 
-if (placeholder.isConnected) {
+/** static/old-browsers.js has then shown the list of articles. */
+const isTooOld = document.documentElement.hasAttribute("data-too-old");
+
+if (placeholder.isConnected && !isTooOld) {
   const theme = stored(() => JSON.parse(localStorage.getItem(scoped("paxoscope.progress.2")) ?? "{}").theme);
   if (theme && !isOn("embed")) document.documentElement.dataset.theme = theme;
   if (showsOnlyTitle) document.querySelector(".banner")?.remove();
@@ -189,4 +222,4 @@ if (placeholder.isConnected) {
   }).observe(document.body, { childList: true });
   showAddress();
 }
-startModule().catch(showFailure);
+if (!isTooOld) startModule().catch(showFailure);

@@ -1,5 +1,7 @@
 // Starts the single-file page. Its other files are stored in script elements, gzipped and in base64.
 
+if (document.documentElement.hasAttribute("data-too-old")) throw new Error("This browser cannot run the page.");
+
 /** @param {string} name */
 function unpack(name) {
   const base64 = document.getElementById(name)?.textContent ?? "";

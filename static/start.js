@@ -7,6 +7,7 @@
 //   ready    the page works without a network
 //   update   so does a newer build, which waits until somebody wants it
 //   later    the same, and nobody wants to be reminded
+// The root also has `data-pictures-missing` while some of a course's pictures are not kept. Only the button downloads them all.
 
 const root = document.documentElement;
 const workers = navigator.serviceWorker;
@@ -42,25 +43,51 @@ const isWanted = () => {
   return isInstalled || (isBack() && !saveData && type !== "cellular");
 };
 
-const buildOf = (worker) =>
+const ask = (worker, question) =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => resolve(data);
-    worker.postMessage("build", [port2]);
+    worker.postMessage(question, [port2]);
   });
+
+// The worker that served this page. If its build is another, it has passed on a newer page from the host.
+const servedBy = workers?.controller;
+let updateCheck;
+let wantsPictures = false;
 
 async function look(registration) {
   const { installing, waiting, active } = registration;
   const newest = waiting ?? active;
   if (!newest) return show(installing ? "filling" : "failed");
-  if ((await buildOf(newest)) !== build) return root.dataset.offline === "later" || show("update");
+  if ((await ask(newest, "build")) !== build) return lookForOwnBuild(registration, newest);
   if (newest === active) active.postMessage(workers.controller ? "tidy" : "claim");
-  show("ready");
+  if (!wantsPictures) show("ready");
+  else if (newest === workers.controller) await savePictures(newest);
+  root.toggleAttribute("data-pictures-missing", (await ask(newest, "missing pictures")).length > 0);
+}
+
+// The newest worker is of another build. That is an update, unless this page's own build has yet to be installed.
+async function lookForOwnBuild(registration, newest) {
+  await (updateCheck ??= registration.update().catch(() => {}));
+  const { installing, waiting, active } = registration;
+  if (newest !== (waiting ?? active)) return look(registration);
+  if (installing) return show("filling");
+  if (newest === servedBy) return show("failed");
+  if (root.dataset.offline !== "later") show("update");
+}
+
+// The worker keeps each picture that passes through it.
+async function savePictures(worker) {
+  show("filling");
+  for (const name of await ask(worker, "missing pictures")) await fetch(name).then((response) => response.blob()).catch(() => {});
+  wantsPictures = false;
+  show((await ask(worker, "missing pictures")).length > 0 ? "failed" : "ready");
 }
 
 let kept;
 function watch(registration) {
   kept = registration;
+  updateCheck = undefined;
   const again = () => look(registration);
   const hear = () => registration.installing?.addEventListener("statechange", again);
   registration.addEventListener("updatefound", hear);
@@ -80,8 +107,12 @@ function update() {
 }
 
 // A frame has a storage of its own in each page that it stands in: nobody would find again there what is kept.
-if (build && workers && window === top) {
-  const deeds = { take, update, later: () => show("later"), dismiss: () => show("offer") };
+if (build && workers && window === top && !root.hasAttribute("data-too-old")) {
+  const takeWithPictures = () => {
+    wantsPictures = true;
+    take();
+  };
+  const deeds = { take: takeWithPictures, update, later: () => show("later"), dismiss: () => show("offer") };
   addEventListener("click", ({ target }) => deeds[target.closest?.("[data-do]")?.dataset.do]?.());
   const known = (await workers.getRegistration())?.scope === folder;
   addEventListener("appinstalled", take);

@@ -32,8 +32,8 @@ impl Palette {
     /// still succeeds.
     pub fn colour(self, name: &str) -> &'static str {
         let value = property(TOKENS, name).or_else(|| property(TOKENS, "ink")).unwrap_or_default();
-        let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
-        match (pair.and_then(|pair| pair.split_once(',')), self.theme) {
+        let pair = value.strip_prefix("var(--if-light,").and_then(|rest| rest.strip_suffix(')'));
+        match (pair.and_then(|pair| pair.split_once(") var(--if-dark,")), self.theme) {
             (Some((light, _)), Theme::Light) => light.trim(),
             (Some((_, dark)), Theme::Dark) => dark.trim(),
             (None, _) => value,

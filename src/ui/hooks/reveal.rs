@@ -5,7 +5,7 @@ use crate::ui::platform::{dom, window};
 use yew::prelude::*;
 
 /// The media query of the stacked layout in `overview.css`.
-const STACKED: &str = "(width < 900px)";
+const STACKED: &str = "(max-width: 899.98px)";
 
 fn is_stacked() -> bool {
     window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches())

@@ -49,13 +49,27 @@ impl Site {
         for (name, bytes) in pictures {
             site.insert(name, bytes);
         }
+        site.state_size_of_pictures()?;
         site.with_offline_cache()
+    }
+
+    /// Lets the page say how much saving the pictures for offline use would download.
+    fn state_size_of_pictures(&mut self) -> Result<()> {
+        let pictures = self.files().filter(|(name, _)| name.starts_with(PICTURE_PREFIX));
+        let megabytes = pictures.map(|(_, bytes)| bytes.len()).sum::<usize>().div_ceil(1_000_000);
+        if megabytes > 0 {
+            let tag = format!("<meta name=\"picture-megabytes\" content=\"{megabytes}\" />\n</head>");
+            let index = self.text(INDEX)?.replacen("</head>", &tag, 1);
+            self.insert(INDEX, index);
+        }
+        Ok(())
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::publish::single_file::{OLD_BROWSERS, PACKED};
     use serde_json::json;
 
     const HOSTILE: &str = r#"</title></script></head><link rel="stylesheet" href="x"> http-equiv & Co"#;
@@ -64,7 +78,7 @@ mod tests {
         let page = include_str!("../../../../index.html").lines().filter(|line| !line.contains("<link"));
         let page = page.collect::<Vec<_>>().join("\n");
         let mut site = Site::from_iter([(INDEX, page.as_bytes()), (MANIFEST, b"{}")]);
-        for name in crate::publish::single_file::PACKED.into_iter().chain(["start.js", crate::LICENSES]) {
+        for name in PACKED.into_iter().chain([OLD_BROWSERS, "start.js", crate::LICENSES]) {
             site.insert(name, "");
         }
         let name = picture_name("png", picture);

@@ -12,6 +12,9 @@ use std::path::Path;
 
 const LOADER: &str = include_str!("../../../../static/single-file.js");
 
+/// The script that tests the browser. It must run where it stands, even if the browser cannot run the loader.
+pub(super) const OLD_BROWSERS: &str = "old-browsers.js";
+
 /// The files that the loader unpacks, besides the module and its bindings.
 pub(super) const PACKED: [&str; 8] = [
     "worker.js",
@@ -51,6 +54,9 @@ impl Site {
                 Some("preload") => packed.push(("module.wasm", file)),
                 _ if line.trim_start().starts_with(COURSE_TAG) => {
                     writeln!(page, "{}", self.inline_pictures(line))?;
+                }
+                _ if attribute(line, "src") == Some(OLD_BROWSERS) => {
+                    writeln!(page, "<script>{}</script>", self.text(OLD_BROWSERS)?)?;
                 }
                 _ if ["<link", "<script", "<meta http-equiv", "name=\"build\""]
                     .iter()

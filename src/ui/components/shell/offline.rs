@@ -5,7 +5,8 @@
 //!
 //! The service worker (`static/offline.js`) gives each build its own cache. It verifies every file's digest, reuses
 //! unchanged files, and serves a build only once it is complete. An open page keeps its build until the user presses
-//! *Update*, and a build is deleted when no page uses it.
+//! *Update*, and a build is deleted when no page uses it. A course's pictures are kept as they are viewed, and all of them
+//! on request.
 //!
 //! Caching starts on a return visit, after five seconds, once the browser is idle. On a metered connection it waits for
 //! the user. Requesting it in the help dialog, or installing the page, starts it at once. Under `cargo xtask serve`,
@@ -13,6 +14,7 @@
 
 use crate::text::say;
 use crate::ui::components::common::words::{leaf, localized};
+use crate::ui::platform::dom;
 use yew::prelude::*;
 
 /// Renders the notices for an available or failed update.
@@ -33,6 +35,15 @@ pub fn update_note() -> Html {
     }
 }
 
+/// The label of the button that saves the page. `paxoscope dist` puts the size of a course's pictures in the document.
+fn save_label() -> String {
+    let tag = dom::find("meta[name=picture-megabytes]");
+    match tag.and_then(|tag| tag.get_attribute("content")) {
+        Some(size) => say("offline-take-pictures", &[("size", size.into())]),
+        None => say("offline-take", &[]),
+    }
+}
+
 /// Renders the version, the link to the licences and the offline status.
 pub fn about() -> Html {
     let version = say("offline-version", &[("version", env!("CARGO_PKG_VERSION").into())]);
@@ -41,9 +52,10 @@ pub fn about() -> Html {
             { version }{ " " }
             <a href="licenses.txt" target="_blank">{ localized("help-licenses") }</a>
             <span data-when="ready update later">{ localized("offline-ready") }</span>
+            <span data-when="pictures-missing">{ localized("offline-pictures-missing") }</span>
             <span data-when="filling">{ localized("offline-filling") }</span>
             <span data-when="failed">{ localized("offline-failed") }</span>
-            <button type="button" class="line small" data-when="offer failed" data-do="take">{ localized("offline-take") }</button>
+            <button type="button" class="line small" data-when="offer failed pictures-missing" data-do="take">{ save_label() }</button>
             <button type="button" class="line small" data-when="update later" data-do="update">{ localized("offline-update-now") }</button>
         </p>
     }

@@ -52,10 +52,12 @@ async fn two_sites_keep_their_own_progress_and_offline_copy() -> Result<()> {
         wait_for_offline_state(&session, "ready").await?;
     }
     session.check_accessibility("the course's home page").await?;
+    session.open(&server.url("/b/#/lesson/week1/0")).await?;
+    session.wait_until(SHOWS_PICTURE).await?;
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
     server.stop().await?;
     session.open(&server.url("/b/")).await?;
-    wait_for_reading(&session, "B", "new").await?;
+    session.wait_until("document.title === 'B'").await?;
     session.goto_route("#/lesson/week1/0").await?;
     session.reload().await?;
     session.wait_until(SHOWS_PICTURE).await

@@ -5,6 +5,8 @@ pub mod loading;
 pub mod mistakes;
 pub mod monkey;
 pub mod offline;
+mod offline_course;
+mod old_browsers;
 pub mod places;
 pub mod reading;
 mod single;
