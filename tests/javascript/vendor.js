@@ -7,7 +7,7 @@ import { argv } from "node:process";
 const OUT = "../../static/codemirror.js";
 
 const { outputFiles, metafile } = await build({
-  entryPoints: ["codemirror.ts"], bundle: true, minify: true, format: "esm", target: "es2022", write: false, metafile: true,
+  entryPoints: ["codemirror.ts"], bundle: true, minify: true, format: "esm", target: ["es2022", "safari16.2"], write: false, metafile: true,
 });
 const packages = new Set(Object.keys(metafile.inputs).flatMap((path) => /^node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
 const notices = new Set();

@@ -56,7 +56,7 @@ pub const STAGES: &[Stage] = &[
         .using(CHROMIUM),
     Tier::Ci.stage("format", "rustfmt", format),
     Tier::Ci.stage("licenses", "the licence notices", |suite| licenses::check(suite.workspace)),
-    Tier::Ci.stage("lint-js", "ESLint and tsc", lint_javascript).using(&[system::NPM]),
+    Tier::Ci.stage("lint-js", "ESLint, tsc and Stylelint", lint_javascript).using(&[system::NPM]),
     Tier::Ci.stage("lint", "clippy, for the host", lint_host),
     Tier::Ci.stage("lint-wasm", "clippy, for the page", |suite| clippy_for_wasm(suite, &["--features=full"])),
     Tier::Ci.stage("lint-default", "clippy, for the default features", |suite| clippy_for_wasm(suite, &[])),
