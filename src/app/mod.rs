@@ -41,10 +41,13 @@ pub(crate) use catalogue::{duel, home::SERVERS};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
-#[doc(hidden)]
-pub use class::ClassAction;
 #[cfg(feature = "ui")]
-pub(crate) use class::{Class, Room, view::Bar};
+pub(crate) use class::{
+    Class, Room,
+    view::{Bar, ClassPanel, Warning as ClassWarning},
+};
+#[doc(hidden)]
+pub use class::{ClassAction, ClassVisit};
 pub use command::{Command, KeyPress, commands, is_enabled, request_for};
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};

@@ -1,4 +1,5 @@
 // The students' page: it asks for a room code, and then shows the lecture's current question.
+// The scripts in this folder must run on old phones, so they keep to ES2018.
 
 import { Phone } from "./phone.js";
 import { TEXTS } from "./texts.js";
@@ -40,8 +41,10 @@ function status({ connection, poll, saved, isDelivered }) {
  */
 function showOptions(phone) {
   const { poll, saved } = phone;
-  const [list, options, isOpen] = [element("options"), poll?.options ?? [], poll?.phase === "open"];
-  while (list.children.length > options.length) list.lastElementChild?.remove();
+  const list = element("options");
+  const options = poll ? poll.options : [];
+  const isOpen = phone.isOpen;
+  while (list.children.length > options.length) list.children[options.length].remove();
   for (const [index, text] of options.entries()) {
     if (!list.children[index]) {
       const button = list.appendChild(document.createElement("button"));
@@ -50,7 +53,7 @@ function showOptions(phone) {
     }
     const button = list.children[index];
     const isOwn = index === (isOpen ? saved.wanted : saved.confirmed);
-    const isRight = typeof poll?.phase === "object" && poll.phase.revealed.right === index;
+    const isRight = phone.revealed.right === index;
     const mark = isRight ? TEXTS.rightMark : isOwn ? TEXTS.ownMark : "";
     [String(index + 1), text, mark].forEach((part, at) => write(button.children[at], part));
     button.setAttribute("aria-pressed", String(isOwn));
@@ -60,11 +63,10 @@ function showOptions(phone) {
 }
 
 /** @param {Phone} phone */
-function showLinks({ poll, saved }) {
-  const link = typeof poll?.phase === "object" ? poll.phase.revealed.link : null;
+function showLinks({ poll, saved, revealed: { link } }) {
   element("step").hidden = !link;
-  element("step").setAttribute("href", `./${link ?? ""}`);
-  const earlier = saved.links.filter((it) => it.link !== link && it.text !== poll?.text);
+  element("step").setAttribute("href", `./${link || ""}`);
+  const earlier = saved.links.filter((it) => it.link !== link && !(poll && it.text === poll.text));
   element("earlier").hidden = earlier.length === 0;
   if (element("links").textContent === earlier.map((it) => it.text).join("")) return;
   const items = earlier.map(({ text, link }) => {
@@ -72,7 +74,8 @@ function showLinks({ poll, saved }) {
     item.append(Object.assign(document.createElement("a"), { href: `./${link}`, target: "_blank", textContent: text }));
     return item;
   });
-  element("links").replaceChildren(...items);
+  element("links").textContent = "";
+  element("links").append(...items);
 }
 
 /** @param {string} code */
@@ -82,7 +85,7 @@ function enterRoom(code) {
   write(element("step"), TEXTS.step);
   write(element("earlier-label"), TEXTS.earlier);
   const phone = new Phone(code, () => {
-    write(element("question"), phone.poll?.text ?? name);
+    write(element("question"), phone.poll ? phone.poll.text : name);
     showOptions(phone);
     write(element("status"), status(phone));
     showLinks(phone);
@@ -105,6 +108,6 @@ function askForCode() {
   field.focus();
 }
 
-const code = parseCode(new URLSearchParams(location.search).get("room") ?? "");
+const code = parseCode(new URLSearchParams(location.search).get("room") || "");
 if (code) enterRoom(code);
 else askForCode();

@@ -5,7 +5,7 @@ import { randomSecret } from "./secret.js";
 /**
  * @typedef {"open" | "closed" | {revealed: {right: number | null, link: string | null}}} Phase
  * @typedef {{id: number, round: number, text: string, options: string[], phase: Phase}} Poll
- * @typedef {"connecting" | "online" | "offline" | "unknownRoom" | "full"} Connection
+ * @typedef {"connecting" | "online" | "offline" | "unknownRoom" | "full" | "roomClosed"} Connection
  * @typedef {object} Saved What survives a reload. The browser's tabs share it, so they have one vote.
  * @property {string} voter
  * @property {number | null} poll The poll that the two choices belong to.
@@ -15,67 +15,87 @@ import { randomSecret } from "./secret.js";
  */
 
 /** The relay holds a request for 20 s. */
-const WAIT_TIMEOUT_MS = 27_000;
-const VOTE_TIMEOUT_MS = 5_000;
+const WAIT_TIMEOUT_MS = 27000;
+const VOTE_TIMEOUT_MS = 5000;
 const LINKS_MAX = 50;
+const NO_REPLY = { status: 0, text: "" };
+
+/** @type {Record<number, Connection>} */
+const REFUSALS = { 404: "unknownRoom", 423: "roomClosed", 507: "full" };
 
 /** Waits for a random time, so that a hall does not retry in step. */
 const backOff = () => new Promise((resolve) => setTimeout(resolve, 500 + 1000 * Math.random()));
 
-export class Phone {
-  /** @type {Poll | null} */
-  poll = null;
-  /** @type {Connection} */
-  connection = "connecting";
-  /** @type {Saved} */
-  saved = { voter: randomSecret(), poll: null, wanted: null, confirmed: null, links: [] };
-  /** Whether the relay is known to hold the wanted option. */
-  isDelivered = false;
-  #isSending = false;
-  #waiting = new AbortController();
-  #code;
-  #onChange;
+/**
+ * Without storage, the vote lasts until the page is reloaded.
+ * @param {(storage: Storage) => void} use
+ */
+function withStorage(use) {
+  try {
+    use(localStorage);
+  } catch (error) {
+    console.warn("The vote cannot be stored.", error);
+  }
+}
 
+/** @param {Response} response */
+async function readReply(response) {
+  // A Wi-Fi login page is not a reply from the relay.
+  const isPage = (response.headers.get("Content-Type") || "").startsWith("text/html");
+  return isPage ? NO_REPLY : { status: response.status, text: await response.text() };
+}
+
+export class Phone {
   /**
    * @param {string} code
    * @param {() => void} onChange
    */
   constructor(code, onChange) {
-    this.#code = code;
-    this.#onChange = onChange;
-    this.#load();
+    this.code = code;
+    this.storageKey = `paxoscope.voter.1@${code}`;
+    this.onChange = onChange;
+    /** @type {Poll | null} */
+    this.poll = null;
+    /** @type {Connection} */
+    this.connection = "connecting";
+    /** @type {Saved} */
+    this.saved = { voter: randomSecret(), poll: null, wanted: null, confirmed: null, links: [] };
+    /** Whether the relay is known to hold the wanted option. */
+    this.isDelivered = false;
+    this.isSending = false;
+    this.waiting = new AbortController();
+    this.load();
     addEventListener("storage", (event) => {
-      if (event.key !== this.#storageKey) return;
-      this.#load();
+      if (event.key !== this.storageKey) return;
+      this.load();
       onChange();
     });
     // A request from before a sleep or a change of network may never finish.
-    addEventListener("online", () => this.#waiting.abort());
-    document.addEventListener("visibilitychange", () => document.hidden || this.#waiting.abort());
+    addEventListener("online", () => this.waiting.abort());
+    document.addEventListener("visibilitychange", () => document.hidden || this.waiting.abort());
   }
 
-  get #storageKey() {
-    return `paxoscope.voter.1@${this.#code}`;
+  get isOpen() {
+    return this.poll !== null && this.poll.phase === "open";
   }
 
-  #load() {
-    try {
-      const stored = JSON.parse(localStorage.getItem(this.#storageKey) ?? "{}");
+  /** The right option and the link to the step, once the lecturer has revealed them. */
+  get revealed() {
+    return this.poll && typeof this.poll.phase === "object" ? this.poll.phase.revealed : { right: null, link: null };
+  }
+
+  load() {
+    withStorage((storage) => {
+      const stored = JSON.parse(storage.getItem(this.storageKey) || "{}");
       if (/^[0-9a-f]{32}$/.test(stored.voter) && Array.isArray(stored.links)) this.saved = stored;
-    } catch {
-      // Without storage, the vote lasts until the page is reloaded.
-    }
+    });
   }
 
   /** @param {Partial<Saved>} change */
-  #update(change) {
+  update(change) {
     Object.assign(this.saved, change);
-    try {
-      localStorage.setItem(this.#storageKey, JSON.stringify(this.saved));
-    } catch {
-      // See #load.
-    }
-    this.#onChange();
+    withStorage((storage) => storage.setItem(this.storageKey, JSON.stringify(this.saved)));
+    this.onChange();
   }
 
   /**
@@ -84,43 +104,42 @@ export class Phone {
    * @param {object} fields
    * @param {number} timeout
    */
-  async #post(action, fields, timeout, controller = new AbortController()) {
+  async post(action, fields, timeout, controller = new AbortController()) {
     const timer = setTimeout(() => controller.abort(), timeout);
-    try {
-      const response = await fetch(`relay/rooms/${this.#code}/${action}`, {
-        method: "POST",
-        headers: { "Content-Type": "application/json" },
-        body: JSON.stringify({ voter: this.saved.voter, ...fields }),
-        signal: controller.signal,
-      });
-      // A Wi-Fi login page is not a reply from the relay.
-      const isPage = response.headers.get("Content-Type")?.startsWith("text/html");
-      return { status: isPage ? 0 : response.status, text: await response.text() };
-    } catch {
-      return { status: 0, text: "" };
-    } finally {
-      clearTimeout(timer);
-    }
+    const request = fetch(`relay/rooms/${this.code}/${action}`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify({ voter: this.saved.voter, ...fields }),
+      signal: controller.signal,
+    });
+    // Safari before 12.1 has the signal, but its `fetch` ignores it.
+    /** @type {Promise<typeof NO_REPLY>} */
+    const aborted = new Promise((resolve) => controller.signal.addEventListener("abort", () => resolve(NO_REPLY)));
+    const reply = await Promise.race([request.then(readReply).catch(() => NO_REPLY), aborted]);
+    clearTimeout(timer);
+    return reply;
   }
 
   /** Follows the room until the page closes. */
   async follow() {
-    this.#update({});
+    this.update({});
     /** @type {number | null} */
     let seen = null;
     for (;;) {
-      this.#waiting = new AbortController();
-      const { status, text } = await this.#post("wait", { seen }, WAIT_TIMEOUT_MS, this.#waiting);
+      this.waiting = new AbortController();
+      const { status, text } = await this.post("wait", { seen }, WAIT_TIMEOUT_MS, this.waiting);
       if (status === 200) {
         const view = JSON.parse(text);
         seen = view.revision;
-        this.#receive(view.poll, view.choice);
+        this.receive(view.poll, view.choice);
       } else if (seen !== null) {
         // Ask again at once, without waiting for a change. The relay may have restarted and lost this phone's vote.
         seen = null;
       } else {
-        this.connection = status === 404 ? "unknownRoom" : status === 507 ? "full" : "offline";
-        this.#onChange();
+        this.connection = REFUSALS[status] || "offline";
+        // An answer that is chosen offline is sent later, but a phone outside the room has nothing to answer.
+        if (this.connection !== "offline") this.poll = null;
+        this.onChange();
         await backOff();
       }
     }
@@ -130,41 +149,43 @@ export class Phone {
    * @param {Poll | null} poll
    * @param {number | null} choice
    */
-  #receive(poll, choice) {
-    this.#load();
+  receive(poll, choice) {
+    this.load();
     this.poll = poll;
     this.connection = "online";
     if (poll && poll.id !== this.saved.poll) Object.assign(this.saved, { poll: poll.id, wanted: choice, confirmed: null });
     this.isDelivered = choice === this.saved.wanted;
-    const link = typeof poll?.phase === "object" && poll.phase.revealed.link;
-    const others = this.saved.links.filter((it) => it.link !== link || it.text !== poll?.text);
-    const links = link ? [...others, { text: poll.text, link }].slice(-LINKS_MAX) : others;
-    this.#update({ confirmed: choice ?? this.saved.confirmed, links });
-    void this.#send();
+    const { link } = this.revealed;
+    if (poll && link) {
+      const others = this.saved.links.filter((earlier) => earlier.link !== link || earlier.text !== poll.text);
+      this.saved.links = [...others, { text: poll.text, link }].slice(-LINKS_MAX);
+    }
+    this.update({ confirmed: choice === null ? this.saved.confirmed : choice });
+    void this.send();
   }
 
   /** @param {number} option */
   choose(option) {
-    if (this.poll?.phase !== "open") return;
+    if (!this.poll || !this.isOpen) return;
     this.isDelivered = false;
-    this.#update({ poll: this.poll.id, wanted: option });
-    void this.#send();
+    this.update({ poll: this.poll.id, wanted: option });
+    void this.send();
   }
 
   /** Sends the wanted option until the relay confirms it. One request runs at a time, so the last choice arrives last. */
-  async #send() {
-    if (this.#isSending) return;
-    this.#isSending = true;
-    while (!this.isDelivered && this.poll?.phase === "open" && this.saved.poll === this.poll.id && this.saved.wanted !== null) {
+  async send() {
+    if (this.isSending) return;
+    this.isSending = true;
+    while (!this.isDelivered && this.poll && this.isOpen && this.saved.poll === this.poll.id && this.saved.wanted !== null) {
       const { poll, wanted: choice } = this.saved;
-      const { status } = await this.#post("vote", { poll, choice }, VOTE_TIMEOUT_MS);
+      const { status } = await this.post("vote", { poll, choice }, VOTE_TIMEOUT_MS);
       if (status !== 200) {
         await backOff();
       } else if (poll === this.saved.poll) {
         this.isDelivered = choice === this.saved.wanted;
-        this.#update({ confirmed: choice });
+        this.update({ confirmed: choice });
       }
     }
-    this.#isSending = false;
+    this.isSending = false;
   }
 }

@@ -22,8 +22,13 @@ const en = {
   earlier: "Earlier questions",
   unknownRoom: "No room has this code at the moment. Check it against the screen.",
   full: "The room is full. Trying again…",
+  roomClosed: "This room is closed to newcomers. Ask your lecturer to admit you.",
   offline: "No connection. Trying again…",
   brokenLink: "This link is incomplete. Copy the whole lecturer’s link from the terminal.",
+  serverKey: "Server key",
+  openRoom: "Open my room",
+  wrongKey: "That is not this server’s key. Ask the person who runs the server.",
+  noServer: "The server does not answer. Reload the page to try again.",
   noStorage: "Live questions need browser storage. Allow it for this site, and open the link again.",
 };
 
@@ -50,12 +55,17 @@ const de = {
   earlier: "Frühere Fragen",
   unknownRoom: "Zurzeit hat kein Raum diesen Code. Vergleiche ihn mit der Leinwand.",
   full: "Der Raum ist voll. Neuer Versuch …",
+  roomClosed: "Der Beitritt zu diesem Raum ist gesperrt. Bitte die Lehrperson, dich einzulassen.",
   offline: "Keine Verbindung. Neuer Versuch …",
   brokenLink: "Dieser Link ist unvollständig. Kopiere den ganzen Link für Lehrende aus dem Terminal.",
+  serverKey: "Schlüssel des Servers",
+  openRoom: "Meinen Raum öffnen",
+  wrongKey: "Das ist nicht der Schlüssel dieses Servers. Frage die Person, die ihn betreibt.",
+  noServer: "Der Server antwortet nicht. Lade die Seite neu, um es noch einmal zu versuchen.",
   noStorage: "Live-Fragen brauchen den Speicher des Browsers. Erlaube ihn für diese Seite und öffne den Link erneut.",
 };
 
 const preferred = navigator.languages.map((tag) => [en, de].find((texts) => texts.language === tag.split("-")[0]));
 
-export const TEXTS = preferred.find(Boolean) ?? en;
+export const TEXTS = preferred.find(Boolean) || en;
 document.documentElement.lang = TEXTS.language;

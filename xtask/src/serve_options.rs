@@ -19,6 +19,7 @@ Options:
       --class             Let students vote from their phones; this opens the server to the network
       --host <IP>         With --class: the IP address to listen on [default: 0.0.0.0]
       --public-url <URL>  With --class: the address of a proxy that forwards to this server
+      --server-key <KEY>  With --class: only lecturers who enter this key can open a room
       --release           Build only the optimized page that `dist` publishes; each rebuild takes minutes
       --quick             Build only the unoptimized page; checks stay slow
   -h, --help              Print help";
@@ -51,6 +52,7 @@ pub struct ServeOptions {
     pub class: bool,
     pub host: Option<String>,
     pub public_url: Option<String>,
+    pub server_key: Option<String>,
     pub builds: Builds,
 }
 
@@ -74,6 +76,7 @@ impl ServeOptions {
                 Long("class") => options.class = true,
                 Long("host") => options.host = Some(parser.value()?.string()?),
                 Long("public-url") => options.public_url = Some(parser.value()?.string()?),
+                Long("server-key") => options.server_key = Some(parser.value()?.string()?),
                 Long("release") if options.builds != Builds::Quick => options.builds = Builds::Optimized,
                 Long("quick") if options.builds != Builds::Optimized => options.builds = Builds::Quick,
                 Long("release" | "quick") => return Err("--release cannot be used with --quick".into()),
@@ -86,6 +89,9 @@ impl ServeOptions {
         }
         if !options.class && options.has_address() {
             return Err("--host and --public-url require --class".into());
+        }
+        if !options.class && options.server_key.is_some() {
+            return Err("--server-key requires --class".into());
         }
         Ok(options)
     }
@@ -113,8 +119,7 @@ mod tests {
 
     #[test]
     fn every_flag_is_read_and_the_last_value_wins() {
-        let line =
-            "--port 1 --port=2 --no-open --poll --class --host ::1 --public-url=http://a/ --quick --quick";
+        let line = "--port 1 --port=2 --no-open --poll --class --host ::1 --public-url=http://a/ --server-key k --quick --quick";
         let expected = ServeOptions {
             port: 2,
             no_open: true,
@@ -122,6 +127,7 @@ mod tests {
             class: true,
             host: Some("::1".into()),
             public_url: Some("http://a/".into()),
+            server_key: Some("k".into()),
             builds: Builds::Quick,
         };
         assert_eq!(parse(line), Ok(expected));
@@ -139,6 +145,7 @@ mod tests {
             ("--quick --release", "cannot be used with"),
             ("--release --quick", "cannot be used with"),
             ("--host ::1", "require --class"),
+            ("--server-key k", "requires --class"),
         ] {
             assert!(parse(line).is_err_and(|error| error.contains(cause)), "{line}");
         }

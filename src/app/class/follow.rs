@@ -10,7 +10,7 @@ use crate::text::say;
 /// A longer link is left out, to keep within the relay's size limit.
 const LINK_BYTES_MAX: usize = 8_000;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Progress {
     Waiting,
     /// The run is on its way to the step that decides the question.
@@ -25,10 +25,21 @@ struct Shown {
     progress: Progress,
 }
 
+/// Where this tab stands in a question. Only a move closes a vote or reveals an answer, so a tab that the lecturer has left
+/// somewhere does not disturb the vote of another.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Place {
+    origin: Origin,
+    progress: Progress,
+    is_on_slide: bool,
+}
+
 impl Class {
     fn find(&self, shown: &Shown) -> Option<usize> {
         let is_same = |asked: &AskedQuestion| {
-            asked.origin == shown.origin && asked.wording.options.len() == shown.wording.options.len()
+            !asked.is_retired
+                && asked.origin == shown.origin
+                && asked.wording.options.len() == shown.wording.options.len()
         };
         match &shown.origin {
             // Every press of Q makes a new question.
@@ -46,10 +57,26 @@ impl Class {
     fn follow(&mut self, shown: Option<Shown>, is_on_slide: bool, link: Option<String>) {
         let known = shown.as_ref().and_then(|shown| self.find(shown));
         let is_waiting = shown.as_ref().is_some_and(|shown| shown.progress == Progress::Waiting);
-        if known != self.latest || !is_waiting {
+        let is_asked = is_waiting && is_on_slide;
+        let place = shown.as_ref().map(|shown| Place {
+            origin: shown.origin.clone(),
+            progress: shown.progress,
+            is_on_slide,
+        });
+        let has_moved = place != self.place;
+        self.place = place;
+        if has_moved {
+            self.lead();
+        } else if !self.is_leader() {
+            self.shown = known.map(|index| (index, is_asked));
+            return;
+        }
+        let was_at_vote = self.shown.is_some_and(|(index, _)| Some(index) == self.latest);
+        let ends_vote = if known == self.latest { !is_waiting } else { was_at_vote };
+        if has_moved && ends_vote {
             self.close_vote();
         }
-        let (is_asked, was_asking) = (is_waiting && is_on_slide, self.asking());
+        let was_asking = self.asking();
         self.shown = None;
         let Some(Shown { origin, wording, progress }) = shown.filter(|_| known.is_some() || is_asked) else {
             return;
@@ -57,7 +84,7 @@ impl Class {
         let index = known.unwrap_or(self.questions.len());
         if let Some(question) = self.questions.get_mut(index) {
             question.wording = wording;
-            question.is_revealed |= progress == Progress::Revealed;
+            question.is_revealed |= has_moved && progress == Progress::Revealed;
         } else {
             self.questions.push(AskedQuestion {
                 origin,
@@ -66,6 +93,7 @@ impl Class {
                 rounds: Vec::new(),
                 is_revealed: false,
                 is_watched: false,
+                is_retired: false,
             });
         }
         self.shown = Some((index, is_asked));
@@ -85,7 +113,8 @@ impl AppState {
     pub(in crate::app) fn follow_class(&mut self) {
         // A vote stays open during a detour.
         let Some(class) = self.class().filter(|_| !self.is_in_what_if()) else { return };
-        let shown = self.shown_question();
+        // A lecturer who looks up the answer in another tab must not reveal it.
+        let shown = self.shown_question().filter(|_| self.presentation().is_on || class.shown.is_some());
         let is_on_slide = shown.is_some() && self.presentation().is_on && self.slide().card.is_some();
         let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
         let link = is_new.then(|| self.public_link()).flatten().filter(|link| link.len() <= LINK_BYTES_MAX);
@@ -104,6 +133,7 @@ impl AppState {
             return false;
         };
         self.change_class(|class| {
+            class.lead();
             if let Some(count) =
                 class.questions[index].current_round_mut().and_then(|round| round.hands.get_mut(option))
             {

@@ -6,6 +6,7 @@
 mod follow;
 mod record;
 mod remote;
+mod tabs;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
@@ -17,13 +18,21 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use wire::{Poll, Tally};
 
+pub use tabs::ClassVisit;
+
 /// An action of a lecture with live questions.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum ClassAction {
-    /// Starts the class, or resumes the one that this tab saved for the key. `now` is the time in milliseconds.
-    Start { key: String, saved: String, now: u64 },
+    /// Starts the class, or resumes the one that this browser has stored.
+    Start(ClassVisit),
+    /// Another tab has stored the class.
+    Stored(Rc<str>),
+    /// Makes this tab the leader, and leaves the phones as they are.
+    Lead,
+    /// Makes this tab the leader, and takes the phones back from another browser that has the same key.
+    TakeOver,
     /// The relay's reply to an update.
     Reply(Rc<str>),
     /// The update failed, with this HTTP status if there was a response.
@@ -32,6 +41,10 @@ pub enum ClassAction {
     AskAgain,
     /// Shows or hides the panel with the room code.
     ToggleCode,
+    /// Closes the room to newcomers, or opens it again.
+    ToggleAdmission,
+    /// Ends the room, and opens an empty one with this key.
+    StartAfresh(String),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -42,7 +55,9 @@ pub(crate) enum Connection {
     Offline,
     /// The relay has no room for this key.
     Refused,
-    /// Another window with the same key has asked a question since.
+    /// The relay opens rooms only for lecturers who have the server key.
+    KeyRequired,
+    /// Another browser with the same key has asked a question since.
     Superseded,
 }
 
@@ -53,16 +68,36 @@ pub(crate) struct Room {
     pub join: String,
 }
 
-/// The state of a class. The fields that are not skipped survive a reload.
+/// The state of a class. The fields that are not skipped are stored, and shared by the browser's tabs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Class {
     key: String,
+    /// The key from before the latest new code, whose room the relay should end.
+    previous_key: Option<String>,
+    pass: Option<String>,
     room: Option<Room>,
+    /// The number of phones that are connected or have voted.
+    #[serde(default)]
+    phones: usize,
+    /// The pseudonyms of all phones that have joined, including those that are asleep.
+    #[serde(default)]
+    members: Vec<u64>,
+    /// The members at the time when the room was closed to newcomers.
+    admitted: Option<Vec<u64>>,
     questions: Vec<AskedQuestion>,
+    /// These counts can be downloaded until the present lecture has its own.
+    #[serde(default)]
+    previous_lecture: Vec<AskedQuestion>,
+    #[serde(default)]
+    leader: tabs::Claim,
+    /// The time in milliseconds.
+    saved_at: Option<u64>,
     /// The index of the question on the phones.
     latest: Option<usize>,
     /// Rises whenever the phones should show something else. The relay follows the highest revision.
     revision: u64,
+    #[serde(skip)]
+    tab: u32,
     /// The next revision exceeds this. It starts at the time, so that no two visits give their rounds the same id.
     #[serde(skip)]
     revision_floor: u64,
@@ -70,9 +105,9 @@ pub(crate) struct Class {
     #[serde(skip)]
     shown: Option<(usize, bool)>,
     #[serde(skip)]
-    connection: Connection,
+    place: Option<follow::Place>,
     #[serde(skip)]
-    phones: usize,
+    connection: Connection,
     /// The lecturer's choice, until the next question.
     #[serde(skip)]
     shows_code: Option<bool>,
@@ -84,21 +119,38 @@ pub(crate) struct Class {
 impl Class {
     /// The update for the relay.
     pub(crate) fn update(&self) -> String {
-        serde_json::json!({"key": self.key, "revision": self.revision, "poll": self.poll()}).to_string()
+        let update = serde_json::json!({
+            "key": self.key,
+            "replaces": self.previous_key,
+            "pass": self.pass,
+            "revision": self.revision,
+            "poll": self.poll(),
+            "admitted": self.admitted,
+        });
+        update.to_string()
     }
 
-    pub(crate) fn saved(&self) -> String {
-        serde_json::json!(self).to_string()
+    pub(crate) fn saved(&self, now: u64) -> String {
+        serde_json::json!(Class { saved_at: Some(now), ..self.clone() }).to_string()
     }
 
     pub(crate) fn csv(&self) -> String {
-        record::counts_csv(&self.questions)
+        record::counts_csv(self.counted_questions())
     }
 }
 
 impl Class {
     fn poll(&self) -> Option<Poll> {
         self.questions.get(self.latest?)?.poll()
+    }
+
+    /// The questions of the latest lecture in which somebody voted.
+    fn counted_questions(&self) -> &[AskedQuestion] {
+        if self.questions.iter().any(AskedQuestion::has_votes) {
+            &self.questions
+        } else {
+            &self.previous_lecture
+        }
     }
 
     fn next_revision(&self) -> u64 {
@@ -129,12 +181,28 @@ impl Class {
         }
     }
 
+    fn empty_room(&mut self) {
+        self.latest = None;
+        self.shown = None;
+        self.phones = 0;
+        self.members.clear();
+        self.admitted = None;
+    }
+
+    fn start_afresh(&mut self, key: String) {
+        self.lead();
+        self.close_vote();
+        self.questions.iter_mut().for_each(|question| question.is_retired = true);
+        self.empty_room();
+        self.previous_key = Some(std::mem::replace(&mut self.key, key));
+        self.room = None;
+        self.connection = Connection::Connecting;
+    }
+
     fn receive(&mut self, tally: Tally) {
-        self.connection = if tally.revision > self.revision && self.asking().is_some() {
-            Connection::Superseded
-        } else {
-            Connection::Online
-        };
+        self.connection =
+            if tally.revision > self.revision { Connection::Superseded } else { Connection::Online };
+        self.members = tally.members;
         self.room = Some(Room { code: tally.code, join: tally.join });
         (self.phones, self.revision_floor) = (tally.phones, self.revision_floor.max(tally.revision));
         let rounds = self.questions.iter_mut().flat_map(|question| &mut question.rounds);
@@ -147,12 +215,13 @@ impl AppState {
         self.extension().class.as_ref()
     }
 
-    /// Changes the class, if there is one, and raises its revision if the phones are affected.
+    /// Changes the class, if there is one. If the phones are affected, its revision rises and this tab takes the lead.
     fn change_class(&mut self, change: impl FnOnce(&mut Class)) {
         let Some(before) = self.class() else { return };
         let mut class = Class::clone(before);
         change(&mut class);
-        if class.poll() != before.poll() {
+        if class.poll() != before.poll() || class.admitted != before.admitted {
+            class.lead();
             class.revision = class.next_revision();
         }
         if class != **before {
@@ -162,21 +231,27 @@ impl AppState {
 
     pub(super) fn act_in_class(&mut self, action: ClassAction) {
         match action {
-            ClassAction::Start { key, saved, now } => {
-                let resumed = serde_json::from_str(&saved).unwrap_or_default();
-                // The counts stay when a restarted relay prints a new link, although the room changes.
-                let Class { key: old_key, room, .. } = &resumed;
-                let room = room.clone().filter(|_| *old_key == key);
-                self.extension_mut().class =
-                    Some(Rc::new(Class { key, room, revision_floor: now, ..resumed }));
+            ClassAction::Start(visit) => self.extension_mut().class = Class::resume(visit).map(Rc::new),
+            ClassAction::Stored(saved) => {
+                if let Some(class) = self.class().and_then(|class| class.copy_of(&saved)) {
+                    self.extension_mut().class = Some(Rc::new(class));
+                }
             }
+            ClassAction::Lead => self.change_class(Class::lead),
+            ClassAction::TakeOver => self.change_class(|class| {
+                class.lead();
+                class.revision = class.next_revision();
+            }),
             ClassAction::Reply(text) => self.change_class(|class| match serde_json::from_str(&text) {
                 Ok(tally) => class.receive(tally),
                 Err(_) => class.connection = Connection::Offline,
             }),
             ClassAction::Failure(status) => self.change_class(|class| {
-                class.connection =
-                    if matches!(status, Some(403 | 507)) { Connection::Refused } else { Connection::Offline };
+                class.connection = match status {
+                    Some(401) => Connection::KeyRequired,
+                    Some(403 | 507) => Connection::Refused,
+                    _ => Connection::Offline,
+                };
             }),
             ClassAction::AskAgain => self.change_class(|class| {
                 if let Some(index) = class.asking() {
@@ -187,6 +262,10 @@ impl AppState {
                 let is_shown = self.shows_class_panel();
                 self.change_class(|class| class.shows_code = Some(!is_shown));
             }
+            ClassAction::ToggleAdmission => self.change_class(|class| {
+                class.admitted = class.admitted.is_none().then(|| class.members.clone());
+            }),
+            ClassAction::StartAfresh(key) => self.change_class(|class| class.start_afresh(key)),
         }
     }
 }

@@ -90,9 +90,16 @@ pub(super) struct AskedQuestion {
     pub is_revealed: bool,
     /// Whether the most popular wrong answer has been played.
     pub is_watched: bool,
+    /// Whether it was asked under an earlier room code. Its counts are kept, but it is asked afresh.
+    #[serde(default)]
+    pub is_retired: bool,
 }
 
 impl AskedQuestion {
+    pub(crate) fn has_votes(&self) -> bool {
+        self.rounds.iter().any(|round| round.total() > 0)
+    }
+
     pub(crate) fn open_round(&self) -> Option<&Round> {
         self.rounds.last().filter(|round| round.is_open)
     }

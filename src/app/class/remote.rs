@@ -54,6 +54,10 @@ impl AppState {
     pub(in crate::app) fn lead_class(&mut self, request: &Request) -> bool {
         let is_presenting =
             self.presentation().is_on && !self.presentation().is_blank && !self.is_in_what_if();
+        // The speaker window sends steps to a tab that does not have the focus.
+        if is_presenting && matches!(request, Request::Playback(Playback::Step) | Request::Jump(Jump::Back)) {
+            self.change_class(Class::lead);
+        }
         let Some(class) = self.class().filter(|_| is_presenting) else { return false };
         let question = class.asking().map(|index| &class.questions[index]);
         match (request, question) {

@@ -2,7 +2,7 @@
 
 #![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows a class"))]
 
-use super::record::Round;
+use super::record::{AskedQuestion, Round};
 use super::remote::NextMove;
 use super::{Class, Connection, Room};
 use crate::app::AppState;
@@ -17,12 +17,44 @@ pub(crate) struct ClassPanel {
     pub heading: Option<String>,
     /// How many have joined or answered.
     pub count: String,
-    /// Why the phones are cut off.
-    pub warning: Option<String>,
+    pub warning: Option<Warning>,
+    /// Whether the room is closed to newcomers.
+    pub is_closed: bool,
     /// The label of the next step.
     pub next: Option<String>,
     pub can_ask_again: bool,
     pub has_counts: bool,
+}
+
+/// Why the phones do not follow this tab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Warning {
+    Offline,
+    Refused,
+    KeyRequired,
+    OtherTab,
+    OtherBrowser,
+    /// The phones still vote on a question from another tab.
+    OtherQuestion,
+}
+
+impl Warning {
+    pub(crate) fn text(self) -> String {
+        let key = match self {
+            Warning::Offline => "class-offline",
+            Warning::Refused => "class-refused",
+            Warning::KeyRequired => "class-key-required",
+            Warning::OtherTab => "class-other-tab",
+            Warning::OtherBrowser => "class-superseded",
+            Warning::OtherQuestion => "class-other-question",
+        };
+        say(key, &[])
+    }
+
+    /// Whether the room cannot be reached, so that its code is of no use.
+    pub(crate) fn is_outage(self) -> bool {
+        matches!(self, Warning::Offline | Warning::Refused | Warning::KeyRequired)
+    }
 }
 
 /// An option's share of the latest result, and of the first one if the question was asked again.
@@ -33,6 +65,27 @@ pub(crate) struct Bar {
 }
 
 impl Class {
+    fn warning(&self) -> Option<Warning> {
+        let is_voting = self.latest.and_then(|index| self.questions.get(index)?.open_round()).is_some();
+        let asks_another = self.asking().is_some_and(|index| Some(index) != self.latest);
+        match self.connection {
+            _ if !self.is_leader() => Some(Warning::OtherTab),
+            Connection::Connecting | Connection::Online => {
+                (is_voting && asks_another).then_some(Warning::OtherQuestion)
+            }
+            Connection::Offline => Some(Warning::Offline),
+            Connection::Refused => Some(Warning::Refused),
+            Connection::KeyRequired => Some(Warning::KeyRequired),
+            Connection::Superseded => Some(Warning::OtherBrowser),
+        }
+    }
+
+    /// Says how many have joined. In a closed room, no vote can have more ballots than this.
+    pub(crate) fn joined(&self) -> String {
+        let count = self.admitted.as_ref().map_or(self.members.len().max(self.phones), Vec::len);
+        say("class-joined", &[("count", saturating_u32(count).into())])
+    }
+
     pub(crate) fn panel(&self) -> ClassPanel {
         let question = self.asking().map(|index| &self.questions[index]);
         let open = question.and_then(|question| question.open_round());
@@ -47,7 +100,7 @@ impl Class {
                 "class-answered",
                 &[number("count", question.results().next_back().map_or(0, Round::total))],
             ),
-            (None, None) => say("class-joined", &[number("count", self.phones)]),
+            (None, None) => self.joined(),
         };
         let heading = match (open, results) {
             (Some(_), 0) => "class-open",
@@ -59,23 +112,15 @@ impl Class {
             room: self.room.clone(),
             heading: question.map(|_| say(heading, &[])),
             count,
-            warning: match self.connection {
-                Connection::Connecting | Connection::Online => None,
-                Connection::Offline => Some(say("class-offline", &[])),
-                Connection::Refused => Some(say("class-refused", &[])),
-                Connection::Superseded => Some(say("class-superseded", &[])),
-            },
+            warning: self.warning(),
+            is_closed: self.admitted.is_some(),
             next: next.map(|next| match next {
                 NextMove::CloseVote => say("class-close", &[]),
                 NextMove::AskAgain => say("class-ask-again", &[]),
                 NextMove::Reveal => say("class-reveal", &[]),
             }),
             can_ask_again: open.is_none() && next == Some(NextMove::Reveal),
-            has_counts: self
-                .questions
-                .iter()
-                .flat_map(|question| &question.rounds)
-                .any(|round| round.total() > 0),
+            has_counts: self.counted_questions().iter().any(AskedQuestion::has_votes),
         }
     }
 

@@ -28,6 +28,8 @@ pub(super) struct Tally {
     pub join: String,
     pub revision: u64,
     pub phones: usize,
+    #[serde(default)]
+    pub members: Vec<u64>,
     pub poll: Option<u64>,
     pub ballots: BTreeMap<u64, usize>,
 }

@@ -37,6 +37,12 @@ pub fn get(key: &str) -> String {
     storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default()
 }
 
+/// Overwrites the value of a key. Returns `false` if storage is full or disabled; the outdated value is then removed.
+pub fn replace(key: &str, value: &str) -> bool {
+    let Some(storage) = storage() else { return false };
+    storage.set_item(key, value).inspect_err(|_| _ = storage.remove_item(key)).is_ok()
+}
+
 /// A stored value.
 pub struct Slot {
     key: &'static str,

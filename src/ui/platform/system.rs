@@ -1,4 +1,5 @@
-//! Full screen, the clipboard, the native share dialog and persistent storage. These APIs may be absent or may refuse.
+//! Full screen, the clipboard, the native share dialog, persistent storage and random numbers. Most of these APIs may be
+//! absent or may refuse.
 
 use super::window;
 use js_sys::{Function, Promise, Reflect};
@@ -62,6 +63,24 @@ pub fn persist_storage() {
     if let Some(Ok(promise)) = method(&storage, "persist").map(|_| storage.persist()) {
         when_settled(promise, |_| ());
     }
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = crypto, js_name = getRandomValues)]
+    fn fill_randomly(bytes: &mut [u8]);
+}
+
+/// Returns bytes that cannot be guessed.
+pub fn random_bytes<const COUNT: usize>() -> [u8; COUNT] {
+    let mut bytes = [0; COUNT];
+    fill_randomly(&mut bytes);
+    bytes
+}
+
+/// Returns 128 random bits in hexadecimal.
+pub fn random_key() -> String {
+    format!("{:032x}", u128::from_le_bytes(random_bytes()))
 }
 
 /// Looks up a method of a browser object. Some APIs exist only in secure contexts, or not at all.

@@ -35,5 +35,6 @@ fn server_options(options: &ServeOptions) -> Result<serve::Options> {
     server.class = options.class;
     server.host = host.context("--host")?;
     server.public_url = public_url.map_err(anyhow::Error::msg).context("--public-url")?;
+    server.server_key.clone_from(&options.server_key);
     Ok(server)
 }

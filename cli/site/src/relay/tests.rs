@@ -1,6 +1,6 @@
 //! The relay, through its HTTP interface.
 
-use super::room::{LECTURER_ABSENCE, PHONES_MAX};
+use super::room::{GRACE_PERIOD, LECTURER_ABSENCE, PHONES_MAX};
 use super::*;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
@@ -32,7 +32,29 @@ struct Client(Router);
 
 impl Client {
     fn new() -> Self {
-        Client(routes(secret(OWNER).try_into().expect("a key"), "https://example.org/join"))
+        Client::with_access(OWNER, None)
+    }
+
+    fn with_access(owner: usize, server_key: Option<&str>) -> Self {
+        let access = Access::new(secret(owner).try_into().expect("a key"), server_key);
+        Client(routes(access, "https://example.org/join"))
+    }
+
+    async fn sign_in(&self, key: &str) -> (StatusCode, Value) {
+        self.post("/relay/pass", json!({"key": key})).await
+    }
+
+    /// Sends the first update of a room, with one more field.
+    async fn open_with(&self, lecturer: usize, field: &str, value: impl Into<Value>) -> StatusCode {
+        self.post("/relay/lecture", json!({"key": secret(lecturer), "revision": 0, field: value.into()}))
+            .await
+            .0
+    }
+
+    /// Opens poll 1 to these members only.
+    async fn admit(&self, lecturer: usize, revision: u64, members: &Value) -> StatusCode {
+        let update = json!({"key": secret(lecturer), "revision": revision, "poll": poll(1, "open"), "admitted": members});
+        self.post("/relay/lecture", update).await.0
     }
 
     async fn post(&self, path: &str, body: Value) -> (StatusCode, Value) {
@@ -117,7 +139,7 @@ async fn other_keys_and_late_updates_leave_a_room_alone() {
 #[test]
 fn key_with_the_same_code_is_refused() {
     let key = |number| Secret::try_from(secret(number)).expect("a key");
-    let update = Update { key: key(2), revision: 1, poll: None };
+    let update = Update { key: key(2), revision: 1, poll: None, admitted: None, pass: None, replaces: None };
     assert_eq!(Room::new(key(1)).update(update, "".into()).err(), Some(Refusal::CodeTaken));
 }
 
@@ -161,6 +183,87 @@ async fn full_room_keeps_its_voters_and_frees_the_places_of_absent_phones() {
     assert_eq!((tally["phones"].clone(), choices(&tally)), (json!(1), vec![0]));
 }
 
+#[tokio::test(start_paused = true)]
+async fn full_relay_reclaims_rooms_without_members() {
+    let relay = Client::new();
+    for _ in 0..3 {
+        for lecturer in 0..ROOMS_MAX {
+            relay.update(lecturer, 0, Value::Null).await;
+        }
+        relay.wait(0, 1, None).await;
+        tokio::time::advance(GRACE_PERIOD / 2).await;
+    }
+    assert_eq!(relay.update(ROOMS_MAX, 0, Value::Null).await.0, StatusCode::OK);
+    assert_eq!(relay.wait(0, 1, None).await.0, StatusCode::OK);
+    assert_eq!(relay.wait(1, 1, None).await.0, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test(start_paused = true)]
+async fn server_key_is_needed_to_open_a_room_but_not_to_vote() {
+    let relay = Client::with_access(OWNER, Some("open sesame"));
+    assert_eq!(relay.update(1, 0, Value::Null).await.0, StatusCode::UNAUTHORIZED);
+    assert_eq!(relay.open_with(1, "pass", secret(5)).await, StatusCode::UNAUTHORIZED);
+    for wrong in ["", "open", &secret(5)] {
+        assert_eq!(relay.sign_in(wrong).await.0, StatusCode::UNAUTHORIZED);
+    }
+    let (_, pass) = relay.sign_in("open sesame\n").await;
+    assert_eq!(relay.open_with(1, "pass", pass).await, StatusCode::OK);
+    relay.update(1, 1, poll(1, "open")).await;
+    assert_eq!(relay.vote(1, 1, 1, 0).await, StatusCode::OK);
+    assert_eq!(Client::new().sign_in("").await, (StatusCode::OK, Value::Null));
+}
+
+#[tokio::test(start_paused = true)]
+async fn pass_from_the_printed_link_outlasts_a_restart_but_not_a_new_server_key() {
+    let (_, pass) = Client::with_access(OWNER, Some("old")).sign_in(&secret(OWNER)).await;
+    let restarted = Client::with_access(OWNER + 1, Some("old"));
+    assert_eq!(restarted.sign_in(pass.as_str().expect("a pass")).await.1, pass);
+    assert_eq!(restarted.open_with(1, "pass", pass.clone()).await, StatusCode::OK);
+    let changed = Client::with_access(OWNER + 1, Some("new"));
+    assert_eq!(changed.open_with(1, "pass", pass).await, StatusCode::UNAUTHORIZED);
+}
+
+#[tokio::test(start_paused = true)]
+async fn closed_room_admits_only_its_members_even_after_a_sleep_and_a_restart() {
+    let relay = Client::new();
+    relay.update(1, 1, Value::Null).await;
+    relay.wait(1, 1, None).await;
+    tokio::time::advance(Duration::from_mins(5)).await;
+    let members = relay.update(1, 1, Value::Null).await.1["members"].take();
+    for relay in [relay, Client::new()] {
+        relay.admit(1, 2, &members).await;
+        assert_eq!(relay.wait(1, 2, None).await.0, StatusCode::LOCKED);
+        assert_eq!(relay.vote(1, 2, 1, 0).await, StatusCode::LOCKED);
+        assert_eq!(relay.vote(1, 1, 1, 1).await, StatusCode::OK);
+        let tally = relay.update(1, 3, poll(1, "open")).await.1;
+        assert_eq!(choices(&tally), [1]);
+        assert!(tally["ballots"].get(members[0].to_string()).is_none(), "a ballot names its member");
+        assert_eq!(relay.vote(1, 2, 1, 0).await, StatusCode::OK);
+    }
+}
+
+#[tokio::test]
+async fn largest_poll_and_member_list_fit_one_update() {
+    let mut poll = poll(1, "open");
+    poll["text"] = "x".repeat(POLL_BYTES_MAX - 100).into();
+    let admitted: Vec<u64> = (1..).map(|index| (1 << 48) - index).take(PHONES_MAX).collect();
+    let update = json!({"key": secret(1), "pass": secret(2), "replaces": secret(3), "revision": u64::MAX, "poll": poll, "admitted": admitted});
+    assert_eq!(Client::new().post("/relay/lecture", update).await.0, StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_code_ends_the_old_room_and_takes_its_place_on_a_full_relay() {
+    let relay = Client::new();
+    for lecturer in 0..ROOMS_MAX {
+        relay.update(lecturer, 0, Value::Null).await;
+    }
+    assert_eq!(relay.open_with(ROOMS_MAX, "replaces", secret(999)).await, StatusCode::INSUFFICIENT_STORAGE);
+    assert_eq!(relay.open_with(ROOMS_MAX, "replaces", secret(0)).await, StatusCode::OK);
+    assert_eq!(relay.wait(0, 1, None).await.0, StatusCode::NOT_FOUND);
+    assert_eq!(relay.wait(ROOMS_MAX, 1, None).await.0, StatusCode::OK);
+    assert_eq!(relay.open_with(ROOMS_MAX + 1, "pass", secret(OWNER)).await, StatusCode::OK);
+}
+
 #[tokio::test]
 async fn hasty_phone_is_slowed_and_its_neighbour_is_not() {
     let relay = Client::new();
@@ -182,7 +285,7 @@ async fn invalid_updates_are_refused() {
         poll
     };
     for (poll, status) in [
-        (with("text", "x".repeat(UPDATE_BYTES_MAX).into()), StatusCode::PAYLOAD_TOO_LARGE),
+        (with("text", "x".repeat(POLL_BYTES_MAX).into()), StatusCode::PAYLOAD_TOO_LARGE),
         (with("options", json!([])), StatusCode::UNPROCESSABLE_ENTITY),
         (
             with("phase", json!({"revealed": {"link": "https://example.org/"}})),
@@ -193,6 +296,17 @@ async fn invalid_updates_are_refused() {
     }
     let short_key = json!({"key": "1234", "revision": 1});
     assert_eq!(relay.post("/relay/lecture", short_key).await.0, StatusCode::UNPROCESSABLE_ENTITY);
+}
+
+#[test]
+fn students_page_uses_the_colours_of_the_main_page() {
+    let tokens = include_str!("../../../../static/styles/tokens.css");
+    let styles = include_str!("../../../../static/class/join.css");
+    let colours: Vec<&str> = styles.split(": #").skip(1).map(|rest| &rest[..6]).collect();
+    assert!(!colours.is_empty());
+    for colour in colours {
+        assert!(tokens.contains(colour), "#{colour} is not in tokens.css");
+    }
 }
 
 #[test]

@@ -1,31 +1,50 @@
 //! Sets up `serve --class`: the relay, and the addresses for the lecturer and the students.
 
 use super::Class;
-use super::options::PublicUrl;
-use crate::relay::{self, Secret};
-use anyhow::{Context, Result};
+use super::network::{self, Interface};
+use super::options::{Options, PublicUrl};
+use crate::relay::{self, Access, Secret};
+use anyhow::{Context, Result, ensure};
 use axum::Router;
 use axum::extract::Request;
 use axum::http::StatusCode;
 use axum::middleware::{self, Next};
 use hyper_util::service::TowerToHyperService;
+use std::env::{self, VarError};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::time::Duration;
 use tokio::time::timeout;
 
 /// The time for a request's body and the reply's head. It exceeds the relay's hold.
 const REQUEST: Duration = Duration::from_secs(30);
+/// Supplies `--server-key` without showing it in the list of processes.
+const KEY_VARIABLE: &str = "PAXOSCOPE_SERVER_KEY";
+const KEY_BYTES_MAX: usize = 256;
 
 /// Starts a class on a server that listens at `bound`.
-pub(super) fn start(bound: SocketAddr, public: Option<&PublicUrl>) -> Result<Class> {
-    let addresses = Addresses::new(bound, public, || local_ip_address::local_ip().ok());
-    let key = Secret::random().context("cannot make the lecturer's key")?;
+pub(super) fn start(bound: SocketAddr, options: &Options) -> Result<Class> {
+    let addresses = Addresses::new(bound, options.public_url.as_ref(), network::interfaces);
+    let owner = Secret::random().context("cannot make the lecturer's key")?;
+    let server_key = server_key(options.server_key.clone(), env::var(KEY_VARIABLE))?;
+    let access = Access::new(owner, server_key.as_deref());
     Ok(Class {
-        lecturer_link: addresses.lecturer(&key),
-        instructions: addresses.instructions(&key),
+        lecturer_link: addresses.lecturer(access.owner()),
+        instructions: addresses.instructions(&access),
         local: addresses.local.clone(),
-        new_relay: Box::new(move || relay::routes(key.clone(), &addresses.join())),
+        new_relay: Box::new(move || relay::routes(access.clone(), &addresses.join())),
     })
+}
+
+/// Returns the key from the flag, or else from the environment. An unusable key is an error, and never an open server.
+fn server_key(flag: Option<String>, variable: Result<String, VarError>) -> Result<Option<String>> {
+    let source = if flag.is_some() { "--server-key" } else { KEY_VARIABLE };
+    let key = match flag.map_or(variable, Ok) {
+        Err(VarError::NotPresent) => return Ok(None),
+        key => key.ok().with_context(|| format!("{source} is not valid Unicode"))?,
+    };
+    ensure!(!key.trim().is_empty(), "{source} is empty");
+    ensure!(key.len() <= KEY_BYTES_MAX, "{source} is longer than {KEY_BYTES_MAX} bytes");
+    Ok(Some(key))
 }
 
 /// Limits the time of each request to these routes.
@@ -40,15 +59,17 @@ pub struct Addresses {
     pub local: String,
     lecturers: String,
     students: String,
+    /// The students' addresses on this computer's other networks, each with the interface's name.
+    alternatives: Vec<String>,
     is_reachable: bool,
 }
 
 impl Addresses {
-    /// `network` finds this computer's address on its default network.
+    /// `network` lists this computer's interfaces, the most likely one first.
     pub fn new(
         bound: SocketAddr,
         public: Option<&PublicUrl>,
-        network: impl FnOnce() -> Option<IpAddr>,
+        network: impl FnOnce() -> Vec<Interface>,
     ) -> Self {
         let url = |ip| format!("http://{}/", SocketAddr::new(ip, bound.port()));
         let local = match bound.ip() {
@@ -61,14 +82,19 @@ impl Addresses {
                 local: url(local),
                 lecturers: public.to_string(),
                 students: public.to_string(),
+                alternatives: Vec::new(),
                 is_reachable: true,
             };
         }
-        let shared = bound.ip().is_unspecified().then(network).flatten().unwrap_or(local);
+        let mut interfaces = bound.ip().is_unspecified().then(network).unwrap_or_default().into_iter();
+        let shared = interfaces.next().map_or(local, |interface| interface.address);
         Addresses {
             local: url(local),
             lecturers: url(local),
             students: url(shared),
+            alternatives: interfaces
+                .map(|other| format!("{}join ({})", url(other.address), other.name))
+                .collect(),
             is_reachable: !shared.is_loopback(),
         }
     }
@@ -82,18 +108,25 @@ impl Addresses {
         format!("{}join", self.students)
     }
 
-    pub fn instructions(&self, key: &Secret) -> String {
-        let warning = if self.is_reachable {
-            ""
-        } else {
+    pub fn instructions(&self, access: &Access) -> String {
+        let advice = if !self.is_reachable {
             "Phones cannot reach that address. Connect to a network, or use --host or --public-url.\n"
+                .to_owned()
+        } else if self.alternatives.is_empty() {
+            String::new()
+        } else {
+            format!(
+                "If the phones are on another network, choose its address with --host:\n  {}\n",
+                self.alternatives.join("\n  ")
+            )
         };
+        let lecturers = if access.needs_key() { "Lecturers with the server key" } else { "Other lecturers" };
         format!(
-            "Other lecturers get a room of their own at {}lecture\nStudents join at {}\n{warning}\
+            "{lecturers} get a room of their own at {}lecture\nStudents join at {}\n{advice}\
              Your link, which must stay off the projector: {}\n",
             self.students,
             self.join(),
-            self.lecturer(key)
+            self.lecturer(access.owner())
         )
     }
 }
@@ -104,7 +137,31 @@ mod tests {
 
     fn addresses(bound: &str, public: Option<&str>, network: Option<&str>) -> Addresses {
         let public = public.map(|url| url.parse().expect("a URL"));
-        Addresses::new(bound.parse().expect("an address"), public.as_ref(), || network?.parse().ok())
+        let interface =
+            |address: &str| Interface { name: "en0".into(), address: address.parse().expect("an address") };
+        let interfaces = || network.unwrap_or_default().split_whitespace().map(interface).collect();
+        Addresses::new(bound.parse().expect("an address"), public.as_ref(), interfaces)
+    }
+
+    #[test]
+    fn other_networks_are_offered() {
+        let access = Access::new(Secret::digest("owner"), None);
+        let text = addresses("0.0.0.0:80", None, Some("192.0.2.7 10.0.0.2")).instructions(&access);
+        assert!(text.contains("Students join at http://192.0.2.7:80/join\n"), "{text}");
+        assert!(text.contains("--host:\n  http://10.0.0.2:80/join (en0)\n"), "{text}");
+    }
+
+    #[test]
+    fn flag_overrides_the_variable_and_an_empty_key_is_refused() {
+        let key = |flag: Option<&str>, variable: Option<&str>| {
+            let variable = variable.map(String::from).ok_or(VarError::NotPresent);
+            server_key(flag.map(String::from), variable).map_err(|error| error.to_string())
+        };
+        assert_eq!(key(None, None), Ok(None));
+        assert_eq!(key(None, Some("b")), Ok(Some("b".into())));
+        assert_eq!(key(Some("a"), Some("b")), Ok(Some("a".into())));
+        assert_eq!(key(None, Some(" ")), Err("PAXOSCOPE_SERVER_KEY is empty".into()));
+        assert_eq!(key(Some(""), Some("b")), Err("--server-key is empty".into()));
     }
 
     #[test]

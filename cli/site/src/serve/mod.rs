@@ -4,9 +4,11 @@
 mod class;
 mod connections;
 mod files;
+#[cfg(feature = "serve")]
+mod network;
 mod options;
 
-use super::Site;
+use super::{INDEX, Site};
 use crate::watch::{Method, watch};
 use anyhow::Result;
 use files::Files;
@@ -41,6 +43,13 @@ struct Class {
     new_relay: Box<dyn Fn() -> axum::Router + Send + Sync>,
 }
 
+/// Tells the page that its server has a relay, so that a lecturer's new tab joins their class.
+fn with_relay_marker(mut site: Site) -> Result<Site> {
+    let index = site.text(INDEX)?.replacen("</head>", "<meta name=\"paxoscope-relay\" />\n</head>", 1);
+    site.insert(INDEX, index);
+    Ok(site)
+}
+
 impl Server {
     /// Reserves the port, so that a conflict is reported before a long build.
     pub fn bind(options: &Options) -> Result<Self> {
@@ -48,7 +57,7 @@ impl Server {
         let listener = connections::listen(options.host.unwrap_or(default_host.into()), options.port)?;
         let class = if options.class {
             cfg_select! {
-                feature = "serve" => Some(class::start(listener.local_addr()?, options.public_url.as_ref())?),
+                feature = "serve" => Some(class::start(listener.local_addr()?, options)?),
                 _ => anyhow::bail!("this build has no relay for --class"),
             }
         } else {
@@ -60,7 +69,8 @@ impl Server {
 
     /// Sets the page to serve.
     pub fn show(&self, site: Site) -> Result<()> {
-        let files = Files::new(site.without_offline_cache()?);
+        let site = site.without_offline_cache()?;
+        let files = Files::new(if self.class.is_some() { with_relay_marker(site)? } else { site });
         #[cfg(feature = "serve")]
         let files = if self.class.is_some() { files.compressed() } else { files };
         *self.files.lock().expect("no holder panics") = files;

@@ -28,6 +28,9 @@ pub struct Options {
     /// With --class: the address of a proxy that forwards to this server
     #[cfg_attr(feature = "serve", arg(long, value_name = "URL", requires = "class"))]
     pub public_url: Option<PublicUrl>,
+    /// With --class: only lecturers who enter this key can open a room
+    #[cfg_attr(feature = "serve", arg(long, value_name = "KEY", requires = "class"))]
+    pub server_key: Option<String>,
 }
 
 /// The value of `--public-url`. It ends with a slash.

@@ -17,8 +17,10 @@ struct Arguments {
     options: Options,
 }
 
-fn relay() -> Result<Server> {
-    let options = Arguments::parse_from(["serve", "--class", "--host=127.0.0.1", "--port=0"]).options;
+fn relay(flags: &[&str]) -> Result<Server> {
+    let options =
+        Arguments::parse_from([&["serve", "--class", "--host=127.0.0.1", "--port=0"], flags].concat())
+            .options;
     let mut course = Syllabus::default();
     "Tea time".clone_into(&mut course.title);
     course.order = vec!["tea".to_owned()];
@@ -49,7 +51,7 @@ async fn choose(phone: &Session, option: usize) -> Result<()> {
 
 #[tokio::test]
 async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result<()> {
-    let (server, screen, phone) = (relay()?, Session::start().await?, Session::start().await?);
+    let (server, screen, phone) = (relay(&[])?, Session::start().await?, Session::start().await?);
     let link = server.lecturer_link().context("a link")?;
     let (site, key) = link.split_once("lecture#").context("a key")?;
     screen.resize(Viewport { width: 1280, height: 720 }).await?;
@@ -96,6 +98,78 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
         screen.press("PageDown").await?;
         shows(&phone, "#status", "Your answer is right").await?;
         phone.wait_until("document.querySelector('#step').href.endsWith('/#/lesson/tea/0')").await
+    })
+    .await
+}
+
+/// Joins the room whose code the screen shows, and returns that code.
+async fn join(phone: &Session, screen: &Session, site: &str) -> Result<String> {
+    let code = screen.wait_for(".class-code").await?.text().await?;
+    phone.open(&format!("{site}join?room={}", code.replace(' ', ""))).await?;
+    Ok(code)
+}
+
+#[tokio::test]
+async fn room_follows_the_lecturer_to_a_second_tab_in_chromium() -> Result<()> {
+    let (server, screen, phone) = (relay(&[])?, Session::start().await?, Session::start().await?);
+    let link = server.lecturer_link().context("a link")?;
+    let (site, _) = link.split_once("lecture#").context("a key")?;
+    while_serving(&server, async {
+        screen.client.goto(&link).await?;
+        let code = join(&phone, &screen, site).await?;
+        screen.goto_route("#/lesson/tea/0").await?;
+        choose(&phone, 1).await?;
+        shows(&screen, ".class-count", "1 of 1").await?;
+        // A tab that the driver has left may be hidden, so it records its warnings as they appear.
+        let record = "window.warnings = '', new MutationObserver(() => warnings += document.querySelector('.class-warning')?.textContent)
+            .observe(document.body, { childList: true, subtree: true })";
+        screen.evaluate(record).await?;
+
+        let first = screen.client.window().await?;
+        let second = screen.client.new_window(true).await?.handle;
+        screen.client.switch_to_window(second).await?;
+        screen.client.goto(site).await?;
+        shows(&screen, ".class-bar .class-code", &code).await?;
+        shows(&screen, ".class-bar", "1 has joined").await?;
+        choose(&phone, 2).await?;
+        screen.client.close_window().await?;
+
+        screen.client.switch_to_window(first).await?;
+        screen.wait_until("warnings.includes('Another tab') && !document.querySelector('.class-warning')").await?;
+        screen.press("PageDown").await?;
+        screen.wait_until("document.querySelectorAll('.vote-share')[1]?.textContent.includes('100%')").await?;
+        shows(&phone, "#status", "closed").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn lecturer_enters_the_server_key_closes_the_room_and_starts_afresh_in_chromium() -> Result<()> {
+    let server = relay(&["--server-key=open sesame"])?;
+    let (screen, phone) = (Session::start().await?, Session::start().await?);
+    let link = server.lecturer_link().context("a link")?;
+    let (site, _) = link.split_once("lecture#").context("a key")?;
+    while_serving(&server, async {
+        screen.client.goto(&format!("{site}lecture")).await?;
+        let field = screen.wait_for("form:not([hidden]) #key").await?;
+        field.send_keys("open\n").await?;
+        shows(&screen, "[role=alert]", "not this server").await?;
+        screen.check_light_and_dark("the server key").await?;
+        field.send_keys(" sesame\n").await?;
+        screen.wait_for(".class-code").await?;
+        screen.wait_for(".class-room summary").await?.click().await?;
+        screen.click("button", "Close to newcomers").await?;
+        shows(&screen, ".class-room summary", "closed").await?;
+        screen.check_light_and_dark("a closed room").await?;
+        let code = join(&phone, &screen, site).await?;
+        shows(&phone, "#status", "closed to newcomers").await?;
+        screen.click("button", "Admit newcomers").await?;
+        shows(&phone, "#status", "You have joined").await?;
+
+        screen.click("button", "Start afresh with a new code").await?;
+        shows(&phone, "#status", "No room has this code").await?;
+        ensure!(join(&phone, &screen, site).await? != code);
+        shows(&screen, ".class-bar", "1 has joined").await
     })
     .await
 }

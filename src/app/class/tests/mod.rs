@@ -1,6 +1,8 @@
 //! Lectures with a simulated relay.
 
-use super::{Class, ClassAction};
+mod rooms;
+
+use super::{Class, ClassAction, ClassVisit};
 use crate::app::{
     AppState, Jump, Navigation, Page, Playback, PresentationAction, Progress, Quiz, Simulation, WhatIfAction,
 };
@@ -11,12 +13,22 @@ const LESSON: &str = "#/lesson/course-adoption/0";
 /// It has three options. The second is right, and the first has a run that shows its consequence.
 const QUESTION: &str = "Which value must P1 propose?";
 const KEY: &str = "secret-key";
+const NOW: u64 = 1_000;
+
+/// A visit through the lecturer's link.
+fn visit(saved: &str) -> ClassVisit {
+    ClassVisit { key: Some(KEY.to_owned()), saved: saved.to_owned(), now: NOW, ..ClassVisit::default() }
+}
 
 fn lecture(address: &str, saved: &str) -> AppState {
+    presenting(address, visit(saved))
+}
+
+fn presenting(address: &str, visit: ClassVisit) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.handle(Navigation::Arrive(address.to_owned()));
     state.handle(PresentationAction::Present);
-    state.handle(ClassAction::Start { key: KEY.to_owned(), saved: saved.to_owned(), now: 1_000 });
+    state.handle(ClassAction::Start(visit));
     state
 }
 
@@ -24,12 +36,19 @@ fn class(state: &AppState) -> &Class {
     state.class().expect("a class")
 }
 
+fn update(state: &AppState) -> Value {
+    serde_json::from_str(&class(state).update()).expect("JSON")
+}
+
 fn poll(state: &AppState) -> Value {
-    serde_json::from_str::<Value>(&class(state).update()).expect("JSON")["poll"].take()
+    update(state)["poll"].take()
 }
 
 fn at_question() -> AppState {
-    let mut state = lecture(LESSON, "");
+    step_to_question(lecture(LESSON, ""))
+}
+
+fn step_to_question(mut state: AppState) -> AppState {
     for _ in 0..100 {
         if poll(&state)["text"].as_str().is_some_and(|text| text.contains(QUESTION)) {
             return state;
@@ -154,7 +173,7 @@ fn counts_survive_a_restart_of_the_relay_and_a_reload_of_the_page() {
     reply(&mut state, [(0, 1), (7, 0)]);
     assert_eq!(class(&state).panel().count, "5 of 10 have answered");
 
-    let reloaded = lecture(&state.address(), &class(&state).saved());
+    let reloaded = lecture(&state.address(), &class(&state).saved(NOW));
     assert_eq!(class(&reloaded).csv(), class(&state).csv());
     let counts: Vec<String> =
         class(&state).csv().lines().skip(1).map(|row| row[row.len() - 11..].replace('"', "")).collect();
