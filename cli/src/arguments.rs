@@ -144,6 +144,9 @@ pub struct Dist {
     /// Also write paxoscope.html, which opens without a server
     #[arg(long)]
     pub single_file: bool,
+    /// List what would be published and what would not, and write nothing
+    #[arg(long)]
+    pub dry_run: bool,
     /// Use the page in this folder instead of the embedded one
     #[arg(long, hide = true)]
     pub page: Option<PathBuf>,

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
-use paxoscope::lesson::{self, Entry, library, start_library};
+use paxoscope::lesson::{self, Entry, Manuscript, library, start_library};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch, erratum_notice};
@@ -18,6 +18,7 @@ use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
 use paxoscope::tools::read_run;
 
 use crate::arguments::Export;
+use crate::fenced_run::fenced_run;
 use crate::files;
 
 /// A run to export. The history's cursor marks the step that the network picture shows.
@@ -176,13 +177,20 @@ fn import_run(source: &str) -> Result<LoadedRun> {
         );
         files::read(source.as_ref())?
     };
-    if lesson::is_lesson(&text) {
+    let fenced = fenced_run(&text).with_context(|| format!("cannot read the run in {source}"))?;
+    if fenced.is_none() && lesson::is_lesson(&text) {
         for warning in lesson::warnings(&text) {
             eprintln!("warning: {source}:{warning}");
         }
         let lesson = lesson::parse("", &text).map_err(|error| anyhow!("{source}:{error}"))?;
+        if Manuscript::read(&text).is_note {
+            eprintln!("warning: {source} has neither a script nor a run file, so its run is empty");
+        }
         return play_lesson(&lesson, None).map_err(|error| anyhow!("{source}:{error}"));
     }
+    // Writing the run back would lose the Markdown around it.
+    let is_whole_file = fenced.is_none();
+    let text = fenced.unwrap_or(text);
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
     let history = run.history().map_err(|why| anyhow!(why.words()))?;
     let warnings = ignored_settings(&text, &run);
@@ -192,7 +200,7 @@ fn import_run(source: &str) -> Result<LoadedRun> {
     if let Some(notice) = erratum_notice(&run.setup) {
         eprintln!("warning: {notice}");
     }
-    let is_complete_file = warnings.is_empty() && parse_file(&text).is_ok();
+    let is_complete_file = is_whole_file && warnings.is_empty() && parse_file(&text).is_ok();
     Ok(LoadedRun {
         history,
         terms: run.terms,

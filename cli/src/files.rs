@@ -9,6 +9,12 @@ use std::path::{Path, PathBuf};
 
 /// Reads a text file of at most [`FILE_MAX`] bytes.
 pub fn read(file: &Path) -> Result<String> {
+    paxoscope::share::decode_text(&read_bytes(file)?)
+        .with_context(|| format!("cannot read {}", file.display()))
+}
+
+/// Reads a file of at most [`FILE_MAX`] bytes.
+pub fn read_bytes(file: &Path) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|file| file.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes));
     read.with_context(|| format!("cannot read {}", file.display()))?;
@@ -18,7 +24,7 @@ pub fn read(file: &Path) -> Result<String> {
         file.display(),
         FILE_MAX / 1_000_000
     );
-    paxoscope::share::decode_text(&bytes).with_context(|| format!("cannot read {}", file.display()))
+    Ok(bytes)
 }
 
 /// Writes a file atomically; `-` is standard output.

@@ -6,6 +6,7 @@ mod check;
 mod course;
 mod explore;
 mod export;
+mod fenced_run;
 mod files;
 mod grade;
 mod lessons;

@@ -21,25 +21,38 @@ pub fn serve(options: &Serve) -> Result<()> {
     server.run()
 }
 
-pub fn dist(Dist { folder, course, single_file, page }: &Dist) -> Result<()> {
-    let course = course.as_deref().map(|course| checked(course, folder)).transpose()?;
-    let mut site = page.as_deref().map_or_else(site, Site::read)?;
-    if let Some(course) = &course {
-        site = course.add_to(site)?;
-    }
-    let site = with_articles(site, &Edition::new(course.as_ref().map(CourseFolder::syllabus)))?;
-    site.write(folder)?;
-    // A single file from an earlier build would otherwise go on showing the old lessons.
-    if *single_file || paxoscope_site::has_single_file(folder) {
-        site.write_single_file(folder)?;
-    }
+pub fn dist(options: &Dist) -> Result<()> {
+    let folder = &options.folder;
+    let course = options.course.as_deref().map(|course| checked(course, options)).transpose()?;
     let what = if course.is_some() { "course" } else { "page" };
-    println!("Wrote the {what} to {}. Any static host can serve it, from any path.", folder.display());
+    // A dry run can list a course without the page.
+    if !options.dry_run || options.page.is_some() || !FILES.is_empty() {
+        let mut site = options.page.as_deref().map_or_else(site, Site::read)?;
+        if let Some(course) = &course {
+            site = course.add_to(site)?;
+        }
+        let site = with_articles(site, &Edition::new(course.as_ref().map(CourseFolder::syllabus)))?;
+        // A single file from an earlier build would otherwise go on showing the old lessons.
+        let with_single_file = options.single_file || paxoscope_site::has_single_file(folder);
+        site.check_folder(folder, with_single_file)?;
+        if !options.dry_run {
+            site.write(folder)?;
+            if with_single_file {
+                site.write_single_file(folder)?;
+            }
+        }
+    }
+    if options.dry_run {
+        println!("Nothing was written. Without --dry-run, the {what} goes to {}.", folder.display());
+    } else {
+        println!("Wrote the {what} to {}. Any static host can serve it, from any path.", folder.display());
+    }
     Ok(())
 }
 
-/// Reads a course and plays its lessons. Any error stops the build before it touches `out`.
-fn checked(folder: &Path, out: &Path) -> Result<CourseFolder> {
+/// Reads a course and plays its lessons. Any error stops the build before it touches the site's folder.
+fn checked(folder: &Path, options: &Dist) -> Result<CourseFolder> {
+    let out = &options.folder;
     let mut course = CourseFolder::read(folder)?;
     ensure!(
         out.canonicalize().ok() != Some(folder.canonicalize()?),
@@ -48,7 +61,13 @@ fn checked(folder: &Path, out: &Path) -> Result<CourseFolder> {
     );
     course.play();
     for diagnostic in &course.diagnostics {
-        eprintln!("{diagnostic}");
+        // The inventory gives these reasons.
+        if !options.dry_run || diagnostic.reason_left_out().is_none() {
+            eprintln!("{diagnostic}");
+        }
+    }
+    if options.dry_run {
+        println!("{}", course.inventory(folder));
     }
     ensure!(course.error_count() == 0, "the course has errors, so {} was not changed", out.display());
     Ok(course)

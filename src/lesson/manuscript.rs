@@ -1,9 +1,9 @@
 //! A lesson file as the command sees it when it publishes a course.
 
-use super::Reference;
 use super::parsing::{comments, front, structure, yaml};
 use super::references::survey;
 use super::source::Span;
+use super::{LessonError, Reference};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
@@ -22,6 +22,18 @@ pub struct Manuscript {
 }
 
 impl Manuscript {
+    /// Splits a source into its front matter, which may be empty, and its body. Both have `\n` as their line ending.
+    pub fn split(source: &str) -> (String, String) {
+        let mut front_matter = front::normalize(source);
+        let body = front_matter.split_off(yaml::read(&front_matter).map_or(0, |(_, end)| end));
+        (front_matter, body)
+    }
+
+    /// Removes the comments from a body, and warns about those that are never closed. Lines keep their numbers.
+    pub fn without_comments(body: &str, warnings: &mut Vec<LessonError>) -> String {
+        comments::remove(Span::within(body, 0..body.len()), warnings)
+    }
+
     pub fn read(source: &str) -> Self {
         let source = front::normalize(source);
         let (pairs, end) = yaml::read(&source).unwrap_or_default();

@@ -39,8 +39,10 @@ pub(crate) use headings::Anchors;
 pub use headings::headings;
 pub use manuscript::Manuscript;
 pub use markup::{Markup, mathml};
+pub use parsing::file::{LENGTH_MAX, is_lesson, warnings};
 pub(crate) use parsing::file::{could_be_repaired, parse_current};
-pub use parsing::file::{is_lesson, warnings};
+#[doc(hidden)]
+pub use parsing::mask::{OPTIONS as MARKDOWN_OPTIONS, mask};
 pub use parsing::structure::code_ranges;
 pub(crate) use playing::run::run_stored;
 pub use playing::run::{Run, Stop, examine, run};

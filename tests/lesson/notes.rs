@@ -189,3 +189,19 @@ proptest! {
         prop_assert!(!html.contains("<script") && !html.contains("<a b"), "{}", html);
     }
 }
+
+#[test]
+fn front_matter_that_jekyll_accepts_opens() {
+    for entries in [
+        "title: \"One\nvote\"",
+        "title: 'One\n  vote'",
+        "title:\n  \"One\nvote\"",
+        "title: >+\n  One\n  vote\n",
+        "title: Draft\ntitle: One vote",
+        "excerpt: \"a\ntitle: b\n\n# c\"\ntitle: One vote",
+        "tags: [a,\nb]\nauthor:\n  bio: 'c\nd'\ntitle: One vote",
+    ] {
+        let lesson = parse("a", &format!("---\n{entries}\n---\nText."));
+        assert_eq!(lesson.map(|lesson| lesson.title), Ok("One vote".to_owned()), "{entries}");
+    }
+}

@@ -21,9 +21,25 @@ pub struct Diagnostic {
     message: String,
 }
 
+const LEFT_OUT: &str = "Not published: ";
+
 impl Diagnostic {
     pub fn new(severity: Severity, file: &str, message: String) -> Self {
         Diagnostic { severity, file: file.to_owned(), position: None, message }
+    }
+
+    /// Says why a file is not published.
+    pub fn left_out(severity: Severity, file: &str, reason: &str) -> Self {
+        Diagnostic::new(severity, file, format!("{LEFT_OUT}{}.", reason.trim_end_matches('.')))
+    }
+
+    /// The reason that was given to [`Diagnostic::left_out`].
+    pub fn reason_left_out(&self) -> Option<&str> {
+        self.message.strip_prefix(LEFT_OUT)?.strip_suffix('.')
+    }
+
+    pub fn file(&self) -> &str {
+        &self.file
     }
 
     pub fn at(self, line: usize, column: usize) -> Self {

@@ -1,113 +1,173 @@
-//! Rewrites the Markdown extensions of Obsidian, kramdown and mdBook in a note. Prose keeps its line numbers.
+//! Rewrites the Markdown extensions of Obsidian, kramdown and GitHub in the body of a note. They are looked for only in what the
+//! parser reports as text, so code, formulas and addresses stay as they are. Prose keeps its line numbers.
 
-use super::generator::Generator;
-use paxoscope::lesson::code_ranges;
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
-use regex_lite::{Captures, Regex};
+use super::markdown::{Edit, Markdown, edited, line_end, regex};
+use pulldown_cmark::{Event, LinkType, Tag};
+use regex_lite::Regex;
+use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::LazyLock;
 
-/// The extensions of a line. The last two, a block's id and the definition of an abbreviation, are dropped.
-static EXTENSION: LazyLock<Regex> = LazyLock::new(|| {
-    let patterns = [
-        r"\B==(?<highlight>[^\s=](?:[^=\n]*[^\s=])?)==\B",
-        r"\^\[(?<footnote>(?:[^\[\]\n]|\[\[?[^\[\]\n]*\]\]?)+)\]",
-        r"^(?<bullet>[ \t>]*[-*+] )\[(?<tick>[ xX])\] ",
-        r#"(?<space>^|[ \t])(?<url>https?://[^\s<>()\[\]|]*[^\s<>()\[\]|.,;:!?"'*_])"#,
-        r"(?:^| )\^[A-Za-z0-9-]{3,}[ \t]*$",
-        r"^\*\[[^\]\n]+\]:.*$",
-    ];
-    Regex::new(&format!("(?mR){}", patterns.join("|"))).expect("a valid expression")
-});
+static URL: LazyLock<Regex> = LazyLock::new(|| regex(r#"^https?://[^\s<>()\[\]|]*[^\s<>()\[\]|.,;:!?"'*_]"#));
+static BLOCK_ID: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)\A ?\^[A-Za-z0-9-]{3,}[ \t]*$"));
+static ABBREVIATION: LazyLock<Regex> = LazyLock::new(|| regex(r"^\*\[[^\]\n]+\]:"));
 
-pub fn rewrite(source: &str, generator: &Generator) -> String {
-    let options =
-        Options::ENABLE_YAML_STYLE_METADATA_BLOCKS | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
-    let source = source.trim_start_matches('\u{feff}');
-    let (front_matter, body) = match Parser::new_ext(source, options).into_offset_iter().next() {
-        Some((Event::Start(Tag::MetadataBlock(_)), range)) => source.split_at(range.end),
-        _ => ("", source),
-    };
-    [front_matter, &rewrite_body(body, generator)].concat()
+pub fn rewrite(body: &str) -> String {
+    // A footnote moves to the end, so its own text is rewritten first.
+    with_footnotes(&with_inline_markup(body))
 }
 
-fn rewrite_body(source: &str, generator: &Generator) -> String {
-    let source = without_invisible_text(&without_hidden_lines(source, generator));
-    let (code, mut footnotes) = (code_ranges(&source), Vec::new());
-    let rewrite = |found: &Captures<'_>| {
-        let whole = found.get(0).expect("a match");
-        let before = source[..whole.start()].rsplit('\n').next().unwrap_or_default();
-        let is_in_formula = before.matches('$').count() % 2 == 1 && found.name("footnote").is_some();
-        let is_in_link =
-            before.matches('[').count() > before.matches(']').count() && found.name("url").is_some();
-        if is_in_formula
-            || is_in_link
-            || before.ends_with('\\')
-            || code.iter().any(|it| it.contains(&whole.start()))
-        {
-            whole.as_str().to_owned()
-        } else if let Some(text) = found.name("highlight") {
-            format!("__{}__", text.as_str())
-        } else if let Some(tick) = found.name("tick") {
-            [&found["bullet"], if tick.as_str() == " " { "☐ " } else { "☑ " }].concat()
-        } else if let Some(url) = found.name("url") {
-            format!("{}<{}>", &found["space"], url.as_str())
-        } else if let Some(text) = found.name("footnote") {
-            let label = format!("[^inline-{}]", footnotes.len());
-            footnotes.push(format!("\n\n{label}: {}\n", text.as_str()));
-            label
-        } else {
-            String::new()
-        }
-    };
-    let text = EXTENSION.replace_all(&source, rewrite).into_owned();
-    text + &footnotes.concat()
+/// A character of prose.
+struct Character {
+    value: char,
+    at: usize,
+    /// The number of the element that directly contains it. A pair of delimiters must be in the same one.
+    parent: usize,
+    is_in_link: bool,
 }
 
-/// Removes what no reader would see, although the site would contain it: TeX comments in displayed formulas, and footnotes
-/// that nothing cites.
-fn without_invisible_text(source: &str) -> String {
-    static TEX_COMMENT: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"(?m)(^|\s)%[^%\n$]*$").expect("a valid expression"));
-    let (mut text, mut end, folded) = (String::new(), 0, source.to_lowercase());
-    for (event, range) in
-        Parser::new_ext(source, Options::ENABLE_FOOTNOTES | Options::ENABLE_MATH).into_offset_iter()
-    {
-        let written = &source[range.clone()];
-        let kept = match event {
-            _ if range.start < end => continue,
-            Event::DisplayMath(_) => TEX_COMMENT.replace_all(written, "$1{}").into_owned(),
-            Event::Start(Tag::FootnoteDefinition(label))
-                if folded.matches(&format!("[^{}]", label.to_lowercase())).count() == 1
-                    && !["%%", "-->", "<!--"].iter().any(|marker| written.contains(marker)) =>
-            {
-                written.matches('\n').collect()
+/// Returns the characters of a body's text events, without those that are escaped or part of an address.
+fn prose(body: &str, markdown: &Markdown) -> Vec<Character> {
+    let mut characters = Vec::new();
+    let mut parents = Vec::new();
+    let mut link_end = 0;
+    let mut literal_end = 0;
+    for (number, (event, range)) in markdown.events().enumerate() {
+        match event {
+            Event::Start(tag) => {
+                parents.push(number);
+                match tag {
+                    Tag::CodeBlock(_)
+                    | Tag::Image { .. }
+                    | Tag::Link {
+                        link_type: LinkType::Autolink | LinkType::Email | LinkType::WikiLink { .. },
+                        ..
+                    } => {
+                        literal_end = literal_end.max(range.end);
+                    }
+                    Tag::Link { .. } => link_end = range.end,
+                    _ => {}
+                }
             }
-            _ => continue,
-        };
-        text.extend([&source[end..range.start], &kept]);
-        end = range.end;
+            Event::End(_) => _ = parents.pop(),
+            Event::Text(text) if range.start >= literal_end => {
+                let parent = parents.last().copied().unwrap_or_default();
+                for (offset, value) in body[range.clone()].char_indices() {
+                    let at = range.start + offset;
+                    let is_tag = text.as_bytes().get(offset) == Some(&1);
+                    if !is_tag && !body[..at].ends_with('\\') {
+                        characters.push(Character { value, at, parent, is_in_link: at < link_end });
+                    }
+                }
+            }
+            _ => {}
+        }
     }
-    text + &source[end..]
+    characters
 }
 
-/// Removes the lines that mdBook hides in code blocks. As many empty lines follow the block.
-fn without_hidden_lines(source: &str, generator: &Generator) -> String {
-    let (mut text, mut end) = (String::new(), 0);
-    for (event, range) in Parser::new(source).into_offset_iter() {
-        let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = event else { continue };
-        let language = info.split([',', ' ']).next().unwrap_or_default();
-        let Some(prefix) = generator.hidden_lines.get(language) else { continue };
-        // In Rust, `#[…]` and `#![…]` are attributes.
-        let is_hidden = |line: &&str| {
-            let rest = line.trim_start().strip_prefix(prefix);
-            rest.is_some_and(|rest| language != "rust" || rest.starts_with(char::is_whitespace))
+/// Rewrites tasks, highlights and bare URLs, and drops block ids and the definitions of abbreviations.
+fn with_inline_markup(body: &str) -> String {
+    let markdown = Markdown::new(body);
+    let mut edits: Vec<Edit> =
+        markdown.events().filter_map(|(event, range)| task_box(&event, range)).collect();
+    // The offset of the `==` that is still open, by its parent.
+    let mut highlights = BTreeMap::new();
+    let mut end = 0;
+    for Character { value, at, parent, is_in_link } in prose(body, &markdown) {
+        if at < end {
+            continue;
+        }
+        let (before, rest) = body.split_at(at);
+        let starts_line = before.is_empty() || before.ends_with('\n');
+        let mut replace = |length: usize, text: String| {
+            end = at + length;
+            edits.push(Edit { range: at..end, text });
         };
-        let (hidden, shown): (Vec<_>, Vec<_>) =
-            source[range.clone()].split_inclusive('\n').partition(is_hidden);
-        text.extend([&source[end..range.start], &shown.concat(), &"\n".repeat(hidden.len())]);
-        end = range.end;
+        match value {
+            'h' if !is_in_link
+                && (starts_line || before.ends_with([' ', '\t']))
+                && let Some(url) = URL.find(rest) =>
+            {
+                replace(url.len(), format!("<{}>", url.as_str()));
+            }
+            ' ' | '^'
+                if (value == ' ' || starts_line)
+                    && rest.trim_start_matches(' ').starts_with('^')
+                    && let Some(id) = BLOCK_ID.find(&body[at..line_end(body, at)]) =>
+            {
+                replace(id.len(), String::new());
+            }
+            '*' if starts_line && ABBREVIATION.is_match(&body[at..line_end(body, at)]) => {
+                replace(line_end(body, at) - at, String::new())
+            }
+            '=' => {
+                // Any other equals sign shows that the pair is notation.
+                let opening = highlights.remove(&parent);
+                let Some(after) =
+                    rest.strip_prefix("==").filter(|after| !after.starts_with('=') && !before.ends_with('='))
+                else {
+                    continue;
+                };
+                end = at + 2;
+                let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
+                match opening {
+                    Some(start) if !before.ends_with(char::is_whitespace) && !after.starts_with(is_word) => {
+                        edits.extend(
+                            [start, at].map(|mark| Edit { range: mark..mark + 2, text: "__".to_owned() }),
+                        );
+                    }
+                    _ if !before.ends_with(is_word) && !after.starts_with(char::is_whitespace) => {
+                        highlights.insert(parent, at);
+                    }
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
     }
-    text + &source[end..]
+    edited(body, edits)
+}
+
+fn task_box(event: &Event<'_>, range: Range<usize>) -> Option<Edit> {
+    let Event::TaskListMarker(is_done) = event else { return None };
+    Some(Edit {
+        range: range.end - "[ ]".len()..range.end,
+        text: if *is_done { "☑" } else { "☐" }.to_owned(),
+    })
+}
+
+/// Turns each `^[text]` on one line into a reference, and appends its definition.
+fn with_footnotes(body: &str) -> String {
+    /// A footnote whose closing bracket is still to come.
+    struct Open {
+        start: usize,
+        line_end: usize,
+        parent: usize,
+        brackets: usize,
+    }
+    let mut edits = Vec::new();
+    let mut definitions = String::new();
+    let mut open: Option<Open> = None;
+    for Character { value, at, parent, .. } in prose(body, &Markdown::new(body)) {
+        open = open.filter(|footnote| at < footnote.line_end);
+        match (&mut open, value) {
+            (None, '[') if body[..at].ends_with('^') && !body[..at].ends_with("\\^") => {
+                open = Some(Open { start: at - 1, line_end: line_end(body, at), parent, brackets: 1 });
+            }
+            (Some(footnote), '[') if footnote.parent == parent => footnote.brackets += 1,
+            (Some(footnote), ']') if footnote.parent == parent => footnote.brackets -= 1,
+            _ => {}
+        }
+        if let Some(Open { start, .. }) = open.take_if(|footnote| footnote.brackets == 0)
+            && at > start + 2
+        {
+            let label = format!("[^inline-{}]", edits.len());
+            definitions.extend(["\n\n", &label, ": ", &body[start + 2..at], "\n"]);
+            edits.push(Edit { range: start..at + 1, text: label });
+        }
+    }
+    edited(body, edits) + &definitions
 }
 
 #[cfg(test)]
@@ -118,14 +178,21 @@ mod tests {
     fn extensions_become_markdown() {
         for (theirs, ours) in [
             ("is ==not== so, ==**a** b==.", "is __not__ so, __**a** b__."),
-            ("Text. ^id-1\r\n\r\n^table\r\n", "Text.\r\n\r\n\r\n"),
+            ("==if $a = b$\nholds==", "__if $a = b$\nholds__"),
+            ("Text. ^id-1\n\n^table\n", "Text.\n\n\n"),
             ("a^[See [[b]].] c", "a[^inline-0] c\n\n[^inline-0]: See [[b]].\n"),
+            (
+                "It holds $20.^[An ==aside== [1].]",
+                "It holds $20.[^inline-0]\n\n[^inline-0]: An __aside__ [1].\n",
+            ),
             ("- [ ] a\n  - [x] see https://example.org/a_b.", "- ☐ a\n  - ☑ see <https://example.org/a_b>."),
-            ("$$\nx \\% y % SECRET\n% SECRET\n$$", "$$\nx \\% y {}\n{}\n$$"),
-            ("a[^A]\n\n[^a]: b\n\n[^c]: SECRET\n", "a[^A]\n\n[^a]: b\n\n\n"),
+            ("1. [ ] a\n2. [X] b", "1. ☐ a\n2. ☑ b"),
+            ("in [1, 5), see https://example.org/?a==b==", "in [1, 5), see <https://example.org/?a==b==>"),
             ("RPC\n\n*[RPC]: Remote procedure call\n", "RPC\n\n\n"),
+            ("<details>\n==a==\n</details>\n", "<details>\n__a__\n</details>\n"),
+            ("```ask\n==a== or `==b==`?\n```", "```ask\n__a__ or `==b==`?\n```"),
         ] {
-            assert_eq!(rewrite(theirs, &Generator::default()), ours);
+            assert_eq!(rewrite(theirs), ours);
         }
     }
 
@@ -135,14 +202,17 @@ mod tests {
             "a==b or c==d",
             "a == b == c",
             "`==a==` 2 ^n",
-            "$x^[1]$",
+            "$x^[1]$ and $(a)==(b)==(c)$",
+            r"\( (a)==(b)==(c)^[1] \)",
+            "$$\nx^[1]\n+ y ^abc\n$$",
+            r"\==a== \^[b]",
             "A\n=====",
             "[at https://example.org](https://example.org)",
-            "$$n % 2$$",
-            "---\nsummary: see https://example.org\n---\n",
+            "[a]\n\n[a]: https://example.org",
+            "<img src=\"a.png\" alt=\"from https://example.org\">",
             "```rust\n# a ^abc\n```",
         ] {
-            assert_eq!(rewrite(text, &Generator::default()), text);
+            assert_eq!(rewrite(text), text);
         }
     }
 }

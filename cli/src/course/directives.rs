@@ -19,9 +19,7 @@ pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Di
                 Some(String::new())
             }
             "{{" if inner.starts_with('#') && !is_raw => inner.starts_with("#title").then(String::new),
-            // The lesson parser removes comments.
-            _ if is_code || is_raw || inner.ends_with("comment") || inner == "/" => continue,
-            "{%" if inner.starts_with('#') => Some(String::new()),
+            _ if is_code || is_raw => continue,
             "{%" => tag(inner),
             "{{" if ["site.", "page.", "'", "\""].iter().any(|it| inner.starts_with(it)) => {
                 variable(inner, file, generator)

@@ -1,18 +1,28 @@
 //! Reads a course's starting code for the lab from `lab/STAGE.rhai`.
 
+use super::boundary::Boundary;
 use super::diagnostic::{Diagnostic, Severity};
 use paxoscope::protocol::script::{Config, Stage, limits};
 use paxoscope::text::script_error;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-const FOLDER: &str = "lab";
+pub const FOLDER: &str = "lab";
 
 /// Returns the code by stage. No other file is published, so a solution in the folder stays private.
-pub fn read(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> BTreeMap<Stage, String> {
+pub fn read(
+    folder: &Path,
+    boundary: &Boundary,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> BTreeMap<Stage, String> {
     let mut code = BTreeMap::new();
     let own_folder = folder.join(FOLDER);
     for path in [folder, &own_folder].into_iter().flat_map(scripts) {
+        let inner = path.strip_prefix(folder).unwrap_or(&path).to_string_lossy();
+        if let Some(why) = boundary.withholds(&inner) {
+            diagnostics.push(Diagnostic::left_out(Severity::Note, &path.display().to_string(), &why));
+            continue;
+        }
         let mut report = |severity, message| {
             diagnostics.push(Diagnostic::new(severity, &path.display().to_string(), message));
         };

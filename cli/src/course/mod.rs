@@ -1,16 +1,22 @@
 //! Course folders: Markdown lessons, their pictures, the lab's starting code and `course.toml`. docs/writing-lessons.md describes them.
 
+mod boundary;
 mod diagnostic;
 mod dialects;
 mod directives;
+mod front_matter;
 mod generator;
+mod hidden;
+mod inventory;
 mod lab;
 mod lesson_files;
 mod lookup;
+mod markdown;
 mod paths;
 mod pictures;
 mod preview;
 mod references;
+mod selection;
 mod settings;
 mod summary;
 mod template;
@@ -21,6 +27,7 @@ pub use template::create;
 pub use weights::Weights;
 
 use anyhow::{Result, ensure};
+use boundary::Boundary;
 use diagnostic::{Diagnostic, Severity};
 use generator::Generator;
 use lesson_files::LessonFile;
@@ -28,6 +35,7 @@ use lookup::Lookup;
 use paxoscope::lesson::{self, CourseFile, Syllabus};
 use paxoscope_site::Site;
 use references::Resolver;
+use selection::Selection;
 use settings::Settings;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -47,6 +55,7 @@ pub struct CourseFolder {
     /// All files in the folder.
     paths: Vec<String>,
     generator: Generator,
+    boundary: Boundary,
 }
 
 impl CourseFolder {
@@ -61,9 +70,10 @@ impl CourseFolder {
         let mut diagnostics = Vec::new();
         let paths = paths::list(folder)?;
         let settings = Settings::read(folder, &mut diagnostics)?;
-        let generator =
-            if settings.has_subfolders() { Generator::detect(folder) } else { Generator::default() };
-        let files = lesson_files::read(folder, &paths, &settings, &generator, &mut diagnostics);
+        let boundary = Boundary::new(folder)?;
+        let generator = Generator::detect(folder, &paths, &boundary, settings.has_subfolders())?;
+        let selection = Selection::new(folder, &paths, &settings, &generator, &boundary, &mut diagnostics)?;
+        let files = lesson_files::read(&selection, &paths, &mut diagnostics);
         ensure!(
             settings.exists() || !files.is_empty(),
             "{0} has no {1} and no lessons; create them with `paxoscope new {0}`",
@@ -71,28 +81,38 @@ impl CourseFolder {
             settings::FILE
         );
         let mut syllabus = settings.syllabus(&files, &mut diagnostics);
-        syllabus.lab = lab::read(folder, &mut diagnostics);
-        let weights = settings.weights();
+        syllabus.lab = lab::read(folder, &boundary, &mut diagnostics);
         Ok(CourseFolder {
             files,
             diagnostics,
-            weights,
+            weights: settings.weights(),
             syllabus,
             pictures: BTreeMap::new(),
             paths,
             generator,
+            boundary,
         })
     }
 
     fn resolve_references(&mut self, folder: &Path) {
-        let mut resolver =
-            Resolver::new(folder, &self.files, Lookup::new(&self.paths, &self.files, &self.generator));
+        let lookup = Lookup::new(&self.paths, &self.files, &self.generator);
+        let withholds = |path: &str| self.withholds_picture(path);
+        let mut resolver = Resolver::new(folder, &self.files, lookup, &withholds);
+        let mut listings = BTreeMap::new();
         for file in &self.files {
             let listing = CourseFile { destinations: resolver.resolve(file), ..file.listing.clone() };
-            self.syllabus.files.insert(file.slug.clone(), listing);
+            listings.insert(file.slug.clone(), listing);
         }
-        self.diagnostics.append(&mut resolver.diagnostics);
-        (self.syllabus.addresses, self.pictures) = (resolver.addresses, resolver.pictures);
+        let Resolver { diagnostics, addresses, pictures, .. } = resolver;
+        self.diagnostics.extend(diagnostics);
+        self.syllabus.files = listings;
+        self.syllabus.addresses = addresses;
+        self.pictures = pictures;
+    }
+
+    /// Says why a picture stays private even if a lesson shows it.
+    fn withholds_picture(&self, path: &str) -> Option<String> {
+        self.boundary.withholds(path).or_else(|| self.generator.excludes_picture(path))
     }
 
     /// Plays every lesson and adds its errors and warnings. Returns the slugs of the lessons that fail.
@@ -140,5 +160,7 @@ impl CourseFolder {
 
 #[cfg(test)]
 mod notes_tests;
+#[cfg(test)]
+mod privacy_tests;
 #[cfg(test)]
 mod tests;

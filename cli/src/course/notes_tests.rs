@@ -7,7 +7,7 @@ use paxoscope::lesson::Syllabus;
 use paxoscope::share::{Route, parse_route, write_route};
 
 /// Runs `new` on some files, and returns the course with its diagnostics. Nothing in it may contain the word SECRET.
-fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
+pub(super) fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
     let folder = folder(files);
     std::fs::remove_file(folder.path().join("course.toml")).unwrap();
     create(folder.path()).unwrap();
@@ -20,7 +20,7 @@ fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
 }
 
 #[track_caller]
-fn assert_article(course: &Syllabus, slug: &str, expected: &[&str]) {
+pub(super) fn assert_article(course: &Syllabus, slug: &str, expected: &[&str]) {
     let html = Edition::new(Some(course.clone())).articles(slug).unwrap().remove(0).html;
     for text in expected {
         assert!(html.contains(text), "{text}\n{html}");
@@ -28,7 +28,7 @@ fn assert_article(course: &Syllabus, slug: &str, expected: &[&str]) {
 }
 
 #[track_caller]
-fn assert_starts(found: &[String], expected: &[&str]) {
+pub(super) fn assert_starts(found: &[String], expected: &[&str]) {
     assert!(
         found.len() == expected.len() && found.iter().zip(expected).all(|(a, b)| a.starts_with(b)),
         "{found:#?}"

@@ -5,7 +5,7 @@ use std::path::Path;
 use unicode_normalization::UnicodeNormalization;
 use walkdir::{DirEntry, WalkDir};
 
-/// Lists the files in a folder, except those that belong to other tools.
+/// Lists the files in a folder, except those that belong to other tools. A link to a folder counts as a file.
 pub fn list(folder: &Path) -> Result<Vec<String>> {
     ensure!(folder.is_dir(), "{} is not a folder", folder.display());
     let is_ours = |entry: &DirEntry| {
@@ -18,7 +18,7 @@ pub fn list(folder: &Path) -> Result<Vec<String>> {
             Err(error) if error.depth() > 0 => continue,
             entry => entry.with_context(|| format!("cannot read {}", folder.display()))?,
         };
-        if !entry.path().is_dir() {
+        if entry.depth() > 0 && !entry.file_type().is_dir() {
             paths.push(
                 entry.path().strip_prefix(folder)?.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"),
             );

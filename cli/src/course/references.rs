@@ -16,6 +16,8 @@ pub struct Resolver<'a> {
     folder: &'a Path,
     files: &'a [LessonFile],
     lookup: Lookup<'a>,
+    /// Says why a picture must stay private, if it must.
+    withholds: &'a dyn Fn(&str) -> Option<String>,
     /// The anchor and stop of each heading, for the lessons that links lead into.
     headings: BTreeMap<&'a str, Vec<(String, usize)>>,
     /// The name on the site of each picture, by its path.
@@ -33,11 +35,17 @@ struct Link<'a> {
 }
 
 impl<'a> Resolver<'a> {
-    pub fn new(folder: &'a Path, files: &'a [LessonFile], lookup: Lookup<'a>) -> Self {
+    pub fn new(
+        folder: &'a Path,
+        files: &'a [LessonFile],
+        lookup: Lookup<'a>,
+        withholds: &'a dyn Fn(&str) -> Option<String>,
+    ) -> Self {
         Resolver {
             folder,
             files,
             lookup,
+            withholds,
             headings: BTreeMap::new(),
             addresses: BTreeMap::new(),
             pictures: BTreeMap::new(),
@@ -229,6 +237,10 @@ impl<'a> Resolver<'a> {
             )),
         };
         match read {
+            Ok((path, _)) if let Some(why) = (self.withholds)(path) => {
+                self.report(link, Severity::Warning, format!("The picture {path} is not published: {why}."));
+                Some(Destination::Missing)
+            }
             Ok((path, bytes)) => {
                 let name = picture_name(&extension(path), &bytes);
                 self.addresses.insert(path.to_owned(), name.clone());

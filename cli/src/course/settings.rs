@@ -113,6 +113,12 @@ impl Settings {
         self.values.weights
     }
 
+    /// Whether `order` names a folder that contains a file.
+    pub fn lists_folder_of(&self, file: &LessonFile) -> bool {
+        let prefix = |name: &Spanned<String>| folded(name.get_ref().trim_end_matches('/')) + "/";
+        self.values.order.iter().any(|name| folded(&file.path).starts_with(&prefix(name)))
+    }
+
     /// Whether `order` names a file.
     pub fn lists(&self, file: &LessonFile) -> bool {
         self.values.order.iter().any(|name| names_file(name.get_ref(), file))

@@ -1,5 +1,6 @@
 //! `new`: creates a course folder.
 
+use super::boundary::Boundary;
 use super::generator::Generator;
 use super::paths;
 use super::settings::{FILE, default_title};
@@ -18,10 +19,11 @@ pub fn create(folder: &Path) -> Result<()> {
     let settings = folder.join(FILE);
     ensure!(!settings.exists(), "{} already exists; nothing was changed", settings.display());
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let has_notes = paths::list(folder)?
-        .iter()
-        .any(|path| paths::is_markdown(path) && !path.eq_ignore_ascii_case("README.md"));
-    let Generator { title, description, .. } = Generator::detect(folder);
+    let paths = paths::list(folder)?;
+    let has_notes =
+        paths.iter().any(|path| paths::is_markdown(path) && !path.eq_ignore_ascii_case("README.md"));
+    let Generator { title, description, .. } =
+        Generator::detect(folder, &paths, &Boundary::new(folder)?, true)?;
     // A JSON string is also a TOML string.
     let title = serde_json::to_string(&title.unwrap_or_else(|| default_title(folder)))?;
     let description = serde_json::to_string(description.as_deref().unwrap_or(DESCRIPTION).trim())?;

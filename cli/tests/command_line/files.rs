@@ -102,3 +102,23 @@ fn exceeded_limits_have_readable_errors() {
         );
     }
 }
+
+#[test]
+fn run_in_a_markdown_fence_is_read_or_refused() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let file = folder.path().join("report.md").display().to_string();
+    let run = String::from_utf8(paxoscope(&["export", "lesson:duel", "--json", "-"]).stdout)?;
+    for markdown in [format!("```json\n{run}\n```"), format!("# Bug\n\n```sh\nls\n```\n\n~~~\n{run}\n~~~\n")]
+    {
+        fs::write(&file, &markdown)?;
+        assert_eq!(String::from_utf8(paxoscope(&["export", &file, "--json", "-"]).stdout)?, run);
+        assert!(!paxoscope(&["export", &file, "--json", &file]).status.success());
+        assert_eq!(fs::read_to_string(&file)?, markdown);
+    }
+    for markdown in [format!("```\n{}\n```", &run[..run.len() / 2]), format!("```\n{run}\n```\n").repeat(2)] {
+        fs::write(&file, markdown)?;
+        let output = paxoscope(&["export", &file, "--json", "-"]);
+        assert!(output.status.code() == Some(1) && output.stdout.is_empty());
+    }
+    Ok(())
+}

@@ -4,9 +4,11 @@ mod check;
 mod course;
 mod exit_codes;
 mod explore;
+mod external;
 mod files;
 mod grade;
 mod gradebook;
+mod publishing;
 
 use std::process::{Command, Output};
 

@@ -17,7 +17,8 @@ use std::rc::Rc;
 
 /// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
 /// opened by mistake.
-const LENGTH_MAX: usize = 100_000;
+#[doc(hidden)]
+pub const LENGTH_MAX: usize = 100_000;
 
 impl Catalogue {
     /// [Parses a lesson](crate::lesson::parse) that may show this site's pictures.

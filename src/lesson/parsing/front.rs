@@ -8,6 +8,7 @@ use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerC
 use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
 use crate::text::Terms;
 use std::cell::LazyCell;
+use std::collections::BTreeSet;
 
 /// A lesson's parsed front matter.
 pub(in crate::lesson) struct Front {
@@ -71,6 +72,10 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     let is_note = !proposers && !acceptors && !protocol && !structure::has_script(&body);
     if is_note {
         pairs.retain(|pair| FOREIGN_KEYS.split(' ').all(|key| key != pair.key));
+        // As in Jekyll, the last of two entries with the same key counts.
+        let mut seen = BTreeSet::new();
+        pairs.reverse();
+        pairs.retain(|pair| seen.insert(pair.key.clone()));
         if pairs.iter().all(|pair| pair.key != "summary") {
             pairs
                 .iter_mut()

@@ -9,7 +9,8 @@ use crate::lesson::prose::MathStyle;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::ops::Range;
 
-pub(super) const OPTIONS: Options = Options::ENABLE_TABLES
+#[doc(hidden)]
+pub const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_FOOTNOTES)
     .union(Options::ENABLE_MATH)
     .union(Options::ENABLE_STRIKETHROUGH)
@@ -22,7 +23,8 @@ const NEWLINE: &str = "\u{2}";
 /// The start of an autolink that hides other syntax.
 pub(super) const HIDDEN: &str = "<px:";
 
-pub(super) fn mask(source: &str) -> String {
+#[doc(hidden)]
+pub fn mask(source: &str) -> String {
     let mut text = if source.contains('$') { mask_dollars(source) } else { source.to_owned() };
     if !source.contains(['<', '\\']) {
         return text;

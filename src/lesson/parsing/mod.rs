@@ -8,7 +8,7 @@ pub(super) mod front;
 mod html;
 mod lint;
 pub(super) mod markdown;
-mod mask;
+pub(super) mod mask;
 pub(super) mod outline;
 pub(super) mod structure;
 mod task;

@@ -114,7 +114,13 @@ fn pairs(lines: &[Span<'_>]) -> Result<Vec<Pair>, LessonError> {
 /// Groups lines by their entry, and drops blank lines and comments.
 fn entry_lines<'a>(lines: &[Span<'a>]) -> Vec<Vec<Span<'a>>> {
     let mut entries: Vec<Vec<Span<'_>>> = Vec::new();
-    for &line in lines {
+    let mut value_end = 0;
+    for (index, &line) in lines.iter().enumerate() {
+        if let Some(entry) = entries.last_mut().filter(|_| index < value_end) {
+            entry.push(line);
+            continue;
+        }
+        value_end = index + enclosed_value_lines(&lines[index..]).unwrap_or(1);
         let text = line.trim();
         let is_indented = |entry: &[Span<'_>]| text.place.column > entry[0].trim().place.column;
         match entries.last_mut() {
@@ -129,6 +135,31 @@ fn entry_lines<'a>(lines: &[Span<'a>]) -> Vec<Vec<Span<'a>>> {
         }
     }
     entries
+}
+
+/// Counts the lines of a value in quotes or brackets that starts on the first line. Jekyll does not require the others to be
+/// indented.
+fn enclosed_value_lines(lines: &[Span<'_>]) -> Option<usize> {
+    const LINES_MAX: usize = 40;
+    const OPENERS: [char; 4] = ['"', '\'', '[', '{'];
+    let first = lines[0].text.trim_start_matches([' ', '-']);
+    let after_key = first.split_once(": ").map(|(_, value)| value.trim_start());
+    let value = after_key.into_iter().chain([first]).find(|value| value.starts_with(OPENERS))?;
+    let closer = match value.chars().next()? {
+        '[' => ']',
+        '{' => '}',
+        quote => quote,
+    };
+    let mut text = ["key: ", value].concat();
+    for (index, line) in lines.iter().take(LINES_MAX).enumerate() {
+        if index > 0 {
+            text.extend(["\n ", line.text]);
+        }
+        if line.text.contains(closer) && mapping(&text).is_some() {
+            return Some(index + 1);
+        }
+    }
+    None
 }
 
 /// Reads one entry. `parsed` is its value if the whole front matter is valid YAML.

@@ -87,6 +87,15 @@ pub const LATEX: Package = Package {
     homebrew: "brew install --cask mactex-no-gui",
 };
 
+pub const JEKYLL: Package = Package {
+    name: "Jekyll",
+    programs: &["jekyll"],
+    probe: VERSION,
+    debian: "jekyll",
+    ubuntu: None,
+    homebrew: "brew install ruby && gem install jekyll",
+};
+
 pub const JAVA: Package = Package {
     name: "Java",
     programs: &["java"],

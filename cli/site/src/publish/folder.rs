@@ -1,10 +1,11 @@
 //! Reads and writes a page as a folder. A failure leaves the earlier files intact.
 
-use crate::offline::{BUILD_TAG, WORKER};
+use super::earlier_build::EarlierBuild;
+use super::single_file::ensure_single_file_replaceable;
+use crate::offline::WORKER;
 use crate::{INDEX, SINGLE_FILE, Site};
-use anyhow::{Context, Result, ensure};
-use serde_json::Value;
-use std::path::{Component, Path};
+use anyhow::{Context, Result};
+use std::path::Path;
 use std::{fs, io};
 
 impl Site {
@@ -18,43 +19,32 @@ impl Site {
 
     /// Writes the page into a folder. An earlier build is replaced; unrelated files stay.
     pub fn write(&self, folder: &Path) -> Result<()> {
-        let earlier = listed_files(folder);
-        let index = fs::read(folder.join(INDEX)).unwrap_or_default();
-        let has = |tag| String::from_utf8_lossy(&index).contains(tag);
-        let is_ours = has("<title>Paxoscope</title>") || has(BUILD_TAG) && !earlier.is_empty();
-        if !is_ours {
-            for file in self.0.keys().map(|name| folder.join(name)) {
-                ensure!(
-                    !file.exists(),
-                    "{} exists and is not part of Paxoscope; choose another folder",
-                    file.display()
-                );
-            }
-        }
+        let earlier = EarlierBuild::read(folder);
+        self.ensure_replaceable(&earlier)?;
         // The earlier build keeps working until the files that refer to the others are replaced.
         let (last, first): (Vec<_>, Vec<_>) =
             self.files().partition(|(name, _)| [INDEX, WORKER].contains(name));
         for (name, bytes) in first.into_iter().chain(last) {
             write(&folder.join(name), bytes)?;
         }
-        for name in earlier.iter().filter(|name| !self.0.contains_key(*name)) {
+        for name in earlier.files.iter().filter(|name| !self.0.contains_key(*name)) {
             fs::remove_file(folder.join(name)).ok();
         }
         Ok(())
     }
-}
 
-/// The files of the build in a folder, according to its manifest.
-fn listed_files(folder: &Path) -> Vec<String> {
-    let worker = fs::read_to_string(folder.join(WORKER)).unwrap_or_default();
-    let manifest =
-        worker.lines().next().unwrap_or_default().trim_start_matches("self.build=").trim_end_matches(';');
-    let manifest: Value = serde_json::from_str(manifest).unwrap_or_default();
-    let is_inside =
-        |name: &&str| Path::new(name).components().all(|part| matches!(part, Component::Normal(_)));
-    let files = manifest["files"].as_object().into_iter().flat_map(|files| files.keys()).map(String::as_str);
-    let articles = manifest["articles"].as_array().into_iter().flatten().filter_map(Value::as_str);
-    files.chain(articles).filter(is_inside).map(str::to_owned).collect()
+    /// Fails if writing the page and, if wanted, its single file would replace a file that no earlier build wrote.
+    #[doc(hidden)]
+    pub fn check_folder(&self, folder: &Path, with_single_file: bool) -> Result<()> {
+        if with_single_file {
+            ensure_single_file_replaceable(folder)?;
+        }
+        self.ensure_replaceable(&EarlierBuild::read(folder))
+    }
+
+    fn ensure_replaceable(&self, earlier: &EarlierBuild) -> Result<()> {
+        self.files().try_for_each(|(name, bytes)| earlier.ensure_replaceable(name, bytes))
+    }
 }
 
 /// Replaces a file in one step, so that a failure leaves its old contents. Keeps its permissions and follows links.
@@ -117,6 +107,22 @@ mod tests {
         fs::write(folder.path().join(INDEX), "my course")?;
         assert!(site("a.wasm")?.write(folder.path()).is_err());
         assert_eq!(fs::read_to_string(folder.path().join(INDEX))?, "my course");
+        Ok(())
+    }
+
+    #[test]
+    fn users_file_beside_an_earlier_build_is_neither_replaced_nor_removed() -> Result<()> {
+        for name in ["read/x.html", "start.js", "old.wasm", "read", SINGLE_FILE] {
+            let folder = tempfile::tempdir()?;
+            site("old.wasm")?.write(folder.path())?;
+            write(&folder.path().join(name), b"mine")?;
+            let mut new = site("start.js")?;
+            new.insert("read/x.html", "an article");
+            let result = new.check_folder(folder.path(), true).and_then(|()| new.write(folder.path()));
+            // Only the earlier build's own name is not in the way.
+            assert_eq!(result.is_ok(), name == "old.wasm", "{name}");
+            assert_eq!(fs::read_to_string(folder.path().join(name))?, "mine");
+        }
         Ok(())
     }
 }

@@ -2,6 +2,7 @@
 
 mod articles;
 mod course;
+mod earlier_build;
 mod folder;
 mod single_file;
 

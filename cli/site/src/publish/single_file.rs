@@ -2,10 +2,11 @@
 
 use super::articles::PLACEHOLDER;
 use super::course::{COURSE_TAG, PICTURE_PREFIX};
+use super::earlier_build::in_the_way;
 use super::folder::write;
 use super::gzip;
 use crate::{INDEX, LICENSES, SINGLE_FILE, Site, attribute};
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
 use std::path::Path;
@@ -32,9 +33,16 @@ pub fn has_single_file(folder: &Path) -> bool {
     std::fs::read_to_string(folder.join(SINGLE_FILE)).is_ok_and(|page| page.contains(r#"id="module.wasm""#))
 }
 
+pub(super) fn ensure_single_file_replaceable(folder: &Path) -> Result<()> {
+    let file = folder.join(SINGLE_FILE);
+    ensure!(file.symlink_metadata().is_err() || has_single_file(folder), in_the_way(&file));
+    Ok(())
+}
+
 impl Site {
     /// Writes [`SINGLE_FILE`] into a folder.
     pub fn write_single_file(&self, folder: &Path) -> Result<()> {
+        ensure_single_file_replaceable(folder)?;
         write(&folder.join(SINGLE_FILE), self.single_file()?.as_bytes())
     }
 

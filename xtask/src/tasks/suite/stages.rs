@@ -81,6 +81,9 @@ pub const STAGES: &[Stage] = &[
         .stage("tlc", "the specification, in TLC", specification)
         .using(&[system::JAVA, system::PYTHON]),
     Tier::Full
+        .stage("jekyll", "the published notes, compared with Jekyll's", jekyll)
+        .using(&[system::JEKYLL]),
+    Tier::Full
         .stage("webkit", "the page in WebKit", browser::webkit)
         .opening("page")
         .using(&[system::WEBKIT]),
@@ -205,6 +208,11 @@ fn pictures(suite: &mut Suite) -> Result<()> {
     }
     let mermaid = tools::npm_file(suite.workspace, &tools::MERMAID)?;
     suite.count(external(suite, "pictures::mermaid").env("PAXOSCOPE_MERMAID", mermaid))
+}
+
+fn jekyll(suite: &mut Suite) -> Result<()> {
+    system::JEKYLL.require()?;
+    suite.count(host::tests(suite, &["--test=command_line"]).args(["--include-ignored", "external::jekyll"]))
 }
 
 fn specification(suite: &mut Suite) -> Result<()> {

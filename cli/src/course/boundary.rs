@@ -1,0 +1,78 @@
+//! Keeps out the files that are in a course folder without being part of it: those that Git ignores, and links to elsewhere.
+
+use anyhow::{Context, Result};
+use ignore::Match;
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex};
+
+#[derive(Clone, Default)]
+pub struct Boundary {
+    /// The course folder, as a canonical path.
+    folder: PathBuf,
+    /// The outermost folder whose `.gitignore` applies.
+    top: PathBuf,
+    /// The repository's own list and the user's, which any `.gitignore` overrides.
+    general: Vec<Gitignore>,
+    /// The `.gitignore` of each folder that has been asked about.
+    by_folder: Arc<Mutex<BTreeMap<PathBuf, Gitignore>>>,
+}
+
+impl Boundary {
+    pub fn new(folder: &Path) -> Result<Self> {
+        let folder = folder.canonicalize().with_context(|| format!("cannot read {}", folder.display()))?;
+        let alone = Boundary { top: folder.clone(), folder: folder.clone(), ..Boundary::default() };
+        let Some(root) = folder.ancestors().find(|parent| parent.join(".git").exists()) else {
+            return Ok(alone);
+        };
+        let general = vec![rules(root, ".git/info/exclude"), GitignoreBuilder::new(root).build_global().0];
+        let within = Boundary { top: root.to_owned(), general, ..alone.clone() };
+        // A repository that ignores the whole course has no say in it.
+        Ok(if within.ignoring_rule(&folder).is_some() { alone } else { within })
+    }
+
+    /// Says why a file is not part of the course, if it is not.
+    pub fn withholds(&self, path: &str) -> Option<String> {
+        let file = self.folder.join(path);
+        let target = file.canonicalize().unwrap_or_else(|_| file.clone());
+        if !target.starts_with(&self.folder) {
+            return Some("a symbolic link leads out of the course folder. Copy what it points to".to_owned());
+        }
+        let rule = self.ignoring_rule(&file).or_else(|| self.ignoring_rule(&target))?;
+        Some(format!("Git ignores it, by the rule {rule}"))
+    }
+
+    /// Returns the rule that ignores a path or one of its folders. No rule can bring back a file of an ignored folder.
+    fn ignoring_rule(&self, path: &Path) -> Option<String> {
+        let mut below_top = path.ancestors().take_while(|entry| *entry != self.top);
+        below_top.find_map(|entry| self.own_rule(entry))
+    }
+
+    fn own_rule(&self, entry: &Path) -> Option<String> {
+        let mut by_folder = self.by_folder.lock().expect("no thread panics with the lock");
+        let folders = || entry.ancestors().skip(1).take_while(|folder| folder.starts_with(&self.top));
+        for folder in folders() {
+            by_folder.entry(folder.to_owned()).or_insert_with(|| rules(folder, ".gitignore"));
+        }
+        let is_folder = entry.is_dir();
+        let nearest_first = folders().map(|folder| &by_folder[folder]).chain(&self.general);
+        match nearest_first.map(|rules| rules.matched(entry, is_folder)).find(|found| !found.is_none())? {
+            Match::Ignore(rule) => Some(rule.original().to_owned()),
+            Match::Whitelist(_) | Match::None => None,
+        }
+    }
+}
+
+/// Reads a list of ignored files. Like Git, it skips an invalid line, and needs no particular encoding.
+fn rules(folder: &Path, name: &str) -> Gitignore {
+    let bytes = std::fs::read(folder.join(name)).unwrap_or_default();
+    let text =
+        paxoscope::share::decode_text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into());
+    let mut builder = GitignoreBuilder::new(folder);
+    builder.case_insensitive(cfg!(any(windows, target_os = "macos"))).ok();
+    for line in text.lines() {
+        builder.add_line(None, line).ok();
+    }
+    builder.build().unwrap_or_else(|_| Gitignore::empty())
+}

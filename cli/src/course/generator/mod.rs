@@ -1,0 +1,169 @@
+//! Reads the configuration of the tools that a folder of notes was written for: Jekyll, mdBook and Obsidian. Each can be
+//! configured in any subfolder, and then has a say about the files below it.
+
+pub mod config;
+mod date;
+mod jekyll;
+mod mdbook;
+mod pattern;
+
+use super::boundary::Boundary;
+use super::front_matter::FrontMatter;
+use super::lesson_files::LessonFile;
+use super::paths::{folded, join};
+use anyhow::{Context, Result};
+use jekyll::Jekyll;
+use mdbook::Book;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+/// What those tools would publish. Paths are relative to the course folder, and a folder's is empty or ends with a slash.
+#[derive(Clone, Default)]
+pub struct Generator {
+    pub title: Option<String>,
+    pub description: Option<String>,
+    /// The folder of the notes.
+    pub source: String,
+    /// The path that the old site had on its host.
+    pub base_url: String,
+    has_subfolders: bool,
+    sites: Vec<Jekyll>,
+    books: Vec<Book>,
+    templates: Vec<Templates>,
+}
+
+/// A folder of Obsidian's templates.
+#[derive(Clone)]
+struct Templates {
+    folder: String,
+    /// The file that names the folder.
+    config_file: String,
+}
+
+/// The files in which Obsidian and its Templater plugin name their templates' folder, each with the key.
+const TEMPLATE_SETTINGS: [(&str, &str); 2] = [
+    (".obsidian/templates.json", "folder"),
+    (".obsidian/plugins/templater-obsidian/data.json", "templates_folder"),
+];
+
+/// The subfolder in which GitHub Pages looks for a repository's site.
+const PAGES_FOLDER: &str = "docs/";
+
+impl Generator {
+    /// Fails if a configuration cannot be read, because it may keep files private.
+    pub fn detect(
+        course: &Path,
+        paths: &[String],
+        boundary: &Boundary,
+        has_subfolders: bool,
+    ) -> Result<Self> {
+        let mut generator = Generator { has_subfolders, ..Generator::default() };
+        let subfolders = paths.iter().flat_map(|path| path.match_indices('/').map(|(at, _)| &path[..=at]));
+        // A folder sorts before those within it.
+        let folders: BTreeSet<&str> = subfolders.filter(|_| has_subfolders).chain([""]).collect();
+        for folder in folders {
+            // Themes and installed packages have configurations of their own, which need not be valid.
+            let is_private = !folder.is_empty()
+                && (generator.hidden_name(folder).is_some()
+                    || generator.sites.iter().any(|site| site.excludes(folder).is_some())
+                    || boundary.withholds(folder.trim_end_matches('/')).is_some());
+            if !is_private {
+                generator.read_folder(course, folder).context(
+                    "a configuration may keep files private, so nothing is published until it can be read",
+                )?;
+            }
+        }
+        if has_subfolders {
+            generator.describe_site(course);
+        }
+        Ok(generator)
+    }
+
+    fn read_folder(&mut self, course: &Path, folder: &str) -> Result<()> {
+        self.sites.extend(Jekyll::read(course, folder)?);
+        self.books.extend(Book::read(course, folder)?);
+        for (name, key) in TEMPLATE_SETTINGS {
+            let config_file = [folder, name].concat();
+            let settings = config::read(&course.join(&config_file))?.unwrap_or_default();
+            let templates = settings[key].as_str().and_then(|inner| subfolder(folder, inner));
+            let templates = templates.filter(|templates| templates != folder);
+            self.templates.extend(templates.map(|folder| Templates { folder: folded(&folder), config_file }));
+        }
+        Ok(())
+    }
+
+    /// Takes the title and the addresses from the configuration at the top.
+    fn describe_site(&mut self, course: &Path) {
+        if let Some(book) = self.books.iter().find(|book| book.folder.is_empty()) {
+            self.title.clone_from(&book.title);
+            self.description.clone_from(&book.description);
+            self.source.clone_from(&book.source);
+        } else if let Some(site) = self.main_site() {
+            let Jekyll { title, description, base_url, .. } = site.clone();
+            self.title = title;
+            self.description = description;
+            self.base_url = base_url;
+        }
+        if self.source.is_empty() && course.join("src/SUMMARY.md").is_file() {
+            "src/".clone_into(&mut self.source);
+        }
+    }
+
+    /// The Jekyll site that stands for the whole course folder.
+    fn main_site(&self) -> Option<&Jekyll> {
+        self.sites.iter().find(|site| ["", PAGES_FOLDER].contains(&&*site.folder))
+    }
+
+    /// Returns the name in a path that hides it by starting with `_` or `#`.
+    pub fn hidden_name<'a>(&self, path: &'a str) -> Option<&'a str> {
+        let mut end = 0;
+        path.split_inclusive('/').find_map(|name| {
+            end += name.len();
+            let is_revealed = || self.has_subfolders && self.sites.iter().any(|site| site.reveals(path, end));
+            (name.starts_with(['_', '#']) && !is_revealed()).then(|| name.trim_end_matches('/'))
+        })
+    }
+
+    /// Says which configuration excludes a picture, if one does.
+    pub fn excludes_picture(&self, path: &str) -> Option<String> {
+        self.sites.iter().filter(|_| self.has_subfolders).find_map(|site| site.excludes(path))
+    }
+
+    /// Says why a tool would keep a file private, if one would.
+    pub fn withholds(&self, file: &LessonFile, front_matter: &FrontMatter) -> Option<String> {
+        let path = folded(&file.path);
+        let templates = self.templates.iter().find(|templates| path.starts_with(&templates.folder));
+        let by_obsidian = templates.map(|templates| format!("{} excludes it", templates.config_file));
+        by_obsidian.or_else(|| self.sites.iter().find_map(|site| site.withholds(file, front_matter)))
+    }
+
+    /// Says why a tool would never look at a file, if one would not.
+    pub fn omits(&self, path: &str) -> Option<String> {
+        if let Some(book) = self.book_of(path) {
+            return book.omits(path);
+        }
+        let main = self.main_site().filter(|_| self.has_subfolders && !self.uses_liquid(path))?;
+        Some(format!("it is outside {}, the source of the Jekyll site", main.source))
+    }
+
+    /// Whether Jekyll would evaluate the Liquid tags in a file, which it does even in code.
+    pub fn uses_liquid(&self, path: &str) -> bool {
+        self.sites.iter().any(|site| path.starts_with(&site.source))
+    }
+
+    /// The prefix of the lines that a code block hides, by its language, if a file is part of an mdBook.
+    pub fn hidden_lines(&self, path: &str) -> Option<&BTreeMap<String, String>> {
+        self.book_of(path).map(|book| &book.hidden_lines)
+    }
+
+    fn book_of(&self, path: &str) -> Option<&Book> {
+        let is_in =
+            |book: &&Book| path.starts_with(&book.folder) && (self.has_subfolders || book.source.is_empty());
+        self.books.iter().rfind(is_in)
+    }
+}
+
+/// Follows a relative path from a folder to another. Returns `None` if it leaves the course folder.
+fn subfolder(folder: &str, path: &str) -> Option<String> {
+    join(folder, path).map(|joined| if joined.is_empty() { joined } else { joined + "/" })
+}

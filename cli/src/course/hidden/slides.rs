@@ -1,0 +1,80 @@
+//! Finds the speaker notes and the skipped slides of remark, Pandoc and Quarto.
+
+use super::Passage;
+use super::html::attribute_list;
+use super::style::StyleSheet;
+use crate::course::markdown::{Markdown, regex};
+use regex_lite::Regex;
+use std::ops::Range;
+use std::sync::LazyLock;
+
+/// A line outside fenced code, without its trailing spaces.
+struct Line<'a> {
+    text: &'a str,
+    range: Range<usize>,
+}
+
+pub fn passages(body: &str) -> Vec<Passage> {
+    let code = Markdown::new(body).marked_code();
+    let mut lines = Vec::new();
+    let mut start = 0;
+    for text in body.split('\n') {
+        if !code.contains(start) {
+            lines.push(Line { text: text.trim_end(), range: start..start + text.len() });
+        }
+        start += text.len() + 1;
+    }
+    let mut passages = remark(body, &lines);
+    passages.extend(fenced_divisions(body, &lines));
+    passages
+}
+
+/// In remark, `---` starts a slide and `--` a further step of one. The notes of either follow `???`.
+fn remark(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
+    static PROPERTY: LazyLock<Regex> = LazyLock::new(|| regex(r"^[\w-]+:"));
+    let is_separator = |line: &Line<'_>| ["---", "--"].contains(&line.text);
+    let mut passages = Vec::new();
+    for slide in lines.split_inclusive(is_separator) {
+        let mut properties = slide
+            .iter()
+            .skip_while(|line| line.text.is_empty())
+            .take_while(|line| PROPERTY.is_match(line.text));
+        let (start, what) = if properties.any(|line| line.text.replace(' ', "") == "exclude:true") {
+            (slide[0].range.start, "a slide with exclude: true")
+        } else if let Some(marker) = slide.iter().find(|line| line.text.trim_start() == "???") {
+            (marker.range.start, "the speaker notes from ??? to the end of the slide")
+        } else {
+            continue;
+        };
+        let separator = slide.last().filter(|line| is_separator(line));
+        let end = separator.map_or(body.len(), |line| line.range.start);
+        passages.push(Passage::closed(start..end.min(Passage::open(body, start, what).range.end), what));
+    }
+    passages
+}
+
+/// Finds `::: notes` and `::: {.hidden}`, up to the matching `:::`.
+fn fenced_divisions(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
+    const WHAT: &str = "a hidden ::: block";
+    let styles = StyleSheet::new(std::iter::empty());
+    let mut passages = Vec::new();
+    let mut start = 0;
+    // The number of open divisions, counted from the hidden one.
+    let mut depth = 0;
+    for line in lines.iter().filter(|line| line.text.trim_start().starts_with(":::")) {
+        let label = line.text.trim_matches([':', ' ', '\t']);
+        if depth > 0 {
+            depth += if label.is_empty() { -1 } else { 1 };
+            passages.extend((depth == 0).then(|| Passage::closed(start..line.range.end, WHAT)));
+            continue;
+        }
+        let list = label.strip_prefix('{').map_or_else(|| format!(".{label}"), |list| list.replace('}', ""));
+        // Pandoc turns speaker notes into this element.
+        if styles.hides("aside", &attribute_list(&list)) {
+            start = line.range.start;
+            depth = 1;
+        }
+    }
+    passages.extend((depth > 0).then(|| Passage::open(body, start, WHAT)));
+    passages
+}

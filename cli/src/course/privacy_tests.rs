@@ -1,0 +1,228 @@
+//! What a course folder keeps private. Every private text here contains the word SECRET.
+
+use super::CourseFolder;
+use super::notes_tests::{assert_article, assert_starts, publish};
+use super::tests::{LESSON, SVG, diagnostics, folder};
+use std::fs;
+
+const SUBFOLDERS: (&str, &str) = ("course.toml", "subfolders = true");
+
+/// Reads and plays a folder, which must have no errors and must publish no secret.
+fn read(folder: &std::path::Path) -> CourseFolder {
+    let mut course = CourseFolder::read(folder).unwrap();
+    course.play();
+    assert_eq!(course.error_count(), 0, "{:#?}", course.diagnostics);
+    let json = serde_json::to_string(&course.syllabus()).unwrap();
+    assert!(!json.contains("SECRET"), "{json}");
+    course
+}
+
+const HIDDEN_TEXT: &[&str] = &[
+    "%% answer^[SECRET] %%",
+    "<!-- The answer[^1] -->\n\n[^1]: SECRET[^2] ![](SECRET.svg)\n\n[^2]: SECRET[^1]",
+    "`[^1]`\n\n[^1]: SECRET\n\n    SECRET",
+    "<details>\n[^1]: SECRET\n</details>",
+    "%% ![a][key] %%\n\n[key]: SECRET.svg\n[_]: # (SECRET)\n[_]: # (SECRET)",
+    "<div hidden>\n\n<div>a</div>\n\n```\n</div>\n```\n\nSECRET ![](SECRET.svg)\n\n</div>",
+    "a <SPAN title='>' Style=\"color: red; DISPLAY : none !important\">SECRET</span> b",
+    "<p style='visibility:hidden'>SECRET</p> <i style=opacity:0.0>SECRET</i> <b class=\"a d-none\">SECRET</b>",
+    "<img hidden src=\"SECRET.svg\"> <input type=hidden value=SECRET>",
+    "<details>\n\n    <p hidden>SECRET</p>\n\n</details>",
+    "> [!tip]- a\n> <span hidden>\n> SECRET\n> </span>",
+    "<script>\nlet a = `<script>`;\n\n```\nSECRET\n```\n</script>",
+    "<style>/* SECRET */ main .key, #b { display: none }</style>\n\n<p class=key>SECRET</p><p id=b>SECRET</p>",
+    "<template><template></template>SECRET</template> <?php SECRET ?> <aside class=notes>SECRET</aside>",
+    "SECRET\nSECRET\n{: .hidden}\n\n{: style=\"display:none\"}\n- SECRET\n\n- SECRET\n\na *SECRET*{: .d-none} [SECRET]{.hidden}",
+    "{% if a %}{% if b %}{% endif %}SECRET{% else %}SECRET{% endif %}",
+    "{%- unless a\n  and b -%}\n{% raw %}{% endunless %}{% endraw %}SECRET\n{%- endunless -%}",
+    "{% case a %}{% when 1 %}SECRET{% endcase %} {% for a in b %}SECRET{% endfor %}",
+    "{% capture a %}SECRET{% endcapture %} {% assign a = 'SECRET 5%' %} {%\n # SECRET\n%}",
+    "{% comment %}{% comment %}a{% endcomment %}SECRET{% endcomment %}",
+    "$$\nx%SECRET\n$$\n\n$x %SECRET$ and \\( y % SECRET \\) and $$z \\\\%SECRET$$",
+    "$$\nx % SECRET } $5\n\n% SECRET\n$$\n\n```math\nx % SECRET\n```",
+    "???\nSECRET\n\n```\n---\n```\n\n## SECRET\n\n--\n\nb\n???\nSECRET\n\n---\nexclude: true\n\nSECRET\n\n---",
+    "::: notes\n::: a\nb\n:::\nSECRET\n:::\n\n::: {.content-hidden}\nSECRET\n:::",
+    "```ask\nWhy `<div hidden>`? <b hidden>SECRET</b>\n+ a\n- b\n= So. {% if a %}SECRET{% endif %}\n```",
+];
+
+#[test]
+fn hidden_text_and_its_pictures_are_left_out_and_lines_keep_their_numbers() {
+    for hidden in HIDDEN_TEXT {
+        for (start, newline) in [("# A\n\n", "\n"), ("# A\n\n", "\r\n"), (LESSON, "\n")] {
+            let source = format!("{start}Before.\n\n{hidden}\n\nAfter.\n");
+            let folder = folder(&[("a.md", &source.replace('\n', newline)), ("SECRET.svg", SVG)]);
+            let course = read(folder.path());
+            assert!(course.pictures.is_empty(), "{hidden}");
+            assert_article(&course.syllabus(), "a", &["Before.", "After."]);
+            let last_line = |text: &str| text.lines().position(|line| line == "After.");
+            assert_eq!(last_line(&course.files[0].source), last_line(&source), "{hidden}");
+        }
+    }
+}
+
+#[test]
+fn hidden_text_without_an_end_takes_the_rest_with_a_warning() {
+    for opening in ["<div hidden>", "<script>", "{% if a %}", "::: notes", "<!--"] {
+        let (_, found) = publish(&[("a.md", &format!("---\ntitle: A\n---\nText.\n\n{opening}\n\nSECRET"))]);
+        assert_starts(&found, &["a.md:6:1: warning:"]);
+    }
+}
+
+#[test]
+fn visible_text_is_published_unchanged() {
+    for text in [
+        "`<div hidden>` and\n\n```html\n<script>a</script>\n{% if a %}\n???\n```\n\n    <p hidden>b</p>\n\nc",
+        "A <script> tag, <head>, and x <y when hidden z> w.",
+        "<div style=\"overflow: hidden; opacity: 0.5\">a</div>",
+        "Why???\n\n??? note\n\n50% of $5 or 10% of $10",
+        "$$\n5\\% \\text{ or 6% of } x\n$$\n\n7% more\n\n$$\ny\n$$\n\n8% less",
+        "$$ a +\nb\n$$\n\n7% more\n\n$$\ny\n$$",
+        "a[^1] [b][Long  name]\n\n[^1]: c[^2]\n\n[^2]: d\n\n[long name]: https://example.org",
+        "<details>\n\n    a[^1]\n\n</details>\n\n[^1]: b",
+        "See\n[^1]: a\n\nb [c]:\n\n[c]: https://example.org\n\nd[^1]",
+    ] {
+        let course = read(folder(&[("a.md", text)]).path());
+        assert_eq!(course.files[0].source, text);
+    }
+}
+
+#[test]
+fn liquid_hides_code_only_in_a_jekyll_site() {
+    let text = "```python\n{% if site.key %}SECRET{% endif %}\n{% raw %}{% if shown %}{% endraw %}\n```";
+    let (course, _) = publish(&[("_config.yml", ""), ("a.md", text)]);
+    assert_article(&course, "a", &["{% if shown %}"]);
+}
+
+#[test]
+fn configuration_that_cannot_be_read_stops_the_build() {
+    for (name, text) in [
+        ("_config.yml", "exclude: [solutions"),
+        ("_config.yml", "exclude: solutions"),
+        ("_config.yml", "exclude:\n  - path: solutions"),
+        ("_config.yml", "- solutions"),
+        ("_config.yml", "defaults:\n  scope: {path: a}\n  values: {published: false}"),
+        ("docs/_config.yaml", "exclude:\n\t- solutions"),
+        ("_config.toml", "exclude = [solutions]"),
+        ("book.toml", "[book\nsrc = 'a'"),
+        ("book.toml", "[output.html.code]\nhidelines = '~'"),
+        (".obsidian/templates.json", "{\"folder\": "),
+    ] {
+        let folder = folder(&[SUBFOLDERS, ("a.md", "# A"), (name, text)]);
+        let error = format!("{:#}", CourseFolder::read(folder.path()).err().expect(text));
+        assert!(error.contains(name) && error.contains("nothing is published"), "{error}");
+    }
+}
+
+#[test]
+fn configuration_of_an_unpublished_folder_is_not_read() {
+    let (course, _) = publish(&[("_config.yml", ""), ("a.md", "# A"), ("vendor/theme/_config.yml", "[")]);
+    assert_eq!(course.order, ["a"]);
+}
+
+#[test]
+fn exclusions_hold_for_notes_without_subfolders() {
+    let files = [("_config.yml", "exclude: ['*.md']"), ("exam.md", "SECRET"), ("lesson.md", LESSON)];
+    assert_eq!(read(folder(&files).path()).syllabus.order, ["lesson"]);
+}
+
+#[test]
+fn tools_configured_in_a_subfolder_decide_about_its_files() {
+    let (course, _) = publish(&[
+        ("a.md", "# A"),
+        ("book/book.toml", ""),
+        ("book/src/SUMMARY.md", "- [B](b.md)"),
+        ("book/src/b.md", "```rust\n# SECRET\n```\n\n```c,hidelines=!!\n!!SECRET\n```"),
+        ("book/src/draft.md", "SECRET"),
+        ("site/_config.yml", "exclude: [a, keys]"),
+        ("site/a.md", "SECRET"),
+        ("site/c.md", "![](keys/d.svg)"),
+        ("site/keys/d.svg", SVG),
+        ("vault/.obsidian/templates.json", r#"{"folder": "t"}"#),
+        ("vault/t/a.md", "SECRET"),
+        ("vault/two.md", "# Two"),
+    ]);
+    assert_eq!(course.order, ["a", "book-src-b", "site-c", "vault-two"]);
+    assert!(course.addresses.is_empty());
+}
+
+#[test]
+fn notes_outside_a_jekyll_site_are_published_only_on_request() {
+    for config in [("docs/_config.yml", ""), ("_config.yml", "source: docs")] {
+        let settings = ("course.toml", "subfolders = true\norder = ['more']");
+        let files = [settings, config, ("docs/a.md", "A"), ("exams/b.md", "SECRET"), ("more/c.md", "C")];
+        assert_eq!(read(folder(&files).path()).syllabus.order, ["more-c", "docs-a"]);
+    }
+}
+
+#[test]
+fn files_that_git_ignores_are_left_out() {
+    let repository = folder(&[
+        (".git/info/exclude", "mine.md"),
+        (".gitignore", "*.key.md\nscratch/\n/course/lab\n/build"),
+        ("build/a.md", "# A"),
+        ("course/course.toml", SUBFOLDERS.1),
+        ("course/.gitignore", "!open.key.md\n!scratch/a.md\n*.svg"),
+        ("course/a.key.md", "SECRET"),
+        ("course/mine.md", "SECRET"),
+        ("course/open.key.md", "![](a.svg)"),
+        ("course/a.svg", SVG),
+        ("course/scratch/a.md", "SECRET"),
+        ("course/lab/whole.rhai", "// SECRET"),
+    ]);
+    let course = read(&repository.path().join("course"));
+    assert_eq!(course.syllabus.order, ["open-key"]);
+    assert!(course.pictures.is_empty());
+    assert_eq!(course.diagnostics.iter().filter(|it| it.to_string().contains("Git ignores it")).count(), 5);
+    // An ignored folder can still be published by name.
+    assert_eq!(read(&repository.path().join("build")).syllabus.order, ["a"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn links_that_leave_the_folder_are_left_out() {
+    let parent = folder(&[
+        ("private/a.md", "SECRET"),
+        ("private/whole.rhai", "// SECRET"),
+        ("course/course.toml", SUBFOLDERS.1),
+        ("course/_week.md", "# Week"),
+    ]);
+    let course = parent.path().join("course");
+    for (link, target) in
+        [("a.md", "../private/a.md"), ("lab", "../private"), ("gone.md", "nothing"), ("week.md", "_week.md")]
+    {
+        std::os::unix::fs::symlink(target, course.join(link)).unwrap();
+    }
+    let course = read(&course);
+    assert_eq!(course.syllabus.order, ["week"]);
+    assert_eq!(course.diagnostics.iter().filter_map(|it| it.reason_left_out()).count(), 5);
+}
+
+#[test]
+fn privacy_flags_are_read_as_yaml() {
+    for flag in ["published: off", "published: false #later", "draft: !!bool true", "<<: {private: yes}"] {
+        let (course, _) = publish(&[("a.md", &format!("---\n{flag}\n---\nSECRET"))]);
+        assert!(course.order.is_empty());
+    }
+}
+
+#[test]
+fn note_in_another_encoding_is_left_out_but_a_lesson_is_an_error() {
+    let folder = folder(&[("a.md", "# A")]);
+    fs::write(folder.path().join("b.md"), b"# B\n\ncaf\xe9").unwrap();
+    let course = read(folder.path());
+    assert_eq!(course.syllabus.order, ["a"]);
+    assert!(course.diagnostics[0].to_string().contains("b.md: warning: Not published"));
+    fs::write(folder.path().join("b.md"), [LESSON.as_bytes(), b"caf\xe9"].concat()).unwrap();
+    assert_eq!(CourseFolder::read(folder.path()).unwrap().error_count(), 1);
+}
+
+#[test]
+fn note_whose_keys_mean_something_else_here_is_published_with_a_warning() {
+    for keys in ["protocol: TCP\nservers: [web1, web2]", "deck: SECRET", "terms: [a, b]"] {
+        let (course, found) = publish(&[("a.md", &format!("---\ntitle: Lab\n{keys}\n---\nText."))]);
+        assert_article(&course, "a", &["<h1>Lab</h1>", "Text."]);
+        assert!(matches!(&found[..], [only] if only.contains("published as a plain note")), "{found:?}");
+    }
+    let lesson = diagnostics(&[("a.md", "---\nprotocol: TCP\n---\n```run\nheal\n```")]);
+    assert!(matches!(&lesson[..], [only] if !only.contains("warning")), "{lesson:?}");
+}
