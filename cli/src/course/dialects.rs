@@ -1,7 +1,7 @@
 //! Rewrites the Markdown extensions of Obsidian, kramdown and GitHub in the body of a note. They are looked for only in what the
 //! parser reports as text, so code, formulas and addresses stay as they are. Prose keeps its line numbers.
 
-use super::markdown::{Edit, Markdown, edited, line_end, regex};
+use super::markdown::{Edit, Markdown, TAG_FILLER, edited, line_end, regex};
 use pulldown_cmark::{Event, LinkType, Tag};
 use regex_lite::Regex;
 use std::collections::BTreeMap;
@@ -9,8 +9,9 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 static URL: LazyLock<Regex> = LazyLock::new(|| regex(r#"^https?://[^\s<>()\[\]|]*[^\s<>()\[\]|.,;:!?"'*_]"#));
-static BLOCK_ID: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)\A ?\^[A-Za-z0-9-]{3,}[ \t]*$"));
-static ABBREVIATION: LazyLock<Regex> = LazyLock::new(|| regex(r"^\*\[[^\]\n]+\]:"));
+/// A block id such as `^claim`, or the definition of an abbreviation, up to the end of its line.
+static DROPPED: LazyLock<Regex> =
+    LazyLock::new(|| regex(r"^(?: ?\^[A-Za-z0-9-]{3,}[ \t]*|\*\[[^\]]+\]:.*)$"));
 
 pub fn rewrite(body: &str) -> String {
     // A footnote moves to the end, so its own text is rewritten first.
@@ -54,7 +55,7 @@ fn prose(body: &str, markdown: &Markdown) -> Vec<Character> {
                 let parent = parents.last().copied().unwrap_or_default();
                 for (offset, value) in body[range.clone()].char_indices() {
                     let at = range.start + offset;
-                    let is_tag = text.as_bytes().get(offset) == Some(&1);
+                    let is_tag = text.as_bytes().get(offset) == Some(&(TAG_FILLER as u8));
                     if !is_tag && !body[..at].ends_with('\\') {
                         characters.push(Character { value, at, parent, is_in_link: at < link_end });
                     }
@@ -71,62 +72,64 @@ fn with_inline_markup(body: &str) -> String {
     let markdown = Markdown::new(body);
     let mut edits: Vec<Edit> =
         markdown.events().filter_map(|(event, range)| task_box(&event, range)).collect();
-    // The offset of the `==` that is still open, by its parent.
-    let mut highlights = BTreeMap::new();
+    let mut highlights = Highlights::default();
     let mut end = 0;
-    for Character { value, at, parent, is_in_link } in prose(body, &markdown) {
-        if at < end {
+    for character in prose(body, &markdown) {
+        if character.at < end {
             continue;
         }
-        let (before, rest) = body.split_at(at);
-        let starts_line = before.is_empty() || before.ends_with('\n');
-        let mut replace = |length: usize, text: String| {
-            end = at + length;
-            edits.push(Edit { range: at..end, text });
-        };
-        match value {
-            'h' if !is_in_link
-                && (starts_line || before.ends_with([' ', '\t']))
-                && let Some(url) = URL.find(rest) =>
-            {
-                replace(url.len(), format!("<{}>", url.as_str()));
-            }
-            ' ' | '^'
-                if (value == ' ' || starts_line)
-                    && rest.trim_start_matches(' ').starts_with('^')
-                    && let Some(id) = BLOCK_ID.find(&body[at..line_end(body, at)]) =>
-            {
-                replace(id.len(), String::new());
-            }
-            '*' if starts_line && ABBREVIATION.is_match(&body[at..line_end(body, at)]) => {
-                replace(line_end(body, at) - at, String::new())
-            }
-            '=' => {
-                // Any other equals sign shows that the pair is notation.
-                let opening = highlights.remove(&parent);
-                let Some(after) =
-                    rest.strip_prefix("==").filter(|after| !after.starts_with('=') && !before.ends_with('='))
-                else {
-                    continue;
-                };
-                end = at + 2;
-                let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
-                match opening {
-                    Some(start) if !before.ends_with(char::is_whitespace) && !after.starts_with(is_word) => {
-                        edits.extend(
-                            [start, at].map(|mark| Edit { range: mark..mark + 2, text: "__".to_owned() }),
-                        );
-                    }
-                    _ if !before.ends_with(is_word) && !after.starts_with(char::is_whitespace) => {
-                        highlights.insert(parent, at);
-                    }
-                    _ => {}
-                }
-            }
-            _ => {}
+        if character.value == '=' {
+            end = highlights.read(body, &character, &mut edits);
+        } else if let Some(edit) = replacement(body, &character) {
+            end = edit.range.end;
+            edits.push(edit);
         }
     }
     edited(body, edits)
+}
+
+/// Returns the edit for a bare URL, a block id or the definition of an abbreviation that starts at a character.
+fn replacement(body: &str, character: &Character) -> Option<Edit> {
+    let (before, rest) = body.split_at(character.at);
+    let starts_line = before.is_empty() || before.ends_with('\n');
+    let starts_word = starts_line || before.ends_with([' ', '\t']);
+    let line = || &rest[..line_end(rest, 0)];
+    let replace = |old: &str, text| Some(Edit { range: character.at..character.at + old.len(), text });
+    if rest.starts_with("http") && starts_word && !character.is_in_link {
+        let url = URL.find(line())?.as_str();
+        replace(url, format!("<{url}>"))
+    } else if rest.starts_with(" ^") || starts_line && rest.starts_with(['^', '*']) {
+        replace(DROPPED.find(line())?.as_str(), String::new())
+    } else {
+        None
+    }
+}
+
+/// The offset of each `==` that is still open, by its parent.
+#[derive(Default)]
+struct Highlights(BTreeMap<usize, usize>);
+
+impl Highlights {
+    /// Reads an equals sign, which may open or close a highlight. Returns the offset after what it has read.
+    fn read(&mut self, body: &str, sign: &Character, edits: &mut Vec<Edit>) -> usize {
+        const MARK: &str = "==";
+        // Any other equals sign shows that the open mark was notation.
+        let opening = self.0.remove(&sign.parent);
+        let (before, rest) = body.split_at(sign.at);
+        let is_alone = |after: &&str| !after.starts_with('=') && !before.ends_with('=');
+        let Some(after) = rest.strip_prefix(MARK).filter(is_alone) else { return sign.at + 1 };
+        let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
+        let can_open = !before.ends_with(is_word) && !after.starts_with(char::is_whitespace);
+        let can_close = !before.ends_with(char::is_whitespace) && !after.starts_with(is_word);
+        if let Some(start) = opening.filter(|_| can_close) {
+            edits.extend(
+                [start, sign.at].map(|at| Edit { range: at..at + MARK.len(), text: "__".to_owned() }),
+            );
+        } else if can_open {
+            self.0.insert(sign.parent, sign.at);
+        }
+        sign.at + MARK.len()
+    }
 }
 
 fn task_box(event: &Event<'_>, range: Range<usize>) -> Option<Edit> {

@@ -6,6 +6,9 @@ use regex_lite::{Captures, Regex};
 use std::ops::Range;
 use std::sync::LazyLock;
 
+/// What the parser sees in place of each byte of an HTML tag.
+pub const TAG_FILLER: char = '\u{1}';
+
 /// A body, prepared so that the parser also finds the Markdown within HTML, questions, tasks and speaker notes, as the lesson
 /// parser does. Byte offsets are those of the body.
 pub struct Markdown(String);
@@ -29,7 +32,7 @@ impl Markdown {
             // The end of a fold also ends its last paragraph. Any other tag becomes text without a meaning.
             let is_end_of_fold =
                 tag.as_str().eq_ignore_ascii_case("</details>") && body[tag.end()..].starts_with('\n');
-            filled(tag.as_str(), if is_end_of_fold { ' ' } else { '\u{1}' })
+            filled(tag.as_str(), if is_end_of_fold { ' ' } else { TAG_FILLER })
         });
         let mut text = untagged.to_string();
         for (event, range) in Parser::new(&untagged).into_offset_iter() {

@@ -1,6 +1,7 @@
 //! What a course folder keeps private. Every private text here contains the word SECRET.
 
 use super::CourseFolder;
+use super::diagnostic::Diagnostic;
 use super::notes_tests::{assert_article, assert_starts, publish};
 use super::tests::{LESSON, SVG, diagnostics, folder};
 use std::fs;
@@ -194,7 +195,7 @@ fn links_that_leave_the_folder_are_left_out() {
     }
     let course = read(&course);
     assert_eq!(course.syllabus.order, ["week"]);
-    assert_eq!(course.diagnostics.iter().filter_map(|it| it.reason_left_out()).count(), 5);
+    assert_eq!(course.diagnostics.iter().filter_map(Diagnostic::reason_left_out).count(), 5);
 }
 
 #[test]

@@ -22,7 +22,7 @@ impl Labelled {
 }
 
 pub fn without_unused(mut body: String) -> String {
-    // The parser reports only the first link definition of each label.
+    // The parser reports only the first link definition of each label, so a removal can uncover another.
     loop {
         let unused = unused(&body);
         let shorter = without(&body, unused);
@@ -35,6 +35,7 @@ pub fn without_unused(mut body: String) -> String {
 
 fn unused(body: &str) -> Vec<Range<usize>> {
     static BRACKETS: LazyLock<Regex> = LazyLock::new(|| regex(r"\[((?:\\.|[^\[\]\\])+)\]"));
+    static COMMENT: LazyLock<Regex> = LazyLock::new(|| regex(r#"(?m)^\[([^\[\]\n]+)\]: \S+ ["'(].*["')]$"#));
     let markdown = Markdown::new(body);
     let parser = markdown.parser();
     let links = parser.reference_definitions().iter();
@@ -66,7 +67,18 @@ fn unused(body: &str) -> Vec<Range<usize>> {
         let count = unused.len();
         unused.retain(|definition| !cited.contains(&*definition.label));
         if unused.len() == count {
-            return unused.into_iter().map(|definition| definition.range).collect();
+            break;
         }
     }
+    // Comments such as `[_]: # (text)` share one label. Finding them together saves a parse for each.
+    let labels: BTreeSet<&str> = unused.iter().map(|definition| &*definition.label).collect();
+    let comments = COMMENT
+        .captures_iter(body)
+        .map(|found| Labelled::new(&found[1], found.get(0).expect("a match").range()));
+    let comments =
+        comments.filter(|comment| labels.contains(&*comment.label) && !code.contains(comment.range.start));
+    comments
+        .map(|comment| comment.range)
+        .chain(unused.iter().map(|definition| definition.range.clone()))
+        .collect()
 }

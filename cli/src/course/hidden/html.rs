@@ -146,12 +146,14 @@ fn hidden_by_attribute_lists(
     styles: &StyleSheet,
 ) -> Vec<Passage> {
     static LIST: LazyLock<Regex> = LazyLock::new(|| regex(r"\{:([^{}\n]+)\}|\[[^\[\]]*\]\{([^{}\n]+)\}"));
+    let elements = markdown.events().filter(|(event, _)| matches!(event, Event::Start(_) | Event::Code(_)));
+    let elements: Vec<Range<usize>> = elements.map(|(_, range)| range).collect();
     let mut passages = Vec::new();
     for found in LIST.captures_iter(body) {
         let list = found.get(0).expect("a match").range();
         let written = found.get(1).or_else(|| found.get(2)).expect("the attributes").as_str();
         if !code.contains(list.start) && styles.hides("", &attribute_list(written)) {
-            let range = if found.get(2).is_some() { list } else { subject(body, markdown, list) };
+            let range = if found.get(2).is_some() { list } else { subject(body, &elements, list) };
             passages.push(Passage::closed(range, "text that an attribute list hides"));
         }
     }
@@ -159,27 +161,20 @@ fn hidden_by_attribute_lists(
 }
 
 /// Returns a kramdown attribute list together with what it describes.
-fn subject(body: &str, markdown: &Markdown, list: Range<usize>) -> Range<usize> {
+fn subject(body: &str, elements: &[Range<usize>], list: Range<usize>) -> Range<usize> {
     let line = line_start(body, list.start)..line_end(body, list.end);
-    let elements = || {
-        markdown
-            .events()
-            .filter(|(event, _)| matches!(event, Event::Start(_) | Event::Code(_)))
-            .map(|(_, range)| range)
-    };
     if body[line.clone()].trim() != &body[list.clone()] {
         // It describes the span that it follows, or else the innermost block that it is in.
-        let span = elements().find(|element| element.end == list.start);
-        let subject = span
-            .or_else(|| elements().filter(|element| element.contains(&list.start)).last())
-            .unwrap_or(line);
+        let span = elements.iter().find(|element| element.end == list.start);
+        let subject =
+            span.or_else(|| elements.iter().rfind(|element| element.contains(&list.start))).unwrap_or(&line);
         return subject.start..subject.end.max(list.end);
     }
     // On a line of its own, it describes the block above it, or else the one below.
     let has_block_above =
         line.start > 0 && !body[line_start(body, line.start - 1)..line.start].trim().is_empty();
     let neighbour = if has_block_above { line.start - 2 } else { line.end + 1 };
-    let block = elements().find(|element| element.contains(&neighbour)).unwrap_or(line);
+    let block = elements.iter().find(|element| element.contains(&neighbour)).unwrap_or(&line);
     block.start.min(list.start)..if has_block_above { list.end } else { block.end.max(list.end) }
 }
 
