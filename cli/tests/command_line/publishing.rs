@@ -14,6 +14,8 @@ pub struct JekyllSite {
     config: &'static str,
     published: &'static [&'static str],
     private: &'static [&'static str],
+    /// The notes that Jekyll may publish, and we do not.
+    stricter: &'static [&'static str],
 }
 
 pub const JEKYLL_SITES: &[JekyllSite] = &[
@@ -49,12 +51,14 @@ pub const JEKYLL_SITES: &[JekyllSite] = &[
             "off.md | published: off",
             "blank.md | published:",
         ],
+        stricter: &[],
     },
     JekyllSite {
         config_file: "_config.yml",
         config: "shared: &shared\n  exclude: [solutions, exam]\n<<: *shared\ninclude: [_pages, solutions/1.md, example.md]",
         published: &["_pages/a.md", "w/_pages/a.md", "solutions/1.md", "example.md"],
         private: &["_pages/_a.md", "_other/a.md", "solutions/2.md", "solutions/example.md", "exam.md"],
+        stricter: &[],
     },
     JekyllSite {
         config_file: "_config.yaml",
@@ -83,6 +87,7 @@ pub const JEKYLL_SITES: &[JekyllSite] = &[
             "_keys/a.md",
             "w/_notes/a.md",
         ],
+        stricter: &[],
     },
     JekyllSite {
         config_file: "_config.yml",
@@ -100,19 +105,23 @@ pub const JEKYLL_SITES: &[JekyllSite] = &[
             "w1/a.md",
             "_posts/2020-01-01-a.md",
         ],
-        private: &["held/a.md", "held-back.md", "held/c.md | Published: true", "w1/key.md", "_notes/a.md"],
+        private: &["_notes/a.md"],
+        // Jekyll 4.3 applies the default for `published` only to collections, but the author's wish is clear.
+        stricter: &["held/a.md", "held-back.md", "held/c.md | Published: true", "w1/key.md"],
     },
     JekyllSite {
         config_file: "docs/_config.yml",
         config: "exclude: [solutions]\ncollections_dir: c\ncollections: {notes: {output: true}}\nfuture: true",
         published: &["docs/index.md", "docs/c/_notes/a.md", "docs/c/_posts/2099-01-01-a.md"],
         private: &["exam.md", "docs/solutions/a.md", "docs/_notes/a.md", "docs/_posts/2020-01-01-a.md"],
+        stricter: &[],
     },
     JekyllSite {
         config_file: "_config.toml",
         config: "source = 'site'\nexclude = ['solutions']",
         published: &["site/index.md"],
         private: &["exam.md", "site/solutions/a.md"],
+        stricter: &[],
     },
 ];
 
@@ -138,13 +147,14 @@ impl JekyllSite {
     }
 
     fn notes(&self) -> impl Iterator<Item = &'static str> {
-        self.published.iter().chain(self.private).copied()
+        self.published.iter().chain(self.private).chain(self.stricter).copied()
     }
 
-    /// The paths of the notes whose text occurs in some output.
+    /// The paths of the notes whose text occurs in some output, except where we are stricter.
     pub fn notes_in(&self, output: &str) -> BTreeSet<String> {
         let found =
             self.notes().enumerate().filter(|(number, _)| output.contains(&format!("Note number {number}.")));
+        let found = found.filter(|(_, note)| !self.stricter.contains(note));
         found.map(|(_, note)| path_of(note).to_owned()).collect()
     }
 }

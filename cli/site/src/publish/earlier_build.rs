@@ -76,10 +76,10 @@ fn listed(manifest: &Value) -> Vec<(&str, Option<&str>)> {
     for group in manifest.as_object().into_iter().flat_map(|groups| groups.values()) {
         match group {
             Value::Object(digests) => {
-                files.extend(digests.iter().map(|(name, digest)| (&**name, digest.as_str())))
+                files.extend(digests.iter().map(|(name, digest)| (&**name, digest.as_str())));
             }
             Value::Array(names) => {
-                files.extend(names.iter().filter_map(Value::as_str).map(|name| (name, None)))
+                files.extend(names.iter().filter_map(Value::as_str).map(|name| (name, None)));
             }
             _ => {}
         }

@@ -77,10 +77,9 @@ fn calendar_date(text: &str) -> Option<Date> {
     let [year, month, day] = match (named_month.as_deref(), &numbers[..]) {
         (None, &[packed]) if packed.len() == 8 => [&packed[..4], &packed[4..6], &packed[6..]],
         (None, &[day, month, year]) if year.len() == 4 => [year, month, day],
-        (None, &[year, month, day]) => [year, month, day],
         (Some(month), &[year]) if year.len() == 4 => [year, month, "1"],
         (Some(month), &[year, day]) if year.len() == 4 => [year, month, day],
-        (Some(month), &[day, year]) => [year, month, day],
+        (None, &[year, month, day]) | (Some(month), &[day, year]) => [year, month, day],
         _ => return None,
     };
     let year = match year.parse().ok()? {
