@@ -6,7 +6,6 @@ use anyhow::Result;
 use paxoscope::app::exam;
 use paxoscope::app::homework::{AnswerKey, Caveat, HandIn, ItemMark, Marks};
 use paxoscope::protocol::script::Stage;
-use std::time::SystemTime;
 
 /// Long lists of answers are cut off after this many.
 const LISTED_MAX: usize = 5;
@@ -18,7 +17,7 @@ pub struct Work {
     /// The time as written in the file.
     pub created: String,
     /// `None` if that is not a time. Such a file is older than any other.
-    pub time: Option<SystemTime>,
+    pub time: Option<jiff::Timestamp>,
     /// The same for copies of one download, whatever their names and numbers.
     pub hash: u64,
     programs: Vec<ProgramId>,
@@ -63,7 +62,7 @@ impl Work {
         Ok(Work {
             marks,
             created: shortened(&file.created),
-            time: humantime::parse_rfc3339_weak(&file.created).ok(),
+            time: file.created.parse().ok(),
             hash: file.hash_without_student(),
             programs: stages().map(|(stage, work)| programs.add(stage, &work.code)).collect::<Result<_>>()?,
             solutions_shown: stages()
