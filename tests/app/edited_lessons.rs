@@ -19,9 +19,8 @@ fn course(lessons: Lessons<'_>) -> Syllabus {
     for (slug, questions) in lessons {
         let parts =
             questions.iter().map(|question| format!("\n## Part\n\n```{question}\n= That is why.\n```\n"));
-        let source = String::from_iter(
-            ["---\ntitle: T\nproposers: A\nacceptors: x\n---\n".to_owned()].into_iter().chain(parts),
-        );
+        let source =
+            "---\ntitle: T\nproposers: A\nacceptors: x\n---\n".to_owned() + &parts.collect::<String>();
         syllabus.sources.insert((*slug).to_owned(), source);
         syllabus.order.push((*slug).to_owned());
     }
@@ -103,6 +102,29 @@ fn answer_is_matched_or_reported_after_any_edit() {
 fn questions_with_the_same_wording_keep_their_order() {
     let [yes, no] = ["ask\nIs it chosen?\n+ Yes\n- No", "ask\nIs it chosen?\n- Yes\n+ No"];
     assert_eq!(grade(&hand_in(&mut student(&[yes, no])), &[("week1", &[NEW, yes, no])]), ".++");
+    let file = hand_in(&mut student(&[yes, no]));
+    for file in [released(file.clone()), file] {
+        assert_eq!(grade(&file, &[("week1", &[yes, no])]), "++");
+        for lessons in [&[("week1", &[yes][..]), ("week2", &[no])][..], &[("week1", &[no])]] {
+            let marks = grade(&file, lessons);
+            assert!(marks.contains('?') && !marks.contains('-'), "{lessons:?}: {marks}");
+        }
+    }
+    let [yes, no] = [yes.replace("ask", "ask {#a}"), no.replace("ask", "ask {#b}")];
+    assert_eq!(grade(&hand_in(&mut student(&[&yes, &no])), &[("week1", &[&no]), ("week2", &[&yes])]), "++");
+}
+
+#[test]
+fn rewording_that_changes_the_right_answer_is_reported() {
+    let file = hand_in(&mut student(&[TWICE, "ask\nAre 2 of 5 a majority?\n- Yes\n+ No"]));
+    let edited: Lessons<'_> = &[(
+        "week1",
+        &[
+            "ask {#twice}\nMust an acceptor vote once?\n- Yes\n+ No",
+            "ask\nAre 3 of 5 a majority?\n+ Yes\n- No",
+        ],
+    )];
+    assert_eq!([grade(&file, edited), grade(&released(file), edited)], ["..??", "..??"]);
 }
 
 #[test]

@@ -116,7 +116,10 @@ fn right_answers_get_full_marks_whatever_comes_between_them() {
         }
         browser.open(&format!("#/lesson/{}", lesson.slug));
         for Tab { state, .. } in &mut browser.tabs {
-            assert!(state.first_lesson_score().is_some_and(|score| score.is_complete()), "seed {seed}");
+            assert!(
+                state.first_lesson_score().is_some_and(paxoscope::app::Score::is_complete),
+                "seed {seed}"
+            );
             assert!(state.progress.lessons.get(lesson.slug).is_some_and(|it| it.is_done), "seed {seed}");
             assert_eq!(graded(&key, state, lesson.slug), [lesson.items.len(); 2], "seed {seed}");
         }

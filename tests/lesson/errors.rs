@@ -36,7 +36,7 @@ fn invalid_front_matter_is_reported_with_position_and_cause() {
     check("title: T\n```run\nheal\n```\n", "1:1", "must begin with front matter");
     check("---\ntitle: T\n", "1:1", "must begin with front matter");
     check("---\ntitle\n---\n", "2:1", "key: value");
-    check("---\ntitle: T\ntitle: U\n---\n", "3:1", "Duplicate front-matter key");
+    check("---\ntitle: T\ntitle: U\nproposers: A\nacceptors: X\n---\n", "3:1", "Duplicate front-matter key");
     check("---\ntitle: T\nsummary: S\nproposers: A\nacceptors: X Y Y\n---\n## P\n", "5:12", "the same name");
     check("---\ntitle: T\n---\n```run\nheal\n```\n", "1:1", "Missing front-matter key \"proposers\"");
     check("---\ntitle: T\nacceptors: a\n---\n", "1:1", "Missing front-matter key \"proposers\"");

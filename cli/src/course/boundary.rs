@@ -5,6 +5,7 @@ use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::{Arc, Mutex};
 
 #[derive(Clone, Default)]
@@ -26,7 +27,9 @@ impl Boundary {
         let Some(root) = folder.ancestors().find(|parent| parent.join(".git").exists()) else {
             return Ok(alone);
         };
-        let general = vec![rules(root, ".git/info/exclude"), GitignoreBuilder::new(root).build_global().0];
+        let users = excludes_file(root)
+            .map_or_else(|| GitignoreBuilder::new(root).build_global().0, |file| rules(root, &file));
+        let general = vec![rules(root, ".git/info/exclude"), users];
         let within = Boundary { top: root.to_owned(), general, ..alone.clone() };
         // A repository that ignores the whole course has no say in it.
         Ok(if within.ignoring_rule(&folder).is_some() { alone } else { within })
@@ -62,6 +65,16 @@ impl Boundary {
             Match::Whitelist(_) | Match::None => None,
         }
     }
+}
+
+/// Asks Git, if it is installed. The `ignore` crate reads neither a repository's own configuration nor included files.
+fn excludes_file(root: &Path) -> Option<String> {
+    let git = Command::new("git")
+        .current_dir(root)
+        .args(["config", "--path", "core.excludesFile"])
+        .output()
+        .ok()?;
+    git.status.success().then(|| String::from_utf8_lossy(&git.stdout).trim_end().to_owned())
 }
 
 /// Reads a list of ignored files. Like Git, it skips an invalid line, and needs no particular encoding.

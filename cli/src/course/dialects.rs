@@ -8,7 +8,12 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-static URL: LazyLock<Regex> = LazyLock::new(|| regex(r#"^https?://[^\s<>()\[\]|]*[^\s<>()\[\]|.,;:!?"'*_]"#));
+static URL: LazyLock<Regex> = LazyLock::new(|| {
+    const PARENTHESES: &str = r"\([^\s<>()]*\)";
+    regex(&format!(
+        r#"^https?://(?:[^\s<>()\[\]|]|{PARENTHESES})*(?:[^\s<>()\[\]|.,;:!?"'*_]|{PARENTHESES})"#
+    ))
+});
 /// A block id such as `^claim`, or the definition of an abbreviation, up to the end of its line.
 static DROPPED: LazyLock<Regex> =
     LazyLock::new(|| regex(r"^(?: ?\^[A-Za-z0-9-]{3,}[ \t]*|\*\[[^\]]+\]:.*)$"));
@@ -189,6 +194,7 @@ mod tests {
                 "It holds $20.[^inline-0]\n\n[^inline-0]: An __aside__ [1].\n",
             ),
             ("- [ ] a\n  - [x] see https://example.org/a_b.", "- ☐ a\n  - ☑ see <https://example.org/a_b>."),
+            ("at https://example.org/Paxos_(algorithm).", "at <https://example.org/Paxos_(algorithm)>."),
             ("1. [ ] a\n2. [X] b", "1. ☐ a\n2. ☑ b"),
             ("in [1, 5), see https://example.org/?a==b==", "in [1, 5), see <https://example.org/?a==b==>"),
             ("RPC\n\n*[RPC]: Remote procedure call\n", "RPC\n\n\n"),

@@ -20,6 +20,10 @@ fn read(folder: &std::path::Path) -> CourseFolder {
 
 const HIDDEN_TEXT: &[&str] = &[
     "%% answer^[SECRET] %%",
+    "<details>\n    <summary>a</summary>\n\n    <!-- SECRET -->\n    b\n</details>",
+    "---\nexclude: true\n\nSECRET\n\n--\n\nSECRET\n\n---",
+    "{:key: .hidden}\n\nSECRET\n{:key}",
+    "<style>[data-key] { display: none }</style>\n\n<p data-key>SECRET</p>",
     "<!-- The answer[^1] -->\n\n[^1]: SECRET[^2] ![](SECRET.svg)\n\n[^2]: SECRET[^1]",
     "`[^1]`\n\n[^1]: SECRET\n\n    SECRET",
     "<details>\n[^1]: SECRET\n</details>",
@@ -226,4 +230,18 @@ fn note_whose_keys_mean_something_else_here_is_published_with_a_warning() {
     }
     let lesson = diagnostics(&[("a.md", "---\nprotocol: TCP\n---\n```run\nheal\n```")]);
     assert!(matches!(&lesson[..], [only] if !only.contains("warning")), "{lesson:?}");
+}
+
+#[test]
+fn nested_site_and_front_matter_keep_their_secrets_and_nothing_else() {
+    let code = "---\ndescription: Intro <!-- SECRET -->\n---\n{% highlight c %}\nprintf(\"%d%% of %d%%\");\n{% endhighlight %}\n";
+    let folder = folder(&[
+        SUBFOLDERS,
+        ("web/_config.yml", "source: src\nexclude: [\"{a,b}.md\"]"),
+        ("web/exam.md", "# SECRET"),
+        ("web/src/a.md", "# SECRET"),
+        ("web/src/code.md", code),
+    ]);
+    let course = read(folder.path());
+    assert!(course.files.len() == 1 && course.files[0].source.contains("%d%% of %d%%"), "{:?}", course.files);
 }

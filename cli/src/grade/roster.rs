@@ -104,7 +104,14 @@ fn of_course(key: &AnswerKey, file: HandIn) -> Result<HandIn, String> {
 
 /// Adds the problems and notes of all rows. It sorts the students by name, each with their newest file first, and then the
 /// files of unknown origin.
-pub fn review(key: &AnswerKey, rows: &mut [Row], verdicts: &Verdicts) {
+pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
+    // Moodle stores a student's remark beside their file.
+    let served: Vec<Uploader> =
+        rows.iter().filter(|row| row.counts()).filter_map(|row| row.uploader.clone()).collect();
+    let is_remark = |row: &Row| row.work.is_none() && row.path.contains("_assignsubmission_onlinetext");
+    rows.retain(|row| {
+        !is_remark(row) || row.uploader.as_ref().is_none_or(|uploader| !served.contains(uploader))
+    });
     rows.sort_by_key(|row| Reverse(row.work.as_ref().and_then(|work| work.time)));
     for index in 0..rows.len() {
         let (newer, rest) = rows.split_at_mut(index);

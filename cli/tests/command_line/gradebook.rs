@@ -78,7 +78,7 @@ Teilnehmer/in13;Bob Ng;Keine Abgabe;;50,00;-
     ];
     let Outcome { code, output, copy } = grade(COURSE, &uploads, sheet, &[]);
     assert_eq!((code, copy), (1, sheet.replace("abgegeben;;", "abgegeben;9,38;")), "{output}");
-    assert!(output.contains("not in the gradebook: no student has this name or number"), "{output}");
+    assert!(output.contains("not in the gradebook: no student has the uploader's id"), "{output}");
 }
 
 #[test]
@@ -108,9 +108,22 @@ Di,Ng,1004,di@example.org,-,-,1800000000
 }
 
 #[test]
+fn student_who_has_left_does_not_get_a_namesakes_row() {
+    let uploads = [["ngada_77_5_a.json", "Ada Ng", "1077"], ["ngbob_12_6_a.json", "Bob Ng", "1003"]];
+    let Outcome { code, output, copy } = grade(COURSE, &uploads, CANVAS, &["--column", "Homework"]);
+    assert_eq!((code, copy), (1, CANVAS.replace("3.00,2.00", "3.00,1.88")), "{output}");
+    for remark in
+        ["no student has the uploader's id", "the typed number is that of Ng, Cy", "1 of them had a grade"]
+    {
+        assert!(output.contains(remark), "{output}");
+    }
+}
+
+#[test]
 fn unusable_sheet_or_weights_stop_with_the_cause() {
     for (settings, sheet, cause) in [
         (COURSE, "", "is empty"),
+        (COURSE, "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ada,,0.00\n", "worth no points"),
         (COURSE, "Name,Points\nAda,1\n", "is not that of a Canvas gradebook"),
         (COURSE, "Identifier,Full name,Grade,Scale\nParticipant 1,Ada,,Pass\n", "graded on a scale"),
         (&COURSE.replace("60", "-1"), CANVAS, "No weight may be negative"),

@@ -161,6 +161,10 @@ impl AnswerKey {
                 let first = matches.iter().find(is_here)?;
                 let latest =
                     matches.iter().filter(is_here).max_by_key(|found| found.basis != Basis::Guess)?;
+                // Of two guesses for one item, at most one is true.
+                let is_rival =
+                    |found: &&Match<'_>| latest.basis == Basis::Guess && !std::ptr::eq(*found, latest);
+                unmatched.extend(matches.iter().filter(is_here).filter(is_rival).map(|found| found.origin));
                 let mark = lesson.mark(item, first, latest);
                 if mark.is_none() {
                     unmatched.push(latest.origin);
@@ -205,13 +209,19 @@ impl KeyLesson {
         // The page that writes fingerprints replaces only wrong answers, so here the key has been corrected.
         let was_misled = is_first_right && response.fingerprint.is_some() && !item.options.is_empty();
         let is_right = was_misled || self.is_right(item, &latest_answer);
-        // A guess may keep a point, but never takes one away unnoticed.
-        if !is_right && latest.basis == Basis::Guess {
+        // Only a corrected key may take a point away unnoticed.
+        let is_doubtful = match (latest.basis, response.was_right()) {
+            (Basis::Same, _) | (Basis::Similar, None) => false,
+            (Basis::Similar, Some(was_right)) => was_right && !is_right,
+            (Basis::Guess, Some(was_right)) => was_right != is_right,
+            (Basis::Guess, None) => !is_right,
+        };
+        if is_doubtful {
             return None;
         }
         let caveat = match latest_answer {
             Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
-            Answer::Choice(_) if latest.basis != Basis::Same => Some(Caveat::Reworded),
+            Answer::Choice(_) if response.item.checksum != item.id.checksum => Some(Caveat::Reworded),
             _ => None,
         };
         let first_choice = if let Some(Answer::Choice(choice)) = first_answer { Some(choice) } else { None };

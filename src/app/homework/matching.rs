@@ -24,11 +24,11 @@ pub(super) struct KeyPlace {
 /// How sure a match is.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Basis {
-    /// The wording is unchanged.
+    /// The item is unchanged.
     Same,
-    /// The wording has changed, but the item is recognizable.
-    Reworded,
-    /// Only the item's place among its neighbours is the same.
+    /// The item has changed, but is recognizable.
+    Similar,
+    /// It could also be another item.
     Guess,
 }
 
@@ -51,8 +51,7 @@ pub(super) fn find<'a>(key: &[KeyLesson], responses: &'a Responses) -> Matches<'
         let lesson = OldLesson::new(key, slug, responses);
         for (response, known) in responses.iter().zip(&lesson.known) {
             let origin = Origin { slug, response };
-            match known.map(|place| (place, lesson.basis(response, place))).or_else(|| lesson.infer(response))
-            {
+            match known.or_else(|| lesson.infer(response)) {
                 Some((place, basis)) => found.matches.push(Match { origin, place, basis }),
                 // A built-in lesson that is not part of the homework.
                 None if lesson.home.is_none() && response.item.checksum.is_none() => {}
@@ -73,20 +72,25 @@ struct OldLesson<'a> {
     responses: &'a [Response],
     /// The lesson of the key that it has become.
     home: Option<usize>,
+    /// Whether that lesson has the same name.
+    keeps_name: bool,
     /// For each response, the item that has its id or its wording.
-    known: Vec<Option<KeyPlace>>,
+    known: Vec<Option<(KeyPlace, Basis)>>,
 }
 
 impl<'a> OldLesson<'a> {
     fn new(key: &'a [KeyLesson], slug: &str, responses: &'a [Response]) -> Self {
         let likeness = |&index: &usize| {
-            let is_here =
-                |response: &&Response| key[index].items.iter().any(|item| item.is_known_by(response));
+            let is_here = |response: &&Response| {
+                key[index].items.iter().any(|item| item.has_id_of(response) || item.has_wording_of(response))
+            };
             (responses.iter().filter(is_here).count(), key[index].slug == slug)
         };
         let home = (0..key.len()).max_by_key(likeness).filter(|index| likeness(index) != (0, false));
-        let mut lesson = OldLesson { key, responses, home, known: Vec::new() };
-        lesson.known = responses.iter().map(|response| lesson.recognize(response)).collect();
+        let keeps_name = home.is_some_and(|home| key[home].slug == slug);
+        let mut lesson = OldLesson { key, responses, home, keeps_name, known: Vec::new() };
+        let is_unedited = keeps_name && responses.iter().all(|response| lesson.unmoved(response).is_some());
+        lesson.known = responses.iter().map(|response| lesson.recognize(response, is_unedited)).collect();
         lesson
     }
 
@@ -98,52 +102,75 @@ impl<'a> OldLesson<'a> {
         (0..self.key[lesson].items.len()).map(move |item| KeyPlace { lesson, item })
     }
 
-    fn basis(&self, response: &Response, place: KeyPlace) -> Basis {
-        if self.item(place).id.checksum == response.item.checksum { Basis::Same } else { Basis::Reworded }
+    fn home_places(&self) -> impl Iterator<Item = KeyPlace> {
+        self.home.into_iter().flat_map(|home| self.places_in(home))
+    }
+
+    fn all_places(&self) -> impl Iterator<Item = KeyPlace> {
+        (0..self.key.len()).flat_map(|lesson| self.places_in(lesson))
+    }
+
+    /// The item with the response's position and wording.
+    fn unmoved(&self, response: &Response) -> Option<KeyPlace> {
+        self.home_places().find(|&place| self.item(place).id == response.item)
+    }
+
+    /// The positions of the answered items with the response's wording, such as "Is a value chosen now?".
+    fn answered_twins(&self, response: &Response) -> Vec<u32> {
+        let is_twin =
+            |other: &&Response| other.may_have_twin() && other.item.checksum == response.item.checksum;
+        if response.may_have_twin() {
+            self.responses.iter().filter(is_twin).map(|other| other.item.position).collect()
+        } else {
+            vec![response.item.position]
+        }
     }
 
     /// Finds the item by its id or its wording: in this lesson, and otherwise in any.
-    fn recognize(&self, response: &Response) -> Option<KeyPlace> {
-        let here: Vec<KeyPlace> = self.home.into_iter().flat_map(|home| self.places_in(home)).collect();
-        let having = |test: fn(&KeyItem, &Response) -> bool| -> Vec<KeyPlace> {
-            here.iter().copied().filter(|&place| test(self.item(place), response)).collect()
-        };
-        if let [place] = having(KeyItem::has_id_of)[..] {
-            return Some(place);
+    fn recognize(&self, response: &Response, is_unedited: bool) -> Option<(KeyPlace, Basis)> {
+        // Built-in lessons keep their positions.
+        if response.item.checksum.is_none() {
+            return Some((self.unmoved(response).filter(|_| self.keeps_name)?, Basis::Same));
         }
-        let same_position = || here.iter().copied().find(|&place| self.item(place).id == response.item);
-        match &having(KeyItem::has_wording_of)[..] {
-            // Built-in lessons keep their positions.
-            _ if response.item.checksum.is_none() => same_position(),
-            [] => {
-                let everywhere = (0..self.key.len()).flat_map(|lesson| self.places_in(lesson));
-                only(everywhere.filter(|&place| self.item(place).is_known_by(response)))
+        let has_id = |place: &KeyPlace| self.item(*place).has_id_of(response);
+        let has_wording = |place: &KeyPlace| self.item(*place).has_wording_of(response);
+        if let Some(place) =
+            only(self.home_places().filter(has_id)).or_else(|| only(self.all_places().filter(has_id)))
+        {
+            return Some((place, if has_wording(&place) { Basis::Same } else { Basis::Similar }));
+        }
+        let candidates: Vec<KeyPlace> = self.home_places().filter(has_wording).collect();
+        let twins = self.answered_twins(response);
+        match (candidates.len(), twins.len()) {
+            (1, 1) => Some((candidates[0], Basis::Same)),
+            (0, 1) => Some((only(self.all_places().filter(has_wording))?, Basis::Guess)),
+            // Twins usually keep their order.
+            (now, before) if now == before && !is_unedited => {
+                let rank = twins.iter().filter(|&&position| position < response.item.position).count();
+                Some((candidates[rank], Basis::Similar))
             }
-            [place] => Some(*place),
-            twins => self.twin(response, twins).or_else(same_position),
+            _ => Some((self.unmoved(response).filter(|_| is_unedited)?, Basis::Similar)),
         }
     }
 
-    /// Questions with the same wording keep their order, which tells them apart if the student has answered them all.
-    fn twin(&self, response: &Response, twins: &[KeyPlace]) -> Option<KeyPlace> {
-        let answered = || self.responses.iter().filter(|other| other.item.checksum == response.item.checksum);
-        let rank = answered().filter(|other| other.item.position < response.item.position).count();
-        twins.get(rank).copied().filter(|_| answered().count() == twins.len())
-    }
-
-    /// Finds an item whose wording has changed.
+    /// Finds an item whose wording has changed, or does not tell it from another.
     fn infer(&self, response: &Response) -> Option<(KeyPlace, Basis)> {
-        let home = self.home?;
         let could_be = |place: &KeyPlace| self.item(*place).could_be(response);
-        let free =
-            || self.places_in(home).filter(could_be).filter(|place| !self.known.contains(&Some(*place)));
-        let similar = only(free().filter(|&place| self.item(place).has_text_of(response)))
-            .or_else(|| only(free().filter(|&place| self.item(place).corrects_typo_in(response))));
-        if let Some(place) = similar {
-            return Some((place, Basis::Reworded));
+        let is_free = |place: &KeyPlace| self.known.iter().flatten().all(|(known, _)| known != place);
+        let free = || self.home_places().filter(could_be).filter(is_free);
+        let is_ambiguous = self.answered_twins(response).len() > 1
+            || self.home_places().any(|place| self.item(place).has_wording_of(response));
+        let similar = || {
+            only(free().filter(|&place| self.item(place).has_text_of(response)))
+                .or_else(|| only(free().filter(|&place| self.item(place).corrects_typo_in(response))))
+        };
+        if !is_ambiguous && let Some(place) = similar() {
+            return Some((place, Basis::Similar));
         }
-        let index = self.between_neighbours(home, response)?;
-        let place = self.places_in(home).nth(index).filter(could_be)?;
+        let in_place =
+            self.between_neighbours(self.home?, response).and_then(|index| self.home_places().nth(index));
+        let place =
+            in_place.or_else(|| self.unmoved(response).filter(|_| self.keeps_name)).filter(could_be)?;
         self.item(place).may_share_options_with(response).then_some((place, Basis::Guess))
     }
 
@@ -156,7 +183,7 @@ impl<'a> OldLesson<'a> {
             return Some(position);
         }
         let moves = self.responses.iter().zip(&self.known).filter_map(|(other, place)| {
-            let place = place.filter(|place| place.lesson == home)?;
+            let (place, _) = place.filter(|(place, _)| place.lesson == home)?;
             Some(Move { from: other.item.position as usize, to: place.item })
         });
         let before = moves.clone().filter(|it| it.from < position).max_by_key(|it| it.from);
@@ -189,10 +216,6 @@ fn only<T>(mut candidates: impl Iterator<Item = T>) -> Option<T> {
 }
 
 impl KeyItem {
-    fn is_known_by(&self, response: &Response) -> bool {
-        self.has_id_of(response) || self.has_wording_of(response)
-    }
-
     fn has_id_of(&self, response: &Response) -> bool {
         response
             .author_id()
@@ -200,7 +223,9 @@ impl KeyItem {
     }
 
     fn has_wording_of(&self, response: &Response) -> bool {
-        self.id.checksum.is_some() && self.id.checksum == response.item.checksum
+        let has_other_id = response.author_id().is_some()
+            && self.fingerprint.as_ref().is_some_and(|new| new.id.is_some() && !self.has_id_of(response));
+        self.id.checksum.is_some() && self.id.checksum == response.item.checksum && !has_other_id
     }
 
     fn has_text_of(&self, response: &Response) -> bool {
@@ -242,7 +267,8 @@ fn typo_checksums(text: &str) -> Vec<u32> {
     if text.len() > LENGTH_MAX {
         return Vec::new();
     }
-    let alphabet = || (' '..='~').chain("äöüß".chars());
+    // Another digit makes another question.
+    let alphabet = || (' '..='~').filter(|c| !c.is_ascii_digit()).chain("äöüß".chars());
     let mut checksums = Vec::new();
     for (at, current) in text.char_indices().chain([(text.len(), ' ')]) {
         let mut before = CRC.digest();

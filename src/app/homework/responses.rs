@@ -39,6 +39,12 @@ pub(in crate::app) struct Fingerprint {
     pub text: u32,
     /// The checksum of each option.
     pub options: Vec<u32>,
+    /// The option that was right at the time. It earns nothing, but shows whether an edit has changed the mark.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<usize>,
+    /// Whether another item of the lesson has the same wording.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub twin: bool,
 }
 
 /// The first and the latest answer to a question or task.
@@ -53,8 +59,17 @@ pub(in crate::app) struct Response {
 }
 
 impl Response {
-    pub fn author_id(&self) -> Option<&str> {
+    pub(super) fn author_id(&self) -> Option<&str> {
         self.fingerprint.as_ref()?.id.as_deref()
+    }
+
+    /// Whether the latest answer was right when it was given, if that is known.
+    pub(super) fn was_right(&self) -> Option<bool> {
+        Some(self.latest == Answer::Choice(self.fingerprint.as_ref()?.key?))
+    }
+
+    pub(super) fn may_have_twin(&self) -> bool {
+        self.fingerprint.as_ref().is_none_or(|fingerprint| fingerprint.twin)
     }
 }
 
@@ -117,6 +132,7 @@ pub(in crate::app) fn checksum(texts: impl IntoIterator<Item = impl AsRef<str>>)
 }
 
 /// The words of a question or task.
+#[derive(PartialEq)]
 pub(super) struct Wording {
     pub text: String,
     /// A task has none.
@@ -125,7 +141,7 @@ pub(super) struct Wording {
 
 impl Wording {
     /// The text behind [`ItemId::checksum`]. Hand-in files depend on it, so it must never change.
-    pub fn joined(&self) -> String {
+    pub(super) fn joined(&self) -> String {
         format!("{}\n{}", self.text, self.options.join("\n"))
     }
 }
@@ -164,6 +180,8 @@ impl PlayedLesson {
             id: entry.graded_id(position as usize).map(str::to_owned),
             text: checksum([&wording.text]),
             options: wording.options.iter().map(|option| checksum([option])).collect(),
+            key: self.right_answer(place.part, place.item),
+            twin: self.graded().any(|other| other != place && self.wording(other) == wording),
         };
         Some((ItemId { position, checksum: Some(checksum([wording.joined()])) }, Some(fingerprint)))
     }

@@ -156,13 +156,22 @@ pub(super) fn paginate(blocks: Vec<Block>, area: Size, used: f32) -> Vec<Vec<Blo
             room -= needed;
             continue;
         } else {
+            let has_lead_in =
+                page.len() > 1 && page.last().is_some_and(|last| introduces_formula(last, &block));
             rest.push(block);
+            rest.extend(page.pop_if(|_| has_lead_in));
         }
         pages.push(std::mem::take(&mut page));
         room = area.height;
     }
     pages.push(page);
     pages
+}
+
+/// Whether a paragraph ends with a colon, and the next one starts with a displayed formula.
+fn introduces_formula(block: &Block, next: &Block) -> bool {
+    let (Block::Paragraph(text), Block::Paragraph(next)) = (block, next) else { return false };
+    matches!((text.last(), next.first()), (Some(Inline::Text(end)), Some(Inline::Math(_, MathStyle::Display))) if end.ends_with(':'))
 }
 
 #[derive(Clone, Copy, PartialEq)]

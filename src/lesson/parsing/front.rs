@@ -95,7 +95,10 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     }
     warnings.extend(lint::front_matter(|key| entries.get(key)));
     let line = |(key, value): &(Span<'_>, Span<'_>)| {
-        [key.text, ": ", &serde_json::json!(value.text).to_string(), "\n"].concat()
+        let mut unclosed = Vec::new();
+        let public = comments::remove(*value, &mut unclosed);
+        let text = if unclosed.is_empty() { &public } else { value.text };
+        [key.text, ": ", &serde_json::json!(text).to_string(), "\n"].concat()
     };
     let known = entries.values.values().map(line).collect();
     let title = entries.get("title").map(|title| title.text.to_owned()).or_else(|| structure::title(&body));

@@ -19,6 +19,15 @@ pub(super) enum Payload {
 }
 
 impl Payload {
+    /// The number of values that the message carries.
+    pub fn data_size(&self) -> usize {
+        match self {
+            Payload::Prepare { .. } | Payload::Reject { .. } => 0,
+            Payload::Promise { voted, value, .. } => voted.size() + value.size(),
+            Payload::Accept { value, .. } | Payload::Accepted { value, .. } => value.size(),
+        }
+    }
+
     /// The handler that receives the message.
     pub fn handler(&self) -> Handler {
         match self {

@@ -142,8 +142,15 @@ impl Generator {
         if let Some(book) = self.book_of(path) {
             return book.omits(path);
         }
-        let main = self.main_site().filter(|_| self.has_subfolders && !self.uses_liquid(path))?;
-        Some(format!("it is outside {}, the source of the Jekyll site", main.source))
+        // A site that is configured in docs/ stands for the repository around it.
+        let is_around = |site: &&Jekyll| {
+            let parent =
+                site.folder.strip_suffix(PAGES_FOLDER).filter(|it| it.is_empty() || it.ends_with('/'));
+            path.starts_with(parent.unwrap_or(&site.folder))
+        };
+        let site = self.sites.iter().rfind(is_around)?;
+        let is_outside = self.has_subfolders && !path.starts_with(&site.source);
+        is_outside.then(|| format!("it is outside {}, the source of the Jekyll site", site.source))
     }
 
     /// Whether Jekyll would evaluate the Liquid tags in a file, which it does even in code.

@@ -15,10 +15,11 @@ impl Pattern {
         let text = written.trim_start_matches("./").trim_start_matches('/');
         let name = text.trim_end_matches('/');
         // Whoever writes `**/x` means the top folder too.
-        let readings = [as_glob(name), as_glob(&name.replace("**/", ""))];
+        let readings =
+            choices(name).into_iter().flat_map(|name| [as_glob(&name), as_glob(&name.replace("**/", ""))]);
         Pattern {
             text: text.to_owned(),
-            globs: readings.iter().flat_map(|glob| glob::Pattern::new(glob)).collect(),
+            globs: readings.flat_map(|glob| glob::Pattern::new(&glob)).collect(),
         }
     }
 
@@ -50,7 +51,14 @@ pub fn with_folders(path: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Translates Ruby's syntax. `{a,b}` becomes `*`, which matches more.
+/// Expands the first `{a,b}` of a pattern.
+fn choices(pattern: &str) -> Vec<String> {
+    let parts = pattern.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)));
+    let Some((before, (list, after))) = parts else { return vec![pattern.to_owned()] };
+    list.split(',').map(|choice| [before, choice, after].concat()).collect()
+}
+
+/// Translates Ruby's syntax. Any further `{a,b}` becomes `*`, which matches more.
 fn as_glob(pattern: &str) -> String {
     let mut glob = String::new();
     let mut characters = pattern.chars();

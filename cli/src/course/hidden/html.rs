@@ -77,7 +77,24 @@ pub fn passages(body: &str) -> Vec<Passage> {
     passages
         .extend(instructions.map(|found| Passage::closed(found.range(), "markup that browsers do not show")));
     passages.extend(hidden_by_attribute_lists(body, &markdown, &code, &styles));
+    passages.extend(indented_comments(body, &markdown, &tags));
     passages
+}
+
+/// Finds the comments that only look like indented code, because they are in an HTML element or a definition list.
+fn indented_comments(body: &str, markdown: &Markdown, tags: &[Tag]) -> Vec<Passage> {
+    static COMMENT: LazyLock<Regex> = LazyLock::new(|| regex(r"(?s)<!--.*?-->|%%.*?%%"));
+    let indented_code = markdown.indented_code();
+    let is_layout = |at: usize| {
+        let containers = tags.iter().filter(|tag| tag.range.start < at && is_among(&tag.name, CONTAINERS));
+        let depth: i32 = containers.map(|tag| if tag.is_closing { -1 } else { 1 }).sum();
+        let unindented = body[..at].lines().rfind(|line| line.starts_with(|c: char| !c.is_whitespace()));
+        depth > 0 || unindented.is_some_and(|line| line.starts_with(':'))
+    };
+    let comments = COMMENT
+        .find_iter(body)
+        .filter(|found| indented_code.contains(found.start()) && is_layout(found.start()));
+    comments.map(|found| Passage::closed(found.range(), "an indented comment")).collect()
 }
 
 /// Returns the tags outside code.
@@ -148,11 +165,19 @@ fn hidden_by_attribute_lists(
     static LIST: LazyLock<Regex> = LazyLock::new(|| regex(r"\{:([^{}\n]+)\}|\[[^\[\]]*\]\{([^{}\n]+)\}"));
     let elements = markdown.events().filter(|(event, _)| matches!(event, Event::Start(_) | Event::Code(_)));
     let elements: Vec<Range<usize>> = elements.map(|(_, range)| range).collect();
+    // kramdown's `{:name: .hidden}` defines a list, to which `{:name}` refers.
+    let definitions = LIST.captures_iter(body).filter_map(|found| found.get(1)?.as_str().split_once(": "));
+    let hiding_names: Vec<&str> = definitions
+        .filter(|(_, list)| styles.hides("", &attribute_list(list)))
+        .map(|(name, _)| name)
+        .collect();
     let mut passages = Vec::new();
     for found in LIST.captures_iter(body) {
         let list = found.get(0).expect("a match").range();
         let written = found.get(1).or_else(|| found.get(2)).expect("the attributes").as_str();
-        if !code.contains(list.start) && styles.hides("", &attribute_list(written)) {
+        let hides = styles.hides("", &attribute_list(written))
+            || written.split_whitespace().any(|word| hiding_names.contains(&word));
+        if !code.contains(list.start) && hides {
             let range = if found.get(2).is_some() { list } else { subject(body, &elements, list) };
             passages.push(Passage::closed(range, "text that an attribute list hides"));
         }

@@ -1,7 +1,7 @@
 //! Finds the text that Liquid hides or may hide. We evaluate no condition, so every branch of one is left out.
 
 use super::Passage;
-use crate::course::markdown::{Markdown, Ranges, regex};
+use crate::course::markdown::{Edit, Markdown, Ranges, edited, regex};
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
@@ -59,4 +59,12 @@ pub fn passages(body: &str, applies_to_code: bool) -> Vec<Passage> {
 
 fn describe(block: &str) -> String {
     format!("the Liquid block from {{% {block} %}} to {{% end{block} %}}")
+}
+
+/// Turns the tags around highlighted code into fences, so that nothing in it is taken for a comment.
+pub fn with_fenced_highlights(body: &str) -> String {
+    static TAG: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^\{%-? *(?:end)?highlight\b[^%\n]*%\} *$"));
+    let code = Markdown::new(body).code();
+    let tags = TAG.find_iter(body).filter(|tag| !code.contains(tag.start()));
+    edited(body, tags.map(|tag| Edit { range: tag.range(), text: "```".to_owned() }).collect())
 }

@@ -46,6 +46,7 @@ pub fn remove(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Di
     let mut report = Report { file, lines_before: front_matter.matches('\n').count(), diagnostics };
     // Jekyll evaluates Liquid before it reads anything else.
     let body = report.remove(&body, liquid::passages(&body, generator.uses_liquid(&file.path)));
+    let body = if file.manuscript.is_note { liquid::with_fenced_highlights(&body) } else { body };
     let mut warnings = Vec::new();
     let body = Manuscript::without_comments(&body, &mut warnings);
     for warning in warnings {

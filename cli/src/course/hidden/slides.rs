@@ -34,12 +34,15 @@ fn remark(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
     static PROPERTY: LazyLock<Regex> = LazyLock::new(|| regex(r"^[\w-]+:"));
     let is_separator = |line: &Line<'_>| ["---", "--"].contains(&line.text);
     let mut passages = Vec::new();
+    let mut is_excluded = false;
     for slide in lines.split_inclusive(is_separator) {
         let mut properties = slide
             .iter()
             .skip_while(|line| line.text.is_empty())
             .take_while(|line| PROPERTY.is_match(line.text));
-        let (start, what) = if properties.any(|line| line.text.replace(' ', "") == "exclude:true") {
+        let excludes = is_excluded || properties.any(|line| line.text.replace(' ', "") == "exclude:true");
+        is_excluded = excludes && slide.last().is_some_and(|line| line.text == "--");
+        let (start, what) = if excludes {
             (slide[0].range.start, "a slide with exclude: true")
         } else if let Some(marker) = slide.iter().find(|line| line.text.trim_start() == "???") {
             (marker.range.start, "the speaker notes from ??? to the end of the slide")

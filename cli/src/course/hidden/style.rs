@@ -11,7 +11,7 @@ const HIDING_CLASSES: &str = "content-hidden d-none hidden hide invisible is-hid
 /// The values of an element's attributes by their names, all in lower case.
 pub type Attributes = BTreeMap<String, String>;
 
-/// The selectors that a note's own style sheets hide, such as `.answer`, `#key` and `aside`.
+/// The selectors that a note's own style sheets hide, such as `.answer`, `#key`, `[data-solution` and `aside`.
 pub struct StyleSheet(BTreeSet<String>);
 
 impl StyleSheet {
@@ -23,6 +23,11 @@ impl StyleSheet {
                 // Only the last class, id or name counts, which hides more than the selector does.
                 let subject =
                     selector.trim().rsplit([' ', '\n', '>', '+', '~', '/']).next().unwrap_or_default();
+                if let Some(attribute) =
+                    subject.strip_prefix('[').and_then(|rest| rest.split([']', '=']).next())
+                {
+                    selectors.insert(format!("[{}", attribute.to_lowercase()));
+                }
                 let subject = subject.split([':', '[']).next().unwrap_or_default();
                 selectors.insert(subject[subject.rfind(['.', '#']).unwrap_or(0)..].to_lowercase());
             }
@@ -37,7 +42,7 @@ impl StyleSheet {
                 || name == "aside" && class == "notes"
                 || self.0.contains(&format!(".{class}"))
         };
-        attributes.contains_key("hidden")
+        attributes.keys().any(|key| key == "hidden" || self.0.contains(&format!("[{key}")))
             || ["type", "visibility", "data-visibility"].into_iter().any(|key| value(key) == "hidden")
             || value("aria-hidden") == "true"
             || value("display") == "none"

@@ -4,7 +4,7 @@
 //! `mod/assign/gradingtable.php`, `mod/assign/feedback/offline` and `grade/export`. Moodle translates its titles, so the
 //! English and German ones are listed.
 
-use super::sheet::Sheet;
+use super::csv_file::CsvFile;
 use crate::grade::uploader::System;
 use anyhow::{Context, Result, bail, ensure};
 
@@ -43,7 +43,7 @@ pub enum Maximum {
 
 impl Layout {
     /// Finds the column with this title, or else the likeliest one. A column is added if there is none.
-    pub fn of(sheet: &mut Sheet, title: Option<&str>) -> Result<Self> {
+    pub fn of(sheet: &mut CsvFile, title: Option<&str>) -> Result<Self> {
         if let (Some(0), Some(id)) = (sheet.find(&["Student", "LastName"]), sheet.find(&["ID"])) {
             canvas(sheet, id, title)
         } else if let Some(0) = sheet.find(&["Identifier", "ID"]) {
@@ -61,7 +61,7 @@ impl Layout {
     }
 }
 
-fn canvas(sheet: &mut Sheet, id: usize, title: Option<&str>) -> Result<Layout> {
+fn canvas(sheet: &mut CsvFile, id: usize, title: Option<&str>) -> Result<Layout> {
     let identity_end = sheet.find(&["Section"]).unwrap_or(id) + 1;
     // An assignment's title ends with its id, as in "Homework 1 (4711)".
     let is_assignment = |title: &str| split_suffix(title).is_some_and(|(_, id)| id.parse::<u64>().is_ok());
@@ -96,7 +96,7 @@ fn canvas(sheet: &mut Sheet, id: usize, title: Option<&str>) -> Result<Layout> {
     })
 }
 
-fn moodle_worksheet(sheet: &Sheet, title: Option<&str>) -> Result<Layout> {
+fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
     let column = sheet.find(&["Grade", "Bewertung"]).context("it has no column \"Grade\"")?;
     ensure!(
         title.is_none_or(|title| sheet.find(&[title]) == Some(column)),
@@ -127,7 +127,7 @@ fn moodle_worksheet(sheet: &Sheet, title: Option<&str>) -> Result<Layout> {
     })
 }
 
-fn moodle_gradebook(sheet: &mut Sheet, [first, last]: [usize; 2], title: Option<&str>) -> Result<Layout> {
+fn moodle_gradebook(sheet: &mut CsvFile, [first, last]: [usize; 2], title: Option<&str>) -> Result<Layout> {
     let titles = sheet.titles();
     let has_points =
         |title: &str| split_suffix(title).is_some_and(|(_, kind)| ["Real", "Punkte"].contains(&kind));
@@ -158,7 +158,7 @@ fn moodle_gradebook(sheet: &mut Sheet, [first, last]: [usize; 2], title: Option<
 /// Chooses among the columns for grades. Without a title, it takes the one that is named after Paxoscope, or the only one if
 /// that is still empty. A new column is inserted at `end`.
 fn choose_or_add(
-    sheet: &mut Sheet,
+    sheet: &mut CsvFile,
     columns: &[usize],
     title: Option<&str>,
     end: usize,

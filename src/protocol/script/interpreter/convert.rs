@@ -1,5 +1,6 @@
 //! Converts between Rhai's values and plain data.
 
+use crate::protocol::script::message::Payload;
 use crate::protocol::script::{Cause, Data, limits};
 use rhai::{Array, Dynamic, FnPtr, ImmutableString, Map};
 use std::collections::BTreeMap;
@@ -76,6 +77,9 @@ impl Budget {
     }
 }
 
+/// No value within the limits has this [`size`].
+pub const SIZE_MAX: usize = 5 * limits::ITEMS;
+
 /// Counts the values in a value, including those that a closure has captured. Sixteen bytes of text count as one. Returns
 /// `None` if it is far beyond the limits, or contains itself.
 pub fn size(value: &Dynamic) -> Option<usize> {
@@ -85,7 +89,6 @@ pub fn size(value: &Dynamic) -> Option<usize> {
 }
 
 fn add_size(value: &Dynamic, depth: usize, total: &mut usize) -> Option<()> {
-    const SIZE_MAX: usize = 5 * limits::ITEMS;
     /// Printing and comparing recurse into a value.
     const DEPTH_MAX: usize = 4 * limits::DATA_DEPTH;
     const BYTES_PER_VALUE: usize = 16;
@@ -103,6 +106,11 @@ fn add_size(value: &Dynamic, depth: usize, total: &mut usize) -> Option<()> {
         *total += text.len() / BYTES_PER_VALUE;
     } else if let Some(closure) = value.read_lock::<FnPtr>() {
         closure.iter_curry().try_for_each(|captured| add_size(captured, depth + 1, total))?;
+    } else if let Some(message) = value.read_lock::<Payload>() {
+        *total += message.data_size();
+    } else if value.is_blob() || value.type_name().ends_with("CharsStream") {
+        // These hold a copy of a text, whose length is hidden.
+        *total += limits::TEXT / BYTES_PER_VALUE;
     }
     (*total <= SIZE_MAX).then_some(())
 }

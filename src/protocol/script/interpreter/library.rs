@@ -4,6 +4,7 @@
 //! every function here must return quickly for any arguments within the size limits. Those that do not are replaced, and
 //! the test below tries them all.
 
+use super::convert::{SIZE_MAX, size};
 use super::host::{Fallible, Tracer};
 use crate::protocol::script::{Cause, limits};
 use rhai::packages::{self, Package};
@@ -44,12 +45,15 @@ fn replace_padding(engine: &mut Engine, tracer: &Tracer) {
         Ok(())
     };
     let array_length = checked_length(limits::ITEMS);
+    let tracer = tracer.clone();
     engine.register_fn("pad", pad_text.clone());
     engine.register_fn("pad", move |text: &mut ImmutableString, length: INT, padding: char| {
         pad_text(text, length, &padding.to_string())
     });
     engine.register_fn("pad", move |items: &mut Array, length: INT, item: Dynamic| -> Fallible<()> {
-        items.resize(array_length(length)?.max(items.len()), item);
+        let missing = array_length(length)?.saturating_sub(items.len());
+        size(&item).filter(|size| size * missing <= SIZE_MAX).ok_or_else(|| tracer.fail(Cause::Size))?;
+        items.resize(items.len() + missing, item);
         Ok(())
     });
 }
@@ -88,9 +92,11 @@ fn sort(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> F
 
 #[cfg(test)]
 mod tests {
-    use crate::protocol::Setup;
-    use crate::protocol::script::{Config, Stage};
-    use crate::sim::World;
+    use super::super::INTERPRETER;
+    use super::super::host::Trace;
+    use crate::protocol::Role;
+    use crate::protocol::script::call::{Call, Input};
+    use crate::protocol::script::cluster::Size;
     use rhai::{Array, FnPtr, INT, ImmutableString, Map};
     use std::any::TypeId;
     use std::ops::{Range, RangeInclusive};
@@ -121,12 +127,17 @@ mod tests {
     /// A function that hangs or panics fails this test, also after an update of Rhai.
     #[test]
     fn every_function_returns_for_extreme_arguments() {
-        let functions = super::super::INTERPRETER.with(|interpreter| {
+        let functions = INTERPRETER.with(|interpreter| {
             let signature = |it: rhai::FuncInfo<'_>| {
                 Some((it.metadata.name.to_string(), it.metadata.param_types.to_vec()))
             };
             interpreter.engine.collect_fn_metadata(None, signature, true)
         });
+        let start = Call {
+            size: Size { proposers: 1, acceptors: 1 },
+            state: None,
+            input: Input::Start(Role::Acceptor),
+        };
         let mut calls = 0;
         for (name, parameters) in
             functions.iter().filter(|(name, types)| !name.contains('$') && !types.is_empty())
@@ -145,13 +156,11 @@ mod tests {
                 } else {
                     format!("x {name} {rest}")
                 };
-                let code = format!(
-                    "fn acceptor() {{ let captured = [1]; let x = {first}; {call}; #{{}} }} fn on_prepare(a, b) {{}}"
-                );
-                let config = Config::new(&code, Stage::Promise).resized(1, 1);
-                calls += usize::from(config.program().error().is_none());
-                println!("{code}");
-                World::new(Setup::Script(config).into());
+                let code = format!("let captured = [1]; let x = {first}; {call};");
+                let run =
+                    |engine: &rhai::Engine| engine.compile(&code).map(|ast| engine.run_ast(&ast)).is_ok();
+                let (compiles, _) = INTERPRETER.with(|it| it.traced(Trace::new(&start), run));
+                calls += usize::from(compiles);
             }
         }
         assert!(calls > 2_000, "{calls}");

@@ -5,14 +5,14 @@ use std::path::Path;
 
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-pub struct Sheet {
+pub struct CsvFile {
     /// The first row has the titles, and all rows have its length.
     pub rows: Vec<Vec<String>>,
     separator: u8,
     has_byte_order_mark: bool,
 }
 
-impl Sheet {
+impl CsvFile {
     pub fn read(file: &Path) -> Result<Self> {
         let is_workbook =
             ["xlsx", "xls", "ods"].iter().any(|it| crate::grade::inputs::has_extension(file, it));
@@ -42,7 +42,7 @@ impl Sheet {
             row.resize(width, String::new());
         }
         let has_byte_order_mark = std::fs::read(file)?.starts_with(BYTE_ORDER_MARK.as_bytes());
-        Ok(Sheet { rows, separator, has_byte_order_mark })
+        Ok(CsvFile { rows, separator, has_byte_order_mark })
     }
 
     pub fn titles(&self) -> &[String] {

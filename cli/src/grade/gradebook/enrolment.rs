@@ -1,0 +1,152 @@
+//! Finds the student of the sheet who gets a file's marks. What the system says about the uploader comes before what the
+//! student has typed.
+
+use super::layout::Enrolled;
+use crate::grade::names::{Name, normal_number};
+use crate::grade::roster::Row;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// A student of the sheet, prepared for comparison.
+struct Candidate<'a> {
+    enrolled: &'a Enrolled,
+    /// `None` if grading is anonymous.
+    name: Option<Name>,
+    numbers: Vec<String>,
+}
+
+/// Why a file is taken to be a student's, from the strongest reason to the weakest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Evidence {
+    UploaderId,
+    UploaderNameAndNumber,
+    UploaderName,
+    TypedNameAndNumber,
+    TypedName,
+}
+
+type Found<'a> = Result<(&'a Candidate<'a>, Evidence), &'static str>;
+
+/// Returns the index of each student's file, by their row in the sheet. Adds a problem to each file that fits badly.
+pub fn assign(students: &[Enrolled], rows: &mut [Row]) -> BTreeMap<usize, usize> {
+    let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
+    let current = rows.iter().enumerate().filter(|(_, row)| !row.is_replaced);
+    let mut found: Vec<(usize, Found<'_>)> =
+        current.map(|(index, row)| (index, find(&candidates, row))).collect();
+    // Several files may lead to one student. Prefer one that is marked, that is surely theirs, and that is new.
+    found.sort_by_cached_key(|(index, found)| {
+        let row = &rows[*index];
+        let time = row.work.as_ref().and_then(|work| work.time);
+        (!row.counts(), row.names_another(), found.map(|(_, evidence)| evidence), Reverse(time))
+    });
+    let mut files = BTreeMap::new();
+    for (index, found) in found {
+        let problem = match found {
+            Ok((student, evidence)) => match *files.entry(student.enrolled.row).or_insert(index) {
+                first if first == index => doubt(&candidates, student, evidence, &rows[index]),
+                first => Some(format!(
+                    "not in the gradebook: that student's row has the total of {}",
+                    rows[first].path
+                )),
+            },
+            Err(problem) => Some(format!("not in the gradebook: {problem}")),
+        };
+        if rows[index].counts() {
+            rows[index].problems.extend(problem);
+        }
+    }
+    files
+}
+
+impl<'a> Candidate<'a> {
+    fn new(enrolled: &'a Enrolled) -> Self {
+        // A number may also be the first part of an email address.
+        let forms = enrolled.numbers.iter().flat_map(|cell| [cell, cell.split('@').next().unwrap_or(cell)]);
+        Candidate {
+            enrolled,
+            name: (!enrolled.name.is_empty()).then(|| Name::new(&enrolled.name)),
+            numbers: forms.map(normal_number).filter(|number| !number.is_empty()).collect(),
+        }
+    }
+
+    fn could_be_called(&self, name: &Name) -> bool {
+        self.name.as_ref().is_none_or(|own| own.resembles(name))
+    }
+
+    fn has_number_of(&self, row: &Row) -> bool {
+        self.numbers.contains(&row.typed_number)
+    }
+}
+
+fn having<'a>(
+    candidates: &'a [Candidate<'a>],
+    test: impl Fn(&Candidate<'_>) -> bool,
+) -> Vec<&'a Candidate<'a>> {
+    candidates.iter().filter(|candidate| test(candidate)).collect()
+}
+
+fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
+    let uploader_name = row.uploader_name();
+    let mut is_listed_by_id = false;
+    if let Some(uploader) = &row.uploader {
+        let id = Some((uploader.system, uploader.id.clone()));
+        // The files of a group have the group's name and id, and that id may also be some student's.
+        let is_plausible = |it: &Candidate<'_>| {
+            uploader_name
+                .as_ref()
+                .is_none_or(|name| it.could_be_called(name) || it.could_be_called(&row.typed_name))
+        };
+        if let [found] = having(candidates, |it| it.enrolled.id == id && is_plausible(it))[..] {
+            return Ok((found, Evidence::UploaderId));
+        }
+        let has_such_id =
+            |it: &Candidate<'_>| it.enrolled.id.as_ref().is_some_and(|id| id.0 == uploader.system);
+        is_listed_by_id = uploader_name.is_some() && candidates.iter().any(has_such_id);
+    }
+    let by_number = |name: &Name| having(candidates, |it| it.has_number_of(row) && it.could_be_called(name));
+    if let Some([found]) = uploader_name.as_ref().map(by_number).as_deref() {
+        return Ok((found, Evidence::UploaderNameAndNumber));
+    }
+    // Yang Li and Li Yang are two people.
+    let name = uploader_name.as_ref().unwrap_or(&row.typed_name);
+    let mut namesakes = having(candidates, |it| it.name.as_ref() == Some(name));
+    if namesakes.is_empty() {
+        namesakes = having(candidates, |it| it.name.as_ref().is_some_and(|own| own.equals(name)));
+    }
+    let is_number_taken = candidates.iter().any(|it| it.has_number_of(row));
+    match (&namesakes[..], &by_number(&row.typed_name)[..]) {
+        ([found], _) if uploader_name.is_some() && !is_listed_by_id => Ok((found, Evidence::UploaderName)),
+        // A file's name may only look like Canvas's.
+        (_, [found]) if uploader_name.is_none() || namesakes.is_empty() => {
+            Ok((found, Evidence::TypedNameAndNumber))
+        }
+        // A student who has left the course must not get a namesake's row.
+        _ if is_listed_by_id => Err("no student has the uploader's id"),
+        ([found], _) if !is_number_taken => Ok((found, Evidence::TypedName)),
+        ([_, _, ..], _) => Err("several students have this name"),
+        _ if is_number_taken => Err("the name and the number belong to different students"),
+        _ => Err("no student has this name or number"),
+    }
+}
+
+/// Says why the lecturer should check that the right student has got a file's marks.
+fn doubt(
+    candidates: &[Candidate<'_>],
+    student: &Candidate<'_>,
+    evidence: Evidence,
+    row: &Row,
+) -> Option<String> {
+    if student.has_number_of(row) {
+        return None;
+    }
+    if let Some(owner) = candidates.iter().find(|other| other.has_number_of(row)) {
+        return Some(format!(
+            "the typed number is that of {} (row {})",
+            owner.enrolled.name,
+            owner.enrolled.row + 1
+        ));
+    }
+    let listed = student.numbers.iter().find(|number| number.chars().all(|c| c.is_ascii_digit()))?;
+    let is_by_name = matches!(evidence, Evidence::UploaderName | Evidence::TypedName);
+    is_by_name.then(|| format!("found only by name: the gradebook's student has the number {listed}"))
+}
