@@ -129,12 +129,16 @@ fn rewording_that_changes_the_right_answer_is_reported() {
 
 #[test]
 fn page_shows_the_marks_that_grade_gives() {
-    let stored = Scores::clone(student(&[FIVE, TWICE, ADOPT]).scores());
+    let before = student(&[FIVE, TWICE, ADOPT]);
+    let stored = Scores::clone(before.scores());
+    let progress = before.progress;
     let edited: Lessons<'_> = &[("week-01", &[NEW, FIVE, TWICE, ADOPT])];
     for lessons in [edited, &[("week1", edited[0].1)]] {
         course(lessons).install();
         let mut state = at(&format!("#/lesson/{}", lessons[0].0));
+        state.progress = progress.clone();
         state.handle(CourseAction::Restore(stored.clone()));
+        assert!(state.progress.lessons.get(lessons[0].0).is_some_and(|reached| !reached.is_done));
         let saved = state.scores().merge(&stored, &stored);
         state.handle(CourseAction::Restore(saved));
         assert_eq!(state.lesson_score().map(|score| (score.passed, score.total)), Some((3, 4)));

@@ -10,6 +10,7 @@ impl AppState {
     pub(in crate::app) fn fit_scores_to_lessons(&mut self) {
         self.mark_own_lessons_again();
         self.finish_passed_lessons();
+        self.reopen_extended_lessons();
     }
 
     /// Marks the answers as `grade` would, once for each edition of the course. Results are stored by position, so a new
@@ -41,6 +42,17 @@ impl AppState {
             if !is_done && scores.in_lesson(entry.slug, entry.graded_count()).is_complete() {
                 self.progress.lessons.get_or_insert(entry.slug.to_owned(), Reached::default()).is_done = true;
             }
+        }
+    }
+
+    /// Removes the tick of a course's own lesson that has a point to earn again. The student would otherwise never see it.
+    fn reopen_extended_lessons(&mut self) {
+        let scores = self.scores().clone();
+        let own =
+            self.catalogue().homework().filter(|entry| entry.is_own() && scores.has_results_in(entry.slug));
+        for entry in own.filter(|entry| !scores.in_lesson(entry.slug, entry.graded_count()).is_complete()) {
+            let reached = self.progress.lessons.get_or_insert(entry.slug.to_owned(), Reached::default());
+            reached.is_done = false;
         }
     }
 }

@@ -30,12 +30,13 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
 
 /// Renders a message that something has succeeded, or the reminder of an open question.
 pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
+    let is_reminder = state.notice().is_some() && state.notice() == state.skip_reminder().as_deref();
     html! {
-        <div class="update notice" role="status">
+        <div class={classes!("update", "notice", is_reminder.then_some("reminder"))} role="status">
             if let Some(text) = state.notice() {
                 <div>
                     { leaf("p", "", text) }
-                    if state.skip_reminder().as_deref() == Some(text) {
+                    if is_reminder {
                         { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
                     }
                     { button("line small", localized("command-close"), send(dispatch, ViewChange::Close)) }
