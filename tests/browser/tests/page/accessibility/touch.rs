@@ -112,7 +112,8 @@ async fn key_hints_are_hidden_on_touch_screens_in_chromium() -> Result<()> {
 }
 
 /// The button label for each command whose button is not named after the command.
-const BUTTON_LABELS: [(&str, &str); 17] = [
+const BUTTON_LABELS: [(&str, &str); 18] = [
+    ("skip", "Skip it"),
     ("previous-part", "A prepares ballot (8,A)"),
     ("next-part", "The acceptors promise"),
     ("choose", "A prepares (1,A)"),
@@ -147,6 +148,11 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
     visit("#/", async |page| {
         page.resize(PHONE).await?;
         let mut names = control_names(page).await?;
+        page.goto_route("#/lesson/course-phases/10").await?;
+        page.wait_for(".task-card").await?;
+        tap(page, &page.wait_for(".next-step").await?).await?;
+        page.wait_for(".reminder").await?;
+        names.extend(control_names(page).await?);
         page.goto_route("#/lesson/two-proposers/3").await?;
         page.wait_for_hash("#/lesson/two-proposers/3").await?;
         names.extend(control_names(page).await?);

@@ -17,7 +17,10 @@ async fn stage_sizes(page: &Visit, presses: usize) -> Result<Vec<String>> {
     for _ in 0..presses {
         sizes.push(page.eval_text(STAGE_SIZE).await?);
         has_feedback |= page.holds("document.querySelector('.explanation')").await?;
-        page.key("PageDown").await?;
+        // Outside a presentation, a question must be answered or skipped.
+        let is_asked =
+            page.holds("/your answer/.test(document.querySelector('.next-step')?.textContent)").await?;
+        page.key(if is_asked { "0" } else { "PageDown" }).await?;
     }
     ensure!(has_feedback, "these steps have no question");
     sizes.dedup();
