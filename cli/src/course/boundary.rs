@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::process::Command;
 use std::sync::{Arc, Mutex};
 
@@ -44,6 +44,14 @@ impl Boundary {
         }
         let rule = self.ignoring_rule(&file).or_else(|| self.ignoring_rule(&target))?;
         Some(format!("Git ignores it, by the rule {rule}"))
+    }
+
+    /// Returns the real path of a file within the course folder, if symbolic links lead there from this one.
+    pub fn link_target(&self, path: &str) -> Option<String> {
+        let target = self.folder.join(path).canonicalize().ok()?;
+        let inner = target.strip_prefix(&self.folder).ok()?;
+        let is_link = |entry: &Path| self.folder.join(entry).is_symlink();
+        Path::new(path).ancestors().any(is_link).then(|| inner.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
     }
 
     /// Returns the rule that ignores a path or one of its folders. No rule can bring back a file of an ignored folder.

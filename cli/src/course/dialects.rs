@@ -1,7 +1,7 @@
 //! Rewrites the Markdown extensions of Obsidian, kramdown and GitHub in the body of a note. They are looked for only in what the
 //! parser reports as text, so code, formulas and addresses stay as they are. Prose keeps its line numbers.
 
-use super::markdown::{Edit, Markdown, TAG_FILLER, edited, line_end, regex};
+use super::markdown::{Edit, Markdown, Ranges, TAG_FILLER, edited, line_end, regex};
 use pulldown_cmark::{Event, LinkType, Tag};
 use regex_lite::Regex;
 use std::collections::BTreeMap;
@@ -17,6 +17,8 @@ static URL: LazyLock<Regex> = LazyLock::new(|| {
 /// A block id such as `^claim`, or the definition of an abbreviation, up to the end of its line.
 static DROPPED: LazyLock<Regex> =
     LazyLock::new(|| regex(r"^(?: ?\^[A-Za-z0-9-]{3,}[ \t]*|\*\[[^\]]+\]:.*)$"));
+/// Code that is marked up as HTML, which the parser reports as text.
+static PREFORMATTED: LazyLock<Regex> = LazyLock::new(|| regex(r"(?is)<pre\b.*?</pre>|<code\b.*?</code>"));
 
 pub fn rewrite(body: &str) -> String {
     // A footnote moves to the end, so its own text is rewritten first.
@@ -38,6 +40,7 @@ fn prose(body: &str, markdown: &Markdown) -> Vec<Character> {
     let mut parents = Vec::new();
     let mut link_end = 0;
     let mut literal_end = 0;
+    let preformatted: Ranges = PREFORMATTED.find_iter(body).map(|found| found.range()).collect();
     for (number, (event, range)) in markdown.events().enumerate() {
         match event {
             Event::Start(tag) => {
@@ -61,7 +64,7 @@ fn prose(body: &str, markdown: &Markdown) -> Vec<Character> {
                 for (offset, value) in body[range.clone()].char_indices() {
                     let at = range.start + offset;
                     let is_tag = text.as_bytes().get(offset) == Some(&(TAG_FILLER as u8));
-                    if !is_tag && !body[..at].ends_with('\\') {
+                    if !is_tag && !preformatted.contains(at) && !body[..at].ends_with('\\') {
                         characters.push(Character { value, at, parent, is_in_link: at < link_end });
                     }
                 }
@@ -216,6 +219,7 @@ mod tests {
             "$$\nx^[1]\n+ y ^abc\n$$",
             r"\==a== \^[b]",
             "A\n=====",
+            "<pre>\n==a== x^[1]\n</pre> <code>==a==</code>",
             "[at https://example.org](https://example.org)",
             "[a]\n\n[a]: https://example.org",
             "<img src=\"a.png\" alt=\"from https://example.org\">",

@@ -1,6 +1,5 @@
 //! Reads a course's starting code for the lab from `lab/STAGE.rhai`.
 
-use super::boundary::Boundary;
 use super::diagnostic::{Diagnostic, Severity};
 use paxoscope::protocol::script::{Config, Stage, limits};
 use paxoscope::text::script_error;
@@ -12,14 +11,14 @@ pub const FOLDER: &str = "lab";
 /// Returns the code by stage. No other file is published, so a solution in the folder stays private.
 pub fn read(
     folder: &Path,
-    boundary: &Boundary,
+    withholds: impl Fn(&str) -> Option<String>,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> BTreeMap<Stage, String> {
     let mut code = BTreeMap::new();
     let own_folder = folder.join(FOLDER);
     for path in [folder, &own_folder].into_iter().flat_map(scripts) {
         let inner = path.strip_prefix(folder).unwrap_or(&path).to_string_lossy();
-        if let Some(why) = boundary.withholds(&inner) {
+        if let Some(why) = withholds(&inner) {
             diagnostics.push(Diagnostic::left_out(Severity::Note, &path.display().to_string(), &why));
             continue;
         }

@@ -76,13 +76,19 @@ impl Markdown {
     }
 
     fn ranges(&self, is_wanted: impl Fn(&Event<'_>) -> bool) -> Ranges {
-        Ranges(self.events().filter(|(event, _)| is_wanted(event)).map(|(_, range)| range).collect())
+        self.events().filter(|(event, _)| is_wanted(event)).map(|(_, range)| range).collect()
     }
 }
 
 /// Sorted ranges that do not overlap.
 #[derive(Default)]
 pub struct Ranges(Vec<Range<usize>>);
+
+impl FromIterator<Range<usize>> for Ranges {
+    fn from_iter<I: IntoIterator<Item = Range<usize>>>(ranges: I) -> Self {
+        Ranges(ranges.into_iter().collect())
+    }
+}
 
 impl Ranges {
     pub fn contains(&self, at: usize) -> bool {

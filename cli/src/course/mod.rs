@@ -35,7 +35,7 @@ use lookup::Lookup;
 use paxoscope::lesson::{self, CourseFile, Syllabus};
 use paxoscope_site::Site;
 use references::Resolver;
-use selection::Selection;
+use selection::{Selection, withholds_asset};
 use settings::Settings;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -81,7 +81,8 @@ impl CourseFolder {
             settings::FILE
         );
         let mut syllabus = settings.syllabus(&files, &mut diagnostics);
-        syllabus.lab = lab::read(folder, &boundary, &mut diagnostics);
+        syllabus.lab =
+            lab::read(folder, |path| withholds_asset(path, &boundary, &generator), &mut diagnostics);
         Ok(CourseFolder {
             files,
             diagnostics,
@@ -112,7 +113,8 @@ impl CourseFolder {
 
     /// Says why a picture stays private even if a lesson shows it.
     fn withholds_picture(&self, path: &str) -> Option<String> {
-        self.boundary.withholds(path).or_else(|| self.generator.excludes_picture(path))
+        withholds_asset(path, &self.boundary, &self.generator)
+            .or_else(|| self.generator.excludes_picture(path))
     }
 
     /// Plays every lesson and adds its errors and warnings. Returns the slugs of the lessons that fail.

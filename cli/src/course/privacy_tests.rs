@@ -189,17 +189,53 @@ fn links_that_leave_the_folder_are_left_out() {
         ("private/a.md", "SECRET"),
         ("private/whole.rhai", "// SECRET"),
         ("course/course.toml", SUBFOLDERS.1),
-        ("course/_week.md", "# Week"),
+        ("course/week.txt", "# Week"),
     ]);
     let course = parent.path().join("course");
     for (link, target) in
-        [("a.md", "../private/a.md"), ("lab", "../private"), ("gone.md", "nothing"), ("week.md", "_week.md")]
+        [("a.md", "../private/a.md"), ("lab", "../private"), ("gone.md", "nothing"), ("week.md", "week.txt")]
     {
         std::os::unix::fs::symlink(target, course.join(link)).unwrap();
     }
     let course = read(&course);
     assert_eq!(course.syllabus.order, ["week"]);
-    assert_eq!(course.diagnostics.iter().filter_map(Diagnostic::reason_left_out).count(), 5);
+    assert_eq!(course.diagnostics.iter().filter_map(Diagnostic::reason_left_out).count(), 4);
+}
+
+#[cfg(unix)]
+#[test]
+fn link_does_not_publish_a_private_file_of_the_course() {
+    let links = [
+        ("a.md", "exam/key.md"),
+        ("b.md", "a.md"),
+        ("c.md", "_key.md"),
+        ("d.md", ".trash/key.md"),
+        ("e.md", "_posts/2999-01-01-key.md"),
+        ("map.svg", "exam/key.svg"),
+        ("lab", "exam"),
+    ];
+    let folder = folder(&[
+        SUBFOLDERS,
+        ("_config.yml", "exclude: [exam]"),
+        ("week.md", "# Week\n\n![](map.svg) ![](lab/key.svg)"),
+        ("exam/key.md", "# SECRET"),
+        ("exam/key.svg", SVG),
+        ("exam/whole.rhai", "// SECRET"),
+        ("_key.md", "# SECRET"),
+        (".trash/key.md", "# SECRET"),
+        ("_posts/2999-01-01-key.md", "# SECRET"),
+    ]);
+    for (link, target) in links {
+        std::os::unix::fs::symlink(target, folder.path().join(link)).unwrap();
+    }
+    let course = read(folder.path());
+    assert_eq!(course.syllabus.order, ["week"]);
+    let names_link = |diagnostic: &&Diagnostic| diagnostic.to_string().contains("replace the link by a copy");
+    assert_eq!(
+        course.diagnostics.iter().filter(names_link).count(),
+        8,
+        "five notes, two pictures and the lab"
+    );
 }
 
 #[test]

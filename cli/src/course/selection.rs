@@ -102,6 +102,7 @@ impl<'a> Selection<'a> {
         let salvaged = front_matter.salvage(&file.source);
         file.manuscript.is_note |= salvaged.is_some();
         self.check_front_matter(&file, &front_matter).map_err(left_out)?;
+        self.check_link_target(&file, &front_matter).map_err(left_out)?;
         self.check_listed(&file).map_err(left_out)?;
         match decoded {
             Err(error) if file.manuscript.is_note => {
@@ -124,10 +125,7 @@ impl<'a> Selection<'a> {
     }
 
     fn check_path(&self, path: &str) -> Result<(), Reason> {
-        if let Some(hidden) = self.generator.hidden_name(path) {
-            return Err(Reason::Intended(format!("the name {hidden} starts with {}", &hidden[..1])));
-        }
-        if let Some(why) = self.boundary.withholds(path) {
+        if let Some(why) = self.generator.hides(path).or_else(|| self.boundary.withholds(path)) {
             return Err(Reason::Intended(why));
         }
         if path.contains('/') && !self.settings.has_subfolders() {
@@ -158,6 +156,16 @@ impl<'a> Selection<'a> {
             ));
         }
         Ok(())
+    }
+
+    /// A symbolic link must not publish a file that is private under its own name.
+    fn check_link_target(&self, link: &LessonFile, front_matter: &FrontMatter) -> Result<(), Reason> {
+        let Some(path) = self.boundary.link_target(&link.path) else { return Ok(()) };
+        let target = LessonFile { path, ..link.clone() };
+        match self.generator.hides(&target.path).or_else(|| self.generator.withholds(&target, front_matter)) {
+            Some(why) => Err(Reason::Doubtful(private_target(&target.path, &why))),
+            None => Ok(()),
+        }
     }
 
     /// Checks the files that are published only if a list names them.
@@ -196,6 +204,19 @@ impl<'a> Selection<'a> {
             ..CourseFile::default()
         }
     }
+}
+
+/// Says why a picture or the lab's starting code is left out, if it is.
+pub fn withholds_asset(path: &str, boundary: &Boundary, generator: &Generator) -> Option<String> {
+    boundary.withholds(path).or_else(|| {
+        let target = boundary.link_target(path)?;
+        let why = generator.hides(&target).or_else(|| generator.excludes_picture(&target))?;
+        Some(private_target(&target, &why))
+    })
+}
+
+fn private_target(target: &str, why: &str) -> String {
+    format!("it is a symbolic link to {target}, and {why}. To publish it, replace the link by a copy")
 }
 
 /// Turns a folder's name, such as `_lecture_notes`, into a heading.

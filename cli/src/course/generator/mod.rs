@@ -64,7 +64,7 @@ impl Generator {
         for folder in folders {
             // Themes and installed packages have configurations of their own, which need not be valid.
             let is_private = !folder.is_empty()
-                && (generator.hidden_name(folder).is_some()
+                && (generator.hides(folder).is_some()
                     || generator.sites.iter().any(|site| site.excludes(folder).is_some())
                     || boundary.withholds(folder.trim_end_matches('/')).is_some());
             if !is_private {
@@ -114,13 +114,14 @@ impl Generator {
         self.sites.iter().find(|site| ["", PAGES_FOLDER].contains(&&*site.folder))
     }
 
-    /// Returns the name in a path that hides it by starting with `_` or `#`.
-    pub fn hidden_name<'a>(&self, path: &'a str) -> Option<&'a str> {
+    /// Says which name in a path hides it by its first character, if one does.
+    pub fn hides(&self, path: &str) -> Option<String> {
         let mut end = 0;
         path.split_inclusive('/').find_map(|name| {
             end += name.len();
             let is_revealed = || self.has_subfolders && self.sites.iter().any(|site| site.reveals(path, end));
-            (name.starts_with(['_', '#']) && !is_revealed()).then(|| name.trim_end_matches('/'))
+            let is_hidden = name.starts_with(['_', '#', '.']) && !is_revealed();
+            is_hidden.then(|| format!("the name {} starts with {}", name.trim_end_matches('/'), &name[..1]))
         })
     }
 
