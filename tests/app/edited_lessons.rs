@@ -1,7 +1,7 @@
 //! Answers follow their questions when a lecturer edits the course, in `grade` and in the page.
 
 use crate::common::student::{Student, act, at, page};
-use paxoscope::app::homework::{self, AnswerKey, HandIn};
+use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn};
 use paxoscope::app::{AppState, CourseAction, Scores};
 use paxoscope::lesson::Syllabus;
 use serde_json::Value;
@@ -125,6 +125,19 @@ fn rewording_that_changes_the_right_answer_is_reported() {
         ],
     )];
     assert_eq!([grade(&file, edited), grade(&released(file), edited)], ["..??", "..??"]);
+}
+
+#[test]
+fn released_answer_that_may_belong_to_another_question_has_a_caveat() {
+    let caveats = |answered: &[&str], edited: &[&str]| -> Vec<_> {
+        let file = HandIn::parse(&released(hand_in(&mut student(answered))).to_string()).expect("a file");
+        let marks = AnswerKey::new(Some(course(&[("week1", edited)]))).expect("a key").mark(&file);
+        marks.lessons[0].iter().map(|mark| mark.expect("a mark").caveat).collect()
+    };
+    // The second option is right in both the old question and the one that replaces it.
+    assert_eq!(caveats(&[FIVE, ADOPT], &[NEW, ADOPT]), [Some(Caveat::MatchedByPlace), None]);
+    let [yes, no] = ["ask\nIs it chosen?\n+ Yes\n- No", "ask\nIs it chosen?\n- Yes\n+ No"];
+    assert_eq!(caveats(&[yes, no], &[no, yes]), [Some(Caveat::MatchedByOrder); 2]);
 }
 
 #[test]

@@ -101,13 +101,15 @@ impl Work {
         shares.zip(weights.all()).map(|(share, weight)| share * weight).sum::<f64>() / weights.sum()
     }
 
-    /// The reasons why the scores may be too low.
+    /// The reasons why the scores may be wrong.
     pub fn problems(&self, key: &AnswerKey, verdicts: &Verdicts) -> Vec<String> {
         let failed = list("a run does not solve its task in", &self.lessons_with(key, Caveat::FailedReplay));
+        let guessed = self.lessons_with(key, Caveat::MatchedByPlace);
+        let guessed = list("has a point for a question that was rewritten or replaced in", &guessed);
         let stopped = Stage::all().filter_map(|stage| {
             Some(format!("lab {}: {}", stage.key(), self.verdict(stage, verdicts)?.stop()?))
         });
-        self.unmatched.clone().into_iter().chain(failed).chain(stopped).collect()
+        self.unmatched.clone().into_iter().chain(guessed).chain(failed).chain(stopped).collect()
     }
 
     /// What else the lecturer should know about the scores.
@@ -120,6 +122,10 @@ impl Work {
         };
         let notes = [
             list("answered an earlier wording of", &self.lessons_with(key, Caveat::Reworded)),
+            list(
+                "identical questions were matched by their order in",
+                &self.lessons_with(key, Caveat::MatchedByOrder),
+            ),
             list("saw the lab's solution for", &helped),
             tests,
             self.time.is_none().then(|| format!("\"{}\" is not a valid time", self.created)),

@@ -99,6 +99,10 @@ pub enum Caveat {
     Reworded,
     /// The file has a run for the task, but the run does not solve it.
     FailedReplay,
+    /// The answer is right for the question that is now in its place, but the file cannot show that it is the same one.
+    MatchedByPlace,
+    /// The lesson asks the same question more than once, and the file cannot show that their order is unchanged.
+    MatchedByOrder,
 }
 
 impl AnswerKey {
@@ -219,9 +223,16 @@ impl KeyLesson {
         if is_doubtful {
             return None;
         }
+        let is_reworded = response.item.checksum != item.id.checksum;
+        let lacks_fingerprint = response.fingerprint.is_none();
+        let has_twin = item.fingerprint.as_ref().is_some_and(|fingerprint| fingerprint.twin);
         let caveat = match latest_answer {
             Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
-            Answer::Choice(_) if response.item.checksum != item.id.checksum => Some(Caveat::Reworded),
+            Answer::Choice(_) if lacks_fingerprint && is_reworded && latest.basis == Basis::Guess => {
+                Some(Caveat::MatchedByPlace)
+            }
+            Answer::Choice(_) if is_reworded => Some(Caveat::Reworded),
+            Answer::Choice(_) if lacks_fingerprint && has_twin => Some(Caveat::MatchedByOrder),
             _ => None,
         };
         let first_choice = if let Some(Answer::Choice(choice)) = first_answer { Some(choice) } else { None };

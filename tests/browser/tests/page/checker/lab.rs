@@ -46,6 +46,24 @@ async fn check_of_correct_code_can_be_cancelled() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+async fn worker_that_stops_reporting_is_terminated() -> Result<()> {
+    // No known code hangs, so the worker is cut off from its requests. A minute passes at once.
+    const SILENCE: &str = "(() => {
+        const later = window.setTimeout.bind(window), workers = window.Worker.prototype, { terminate } = workers;
+        window.setTimeout = (call, ms) => later(call, ms >= 60000 ? 0 : ms);
+        workers.postMessage = () => {};
+        workers.terminate = function () { window.hasTerminated = true; terminate.call(this); };
+    })()";
+    first_visit("#/lab/accept", async |page| {
+        page.evaluate(SILENCE).await?;
+        page.click("button", "Check my code").await?;
+        page.wait_for_alert("too much work").await?;
+        page.wait_until("window.hasTerminated && !document.querySelector('.lab-progress')").await
+    })
+    .await
+}
+
 /// WebAssembly has a smaller stack than the native tests.
 #[tokio::test]
 async fn deepest_allowed_recursion_is_an_error_and_not_a_crash() -> Result<()> {
