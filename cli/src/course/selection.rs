@@ -102,8 +102,8 @@ impl<'a> Selection<'a> {
         let salvaged = front_matter.salvage(&file.source);
         file.manuscript.is_note |= salvaged.is_some();
         self.check_front_matter(&file, &front_matter).map_err(left_out)?;
-        self.check_link_target(&file, &front_matter).map_err(left_out)?;
         self.check_listed(&file).map_err(left_out)?;
+        diagnostics.extend(self.check_link_target(&file, &front_matter).map_err(left_out)?);
         match decoded {
             Err(error) if file.manuscript.is_note => {
                 return Err(left_out(Reason::Doubtful(error.to_string())));
@@ -158,14 +158,24 @@ impl<'a> Selection<'a> {
         Ok(())
     }
 
-    /// A symbolic link must not publish a file that is private under its own name.
-    fn check_link_target(&self, link: &LessonFile, front_matter: &FrontMatter) -> Result<(), Reason> {
-        let Some(path) = self.boundary.link_target(&link.path) else { return Ok(()) };
-        let target = LessonFile { path, ..link.clone() };
-        match self.generator.hides(&target.path).or_else(|| self.generator.withholds(&target, front_matter)) {
-            Some(why) => Err(Reason::Doubtful(private_target(&target.path, &why))),
-            None => Ok(()),
+    /// A symbolic link must not publish a file that is private under its own name. A link is also the usual way to bring in a
+    /// file that is merely unlisted, such as a README, so that gets only a warning.
+    fn check_link_target(
+        &self,
+        link: &LessonFile,
+        front_matter: &FrontMatter,
+    ) -> Result<Option<Diagnostic>, Reason> {
+        let Some(path) = self.boundary.link_target(&link.path) else { return Ok(None) };
+        let target = LessonFile { slug: slug_of(&path), path, ..link.clone() };
+        let privacy =
+            self.generator.hides(&target.path).or_else(|| self.generator.withholds(&target, front_matter));
+        if let Some(why) = privacy {
+            return Err(Reason::Doubtful(private_target(&target.path, &why)));
         }
+        let is_left_out = self.check_path(&target.path).is_err() || self.check_listed(&target).is_err();
+        let message =
+            format!("This symbolic link publishes the text of {}, which is otherwise left out.", target.path);
+        Ok(is_left_out.then(|| Diagnostic::new(Severity::Warning, &link.name, message)))
     }
 
     /// Checks the files that are published only if a list names them.

@@ -45,9 +45,28 @@ impl Syntax {
             Syntax::Obsidian => past(2, "%%"),
             Syntax::Liquid => past(past(2, "endcomment")?, "%}"),
             Syntax::Kramdown => past(past(2, "{:/")?, "}"),
-            Syntax::Definition => text.lines().next().map(str::len),
+            Syntax::Definition => Some(definition_length(text)),
         }
     }
+}
+
+/// The length of a link definition. Its title may start on the next line, and may run on to the end of the paragraph.
+fn definition_length(text: &str) -> usize {
+    let line_end = |from: usize| text[from..].find('\n').map_or(text.len(), |length| from + length);
+    let paragraph = text.split("\n\n").next().unwrap_or_default();
+    let title_end = || {
+        let destination = paragraph.split_once(": ")?.1.trim_start();
+        let title = destination.trim_start_matches(|c: char| !c.is_whitespace() && c != '(').trim_start();
+        let closer = match title.chars().next()? {
+            '(' => ')',
+            quote @ ('"' | '\'') => quote,
+            _ => return None,
+        };
+        let start = paragraph.len() - title.len() + 1;
+        let mut ends = title[1..].match_indices(closer).map(|(at, _)| start + at + 1);
+        ends.find(|&end| text[end..].trim_start_matches([' ', '\t']).chars().next().is_none_or(|c| c == '\n'))
+    };
+    line_end(title_end().unwrap_or(0))
 }
 
 pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
