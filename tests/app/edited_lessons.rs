@@ -115,6 +115,19 @@ fn questions_with_the_same_wording_keep_their_order() {
 }
 
 #[test]
+fn question_with_a_twin_anywhere_changes_no_mark_unreported() {
+    let [yes, no] = ["ask\nIs it chosen?\n+ Yes\n- No", "ask\nIs it chosen?\n- Yes\n+ No"];
+    let reworded = "ask\nHas a majority accepted it?\n+ Yes\n- No";
+    let mut file = hand_in(&mut student(&[yes, FIVE]));
+    file["lessons"]["week2"] = hand_in(&mut student(&[no, ADOPT]))["lessons"]["week1"].take();
+    assert_eq!(grade(&file, &[("week1", &[yes, FIVE]), ("week2", &[no, ADOPT])]), "++++");
+    assert_eq!(grade(&file, &[("week1", &[reworded, FIVE]), ("week2", &[no, ADOPT])]), "++++");
+    assert_eq!(grade(&file, &[("week1", &[FIVE]), ("week2", &[no, ADOPT])]), "+++?");
+    assert_eq!(grade(&file, &[("week1", &[no, FIVE]), ("week2", &[yes, ADOPT])]), ".+.+??");
+    assert_eq!(grade(&hand_in(&mut student(&[yes])), &[("week1", &[no]), ("week2", &[yes])]), "..?");
+}
+
+#[test]
 fn rewording_that_changes_the_right_answer_is_reported() {
     let file = hand_in(&mut student(&[TWICE, "ask\nAre 2 of 5 a majority?\n- Yes\n+ No"]));
     let edited: Lessons<'_> = &[(

@@ -162,13 +162,12 @@ impl AnswerKey {
                 let is_here =
                     |found: &&Match<'_>| found.place.lesson == index && found.place.item == position;
                 // A student who has answered again after an edit has several responses.
-                let first = matches.iter().find(is_here)?;
                 let latest =
                     matches.iter().filter(is_here).max_by_key(|found| found.basis != Basis::Guess)?;
-                // Of two guesses for one item, at most one is true.
-                let is_rival =
-                    |found: &&Match<'_>| latest.basis == Basis::Guess && !std::ptr::eq(*found, latest);
-                unmatched.extend(matches.iter().filter(is_here).filter(is_rival).map(|found| found.origin));
+                let (rivals, own): (Vec<_>, Vec<_>) =
+                    matches.iter().filter(is_here).partition(|found| found.is_rival_of(latest));
+                unmatched.extend(rivals.iter().map(|found| found.origin));
+                let first = own.first()?;
                 let mark = lesson.mark(item, first, latest);
                 if mark.is_none() {
                     unmatched.push(latest.origin);
@@ -213,11 +212,10 @@ impl KeyLesson {
         // The page that writes fingerprints replaces only wrong answers, so here the key has been corrected.
         let was_misled = is_first_right && response.fingerprint.is_some() && !item.options.is_empty();
         let is_right = was_misled || self.is_right(item, &latest_answer);
-        // Only a corrected key may take a point away unnoticed.
+        // Only a corrected key may change a mark unnoticed.
         let is_doubtful = match (latest.basis, response.was_right()) {
             (Basis::Same, _) | (Basis::Similar, None) => false,
-            (Basis::Similar, Some(was_right)) => was_right && !is_right,
-            (Basis::Guess, Some(was_right)) => was_right != is_right,
+            (Basis::Similar | Basis::Guess, Some(was_right)) => was_right != is_right,
             (Basis::Guess, None) => !is_right,
         };
         if is_doubtful {

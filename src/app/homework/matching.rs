@@ -26,7 +26,7 @@ pub(super) struct KeyPlace {
 pub(super) enum Basis {
     /// The item is unchanged.
     Same,
-    /// The item has changed, but is recognizable.
+    /// The item has changed but is recognizable, or another has the same wording.
     Similar,
     /// It could also be another item.
     Guess,
@@ -47,8 +47,9 @@ pub(super) struct Matches<'a> {
 
 pub(super) fn find<'a>(key: &[KeyLesson], responses: &'a Responses) -> Matches<'a> {
     let mut found = Matches::default();
-    for (slug, responses) in responses.by_lesson() {
-        let lesson = OldLesson::new(key, slug, responses);
+    let all = responses;
+    for (slug, responses) in all.by_lesson() {
+        let lesson = OldLesson::new(key, slug, responses, all);
         for (response, known) in responses.iter().zip(&lesson.known) {
             let origin = Origin { slug, response };
             match known.or_else(|| lesson.infer(response)) {
@@ -70,6 +71,8 @@ pub(super) fn find<'a>(key: &[KeyLesson], responses: &'a Responses) -> Matches<'
 struct OldLesson<'a> {
     key: &'a [KeyLesson],
     responses: &'a [Response],
+    /// The student's responses in every lesson.
+    all: &'a Responses,
     /// The lesson of the key that it has become.
     home: Option<usize>,
     /// Whether that lesson has the same name.
@@ -79,7 +82,7 @@ struct OldLesson<'a> {
 }
 
 impl<'a> OldLesson<'a> {
-    fn new(key: &'a [KeyLesson], slug: &str, responses: &'a [Response]) -> Self {
+    fn new(key: &'a [KeyLesson], slug: &str, responses: &'a [Response], all: &'a Responses) -> Self {
         let likeness = |&index: &usize| {
             let is_here = |response: &&Response| {
                 key[index].items.iter().any(|item| item.has_id_of(response) || item.has_wording_of(response))
@@ -88,7 +91,7 @@ impl<'a> OldLesson<'a> {
         };
         let home = (0..key.len()).max_by_key(likeness).filter(|index| likeness(index) != (0, false));
         let keeps_name = home.is_some_and(|home| key[home].slug == slug);
-        let mut lesson = OldLesson { key, responses, home, keeps_name, known: Vec::new() };
+        let mut lesson = OldLesson { key, responses, all, home, keeps_name, known: Vec::new() };
         let is_unedited = keeps_name && responses.iter().all(|response| lesson.unmoved(response).is_some());
         lesson.known = responses.iter().map(|response| lesson.recognize(response, is_unedited)).collect();
         lesson
@@ -142,8 +145,19 @@ impl<'a> OldLesson<'a> {
         let candidates: Vec<KeyPlace> = self.home_places().filter(has_wording).collect();
         let twins = self.answered_twins(response);
         match (candidates.len(), twins.len()) {
-            (1, 1) => Some((candidates[0], Basis::Same)),
-            (0, 1) => Some((only(self.all_places().filter(has_wording))?, Basis::Guess)),
+            (1, 1) => {
+                let had_twin = response.fingerprint.as_ref().is_some_and(|fingerprint| fingerprint.twin);
+                let is_unique = !had_twin && self.all_places().filter(has_wording).count() == 1;
+                Some((candidates[0], if is_unique && self.keeps_name { Basis::Same } else { Basis::Similar }))
+            }
+            (0, 1) => {
+                // If the student has answered that question too, it is a twin and not this one after a move.
+                let place = only(self.all_places().filter(has_wording))?;
+                let is_answered = |(slug, other): (&str, &Response)| {
+                    slug == self.key[place.lesson].slug && self.item(place).has_wording_of(other)
+                };
+                (!self.all.iter().any(is_answered)).then_some((place, Basis::Guess))
+            }
             // Twins usually keep their order.
             (now, before) if now == before && !is_unedited => {
                 let rank = twins.iter().filter(|&&position| position < response.item.position).count();
@@ -293,6 +307,17 @@ fn typo_checksums(text: &str) -> Vec<u32> {
 }
 
 impl Match<'_> {
+    /// Whether this response may belong to another item than a later one that matches the same.
+    pub(super) fn is_rival_of(&self, later: &Match<'_>) -> bool {
+        let key =
+            |found: &Match<'_>| found.origin.response.fingerprint.as_ref().map(|fingerprint| fingerprint.key);
+        // Two lessons had a question with this wording, and the right answers differed.
+        let was_twin =
+            self.origin.slug != later.origin.slug && key(self).zip(key(later)).is_some_and(|(a, b)| a != b);
+        // Of two guesses for one item, at most one is true.
+        !std::ptr::eq(self, later) && (was_twin || later.basis == Basis::Guess)
+    }
+
     /// Returns an answer in terms of the item's present options, or `None` if the chosen option is gone.
     pub(super) fn translate(&self, item: &KeyItem, answer: &Answer) -> Option<Answer> {
         let fingerprints = self.origin.response.fingerprint.as_ref().zip(item.fingerprint.as_ref());
