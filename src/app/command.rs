@@ -233,6 +233,10 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
         return None;
     }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;
+    // In a new tab, the lecturer's next press resumes the presentation. It would otherwise show the answer during the vote.
+    if command.id == "step" && state.is_beside_open_vote() {
+        return Some(PresentationAction::Stay.into());
+    }
     if state.is_asking_what_if()
         && !["step", "back", "what-if", "return", "blank", "stay", "close"].contains(&command.id)
     {

@@ -126,6 +126,13 @@ impl AppState {
         self.copy_votes_to_hands();
     }
 
+    /// Whether the class is still voting on the question on the screen, although this tab is not presenting.
+    pub(in crate::app) fn is_beside_open_vote(&self) -> bool {
+        let Some(class) = self.class().filter(|_| !self.presentation().is_on) else { return false };
+        let asked = self.shown_question().and_then(|shown| class.find(&shown));
+        asked.is_some_and(|index| class.questions[index].open_round().is_some())
+    }
+
     /// Counts a raised hand towards the class's vote. Returns `false` if the question has none.
     pub(in crate::app) fn count_class_hands(&mut self, option: usize, by: i16) -> bool {
         let Some((index, _)) = self.class().and_then(|class| class.shown).filter(|_| !self.is_in_what_if())

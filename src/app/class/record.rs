@@ -154,15 +154,19 @@ pub(super) fn counts_csv(questions: &[AskedQuestion]) -> String {
         "class-csv-hands",
     ];
     let mut rows = vec![head.map(|key| say(key, &[])).to_vec()];
+    // A question that is asked afresh goes on counting, so that no two rounds look alike.
+    let mut rounds_so_far = BTreeMap::new();
     for AskedQuestion { wording, rounds, .. } in questions {
-        for (index, round) in rounds.iter().filter(|round| round.total() > 0).enumerate() {
+        let number = rounds_so_far.entry((&wording.title, &wording.text)).or_insert(0);
+        for round in rounds.iter().filter(|round| round.total() > 0) {
+            *number += 1;
             let counts = wording.options.iter().zip(&round.phones).zip(&round.hands);
             rows.extend(counts.enumerate().map(|(option, ((text, phones), hands))| {
                 let is_right = u8::from(wording.right == Some(option));
                 vec![
                     wording.title.clone(),
                     wording.text.clone(),
-                    (index + 1).to_string(),
+                    number.to_string(),
                     text.clone(),
                     is_right.to_string(),
                     phones.to_string(),

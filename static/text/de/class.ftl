@@ -33,6 +33,7 @@ class-room = Raum
 class-room-closed = Raum: Beitritt gesperrt
 class-close-room = Beitritt sperren
 class-admit = Beitritt erlauben
+class-confirm-afresh = Ja, alle treten neu bei
 class-start-afresh = Mit neuem Code neu beginnen
 class-download = Stimmen herunterladen (CSV)
 class-csv-lesson = Lektion

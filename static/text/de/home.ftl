@@ -30,7 +30,10 @@ reading-done = zu Ende gelesen
 entry-fails = verletzt: { $properties }
 
 deck-read = { $done ->
-    [0] { $count } Lektionen
+    [0] { $count ->
+        [one] { $count } Lektion
+       *[other] { $count } Lektionen
+    }
    *[other] { $done } von { $count } gelesen
 }
 deck-none = Neben den Vorlesungen

@@ -35,6 +35,7 @@ class-room = Room
 class-room-closed = Room: closed to newcomers
 class-close-room = Close to newcomers
 class-admit = Admit newcomers
+class-confirm-afresh = Yes, everybody joins again
 class-start-afresh = Start afresh with a new code
 class-download = Download the counts (CSV)
 class-csv-lesson = Lesson

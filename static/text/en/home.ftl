@@ -30,7 +30,10 @@ reading-done = finished
 entry-fails = violates: { $properties }
 
 deck-read = { $done ->
-    [0] { $count } lessons
+    [0] { $count ->
+        [one] { $count } lesson
+       *[other] { $count } lessons
+    }
    *[other] { $done } of { $count } read
 }
 deck-none = Lessons outside the decks

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::app::class::view::Warning;
+use crate::app::{KeyPress, request_for};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
@@ -52,6 +53,21 @@ fn looking_up_the_answer_in_another_tab_reveals_nothing() {
         second.handle(Playback::Step);
     }
     assert_eq!(update(&second), update(&first));
+}
+
+#[test]
+fn page_down_in_a_new_tab_resumes_the_presentation_and_then_closes_the_vote() {
+    let first = with_three_votes();
+    let mut second = AppState::new(Progress::default());
+    second.handle(Navigation::Arrive(first.address()));
+    second.handle(ClassAction::Start(second_visit(&first)));
+    let page_down = KeyPress { key: "PageDown".to_owned(), ..KeyPress::default() };
+    // The question's text may take several slides.
+    for _ in 0..2 + first.slide_and_count().0 {
+        second.handle(request_for(&second, &page_down, None).expect("a request"));
+        assert!(second.presentation().is_on && second.keeps_secret());
+    }
+    assert_eq!(poll(&second)["phase"], "closed");
 }
 
 #[test]
@@ -160,6 +176,8 @@ fn new_code_asks_the_question_afresh_and_keeps_the_counts() {
     assert_eq!((&poll(&state)["phase"], &poll(&state)["round"]), (&json!("open"), &json!(1)));
     assert_ne!(poll(&state)["id"], first_poll["id"]);
     assert_eq!((class(&state).panel().count.as_str(), class(&state).csv()), ("0 of 0 have answered", csv));
+    vote(&mut state, &[1]);
+    assert_eq!(class(&state).csv().matches(r#"?","2","#).count(), 3, "the new votes are round 2");
 }
 
 #[test]

@@ -7,6 +7,7 @@ use crate::share::Qr;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::qr::qr_html;
 use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::platform::dom;
 use crate::ui::platform::files::download;
 use crate::ui::platform::system::random_key;
 use crate::ui::store::{Dispatch, send};
@@ -101,7 +102,13 @@ fn room_menu(dispatch: &Dispatch, class: &Class, panel: &ClassPanel) -> Html {
     let admission = if panel.is_closed { "class-admit" } else { "class-close-room" };
     let start_afresh = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(ClassAction::StartAfresh(random_key())))
+        Callback::from(move |_| {
+            // The open menu hides the QR code, which everybody now needs.
+            for fold in dom::all(".class-room, .class-room details") {
+                fold.remove_attribute("open").ok();
+            }
+            dispatch.dispatch(ClassAction::StartAfresh(random_key()));
+        })
     };
     html! {
         <details class="class-room">
@@ -109,7 +116,10 @@ fn room_menu(dispatch: &Dispatch, class: &Class, panel: &ClassPanel) -> Html {
             <div>
                 if panel.heading.is_some() { { leaf("p", "", class.joined()) } }
                 { button("line small", localized(admission), send(dispatch, ClassAction::ToggleAdmission)) }
-                { button("line small", localized("class-start-afresh"), start_afresh) }
+                <details>
+                    { leaf("summary", "", localized("class-start-afresh")) }
+                    { button("line small", localized("class-confirm-afresh"), start_afresh) }
+                </details>
             </div>
         </details>
     }

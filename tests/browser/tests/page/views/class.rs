@@ -166,7 +166,9 @@ async fn lecturer_enters_the_server_key_closes_the_room_and_starts_afresh_in_chr
         screen.click("button", "Admit newcomers").await?;
         shows(&phone, "#status", "You have joined").await?;
 
-        screen.click("button", "Start afresh with a new code").await?;
+        screen.wait_for(".class-room details summary").await?.click().await?;
+        screen.click("button", "Yes, everybody joins again").await?;
+        screen.wait_for(".class-room:not([open])").await?;
         shows(&phone, "#status", "No room has this code").await?;
         ensure!(join(&phone, &screen, site).await? != code);
         shows(&screen, ".class-bar", "1 has joined").await
