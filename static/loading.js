@@ -150,15 +150,16 @@ async function showProgress(response, size) {
 }
 
 /**
- * Returns the routes of a page's listed lessons and of all its course's lessons.
+ * Returns the routes of a page's listed lessons and of all its course's lessons and lectures.
  * @param {Document} page
  */
 function lessonRoutes(page) {
-  const { sources = {} } = JSON.parse(page.querySelector("script#course")?.textContent ?? "{}");
+  const { sources = {}, lectures = [] } = JSON.parse(page.querySelector("script#course")?.textContent ?? "{}");
   // This page's lists have left the document.
   const lists = page === document ? homes : [page.body];
   const listed = lists.flatMap((list) => Array.from(list.querySelectorAll("a"), (link) => link.dataset.live));
-  return [...listed, ...Object.keys(sources).map((slug) => `#/lesson/${slug}/0`)];
+  const lectureRoutes = Object.keys(Object.fromEntries(lectures)).map((slug) => `#/lecture/${slug}/0`.toLowerCase());
+  return [...listed, ...Object.keys(sources).map((slug) => `#/lesson/${slug}/0`), ...lectureRoutes];
 }
 
 /**
@@ -168,7 +169,7 @@ function lessonRoutes(page) {
  * @param {string} address
  */
 async function openNewLesson(ownRoutes, address) {
-  const [, lesson] = LESSON.exec(new URL(address).hash) ?? [];
+  const [, lesson] = /^(#\/(?:lesson|lecture)\/[^/?.]+)(?:[/?]|\.?$)/.exec(new URL(address).hash) ?? [];
   const route = `${lesson}/0`.toLowerCase();
   if (!lesson || ownRoutes.includes(route)) return;
   const html = await fetch(location.pathname + location.search, { cache: "no-cache" }).then((response) => response.text()).catch(() => "");

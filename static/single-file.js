@@ -33,6 +33,9 @@ window.Worker = class extends Worker {
   }
 };
 
+const fetchFromNetwork = window.fetch.bind(window);
+window.fetch = async (url, options) => (document.getElementById(String(url)) ? unpack(String(url)) : fetchFromNetwork(url, options));
+
 const speakerUrl = blobUrl(
   speakerPage
     .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${speakerStyle}</style>`)

@@ -42,11 +42,17 @@ function speak({ lang, dir, words }) {
   for (const element of document.querySelectorAll("[data-label]")) element.setAttribute("aria-label", words[element.dataset.label]);
 }
 
+// The minute by which the current item of a lecture should end.
+let plannedEnd = Infinity;
+
 function show(report) {
   if (report.lang !== document.documentElement.lang) speak(report);
   at("waiting").hidden = true;
   at("trail").textContent = report.trail.join(" › ");
-  at("place").textContent = `${report.at} / ${report.last}`;
+  at("place").textContent = report.slide ?? `${report.at} / ${report.last}`;
+  at("plan").textContent = report.plan ?? "";
+  plannedEnd = report.due ?? Infinity;
+  tick();
   at("story").textContent = report.story;
   at("step").textContent = report.step;
   at("blank").setAttribute("aria-pressed", String(report.blank));
@@ -102,6 +108,9 @@ at("reset").addEventListener("click", () => {
 function tick() {
   const seconds = Math.floor((Date.now() - Number(storage.getItem(KEY))) / 1000);
   at("clock").textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  const minutesLate = Math.floor(seconds / 60 - plannedEnd);
+  at("clock").dataset.late = String(minutesLate > 0);
+  if (minutesLate > 0) at("clock").append(` (+${minutesLate})`);
 }
 tick();
 setInterval(tick, 1000);

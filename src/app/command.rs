@@ -1,5 +1,6 @@
 //! The command table. The toolbar, shortcuts, help dialog and presentation remote share it, so they stay consistent.
 
+use super::lecture::{Direction, LectureAction, LectureDialog};
 use super::{
     AppState, CheckAction, DialogKind, Fate, Goal, Jump, LayoutChange, Location, Navigation, Page, Playback,
     Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange, WhatIfAction,
@@ -70,8 +71,8 @@ static COMMANDS: &[Command] = &[
     command("decide", &["Shift+ArrowRight"], "Shift →", AppState::shows_cluster, |_, _| {
         Playback::RunTo(Goal::Decision).into()
     }),
-    command("previous-part", &["["], "[", is_lesson, |_, _| Jump::PreviousPart.into()),
-    command("next-part", &["]"], "]", is_lesson, |_, _| Jump::NextPart.into()),
+    command("previous-part", &["["], "[", has_parts, |_, _| Jump::PreviousPart.into()),
+    command("next-part", &["]"], "]", has_parts, |_, _| Jump::NextPart.into()),
     command("faster", &["+", "="], "+", has_run, |_, _| Playback::Faster.into()),
     command("slower", &["-"], "−", has_run, |_, _| Playback::Slower.into()),
     command("choose", DIGITS, "1 – 9", has_choices, |_, press| {
@@ -118,7 +119,7 @@ static COMMANDS: &[Command] = &[
     command("grid", &["j"], "J", AppState::shows_cluster, |_, _| LayoutChange::ToggleGrid.into()),
     command("details", &["z"], "Z", AppState::shows_cluster, |_, _| LayoutChange::ToggleDetails.into()),
     command("table", &["a"], "A", AppState::shows_cluster, |_, _| ViewChange::ToggleTable.into()),
-    command("check", &["k"], "K", always, |_, _| Request::Check(CheckAction::Open)),
+    command("check", &["k"], "K", can_check, |_, _| Request::Check(CheckAction::Open)),
     command("share", &["l"], "L", has_run, |_, _| ViewChange::ToggleDialog(DialogKind::Share).into()),
     command("guess", &["q"], "Q", AppState::shows_cluster, |_, _| Quiz::TogglePrediction.into()),
     command("present", &["f"], "F", has_slides, |_, _| Request::Presentation(PresentationAction::Present)),
@@ -187,8 +188,18 @@ fn is_lesson(state: &AppState) -> bool {
     matches!(state.page, Page::Lesson(_)) && !state.shows_article()
 }
 
+/// Without a cluster, the checker opens a new sandbox, which would end a lecture.
+fn can_check(state: &AppState) -> bool {
+    state.player().is_none() || state.shows_cluster()
+}
+
+fn has_parts(state: &AppState) -> bool {
+    is_lesson(state) || state.shown_lecture().is_some()
+}
+
 fn can_undo(state: &AppState) -> bool {
-    state.session().is_some_and(|session| session.history.can_undo())
+    state.undoable_revision().is_some()
+        || state.session().is_some_and(|session| session.history.can_undo())
         || matches!(&state.page, Page::Sandbox(sandbox) if sandbox.previous.is_some())
 }
 
@@ -199,7 +210,7 @@ fn can_redo(state: &AppState) -> bool {
 
 fn can_return(state: &AppState) -> bool {
     match &state.page {
-        _ if state.is_in_what_if() => true,
+        _ if state.is_in_what_if() || state.player().is_some() && state.shown_lecture().is_none() => true,
         Page::Lesson(page) => !page.follows_script(),
         Page::Sandbox(sandbox) => sandbox.origin.is_some(),
         _ => false,
@@ -229,6 +240,11 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
     if state.dialog().is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
         return None;
     }
+    if state.lectures().dialog.is_some_and(|dialog| {
+        press.key != "Escape" && (dialog, press.key.as_str()) != (LectureDialog::Overview, "o")
+    }) {
+        return None;
+    }
     if state.layout().shows_rules && !["Escape", "R"].contains(&press.key.as_str()) {
         return None;
     }
@@ -242,7 +258,13 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
     {
         return None;
     }
-    (command.enabled)(state).then(|| (command.request)(focused, press))
+    let in_lecture = match (command.id, press.key.as_str()) {
+        ("lessons", _) if state.player().is_some() => LectureAction::Toggle(LectureDialog::Overview),
+        (_, "PageDown") if state.is_improvising() => LectureAction::Turn(Direction::Forward),
+        (_, "PageUp") if state.is_improvising() => LectureAction::Turn(Direction::Back),
+        _ => return (command.enabled)(state).then(|| (command.request)(focused, press)),
+    };
+    Some(in_lecture.into())
 }
 
 fn matches_key(pattern: &str, press: &KeyPress) -> bool {

@@ -87,6 +87,9 @@ impl AppState {
     pub fn location(&self) -> Location {
         match self.section() {
             _ if let Some(location) = self.what_if_location() => location,
+            _ if let Some(player) = self.shown_lecture() => {
+                Location::Section(Section::Lectures(player.route()))
+            }
             Some(section) => Location::Section(section.clone()),
             None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
             None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),

@@ -12,6 +12,8 @@ mod course;
 #[doc(hidden)]
 pub mod homework;
 mod lab;
+#[doc(hidden)]
+pub mod lecture;
 mod lesson;
 mod location;
 mod navigation;

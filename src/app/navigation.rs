@@ -5,12 +5,15 @@ use super::{
 };
 use crate::app::Alert;
 use crate::scene::erratum_notice;
-use crate::share::{OWN, Route};
+use crate::share::Route;
 use crate::sim::Schedule;
 use std::rc::Rc;
 
 impl AppState {
     pub(super) fn navigate(&mut self, navigation: Navigation) {
+        if self.navigate_in_lecture(&navigation) {
+            return;
+        }
         match navigation {
             Navigation::Arrive(hash) => match hash.parse() {
                 Ok(location) => return self.navigate(Navigation::Go(location)),
@@ -81,7 +84,7 @@ impl AppState {
         let history = page.session.history.until_cursor();
         let session = Session::with_history(history, page.session.terms);
         // Other users do not have a custom lesson, so the URL carries the run instead.
-        let link = (page.course.lesson.slug == OWN).then(|| Box::new(session.run()));
+        let link = (!page.course.is_in_catalogue()).then(|| Box::new(session.run()));
         self.page = Page::Sandbox(Sandbox { link, ..Sandbox::new(session, Some(Rc::new(origin))) });
     }
 

@@ -7,11 +7,13 @@ use super::{
 impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
-        let request = self.give_up_point(request.into());
+        let request = self.resolve_page_key(request.into());
+        let request = self.give_up_point(request);
         if !self.divert_to_what_if(&request) && !self.lead_class(&request) && !self.turn_slide(&request) {
             self.apply_request(request);
         }
         self.follow_what_if();
+        self.follow_lecture();
         self.follow_class();
     }
 
@@ -19,12 +21,17 @@ impl AppState {
         let (slide_place, is_back) = (self.slide_place(), request == Request::Jump(Jump::Back));
         let (origin, takes_steps, mover) = (self.standing(), request.takes_steps(), request.mover());
         let is_from_bar = matches!(request, Request::Simulation(Simulation::Messages(..)));
+        // These requests name the slide to show.
+        let sets_slide =
+            self.player().is_some() && matches!(request, Request::Navigation(_) | Request::Lecture(_));
         self.route_request(request);
         self.extension_mut().round_bar = self.updated_round_bar(is_from_bar);
         self.update_attempt(mover, origin.as_ref().map(|origin| origin.to));
         self.update_review();
         self.record_advance(origin, takes_steps);
-        self.follow_slides(&slide_place, is_back);
+        if !sets_slide || self.player().is_none() {
+            self.follow_slides(&slide_place, is_back);
+        }
     }
 
     fn route_request(&mut self, request: Request) {
@@ -35,7 +42,7 @@ impl AppState {
         if request.dismisses_error() || request == ViewChange::Close.into() {
             self.extension_mut().notice = None;
         }
-        if self.unblank_screen(&request) {
+        if self.unblank_screen(&request) || self.step_lecture(&request) {
             return;
         }
         #[cfg(feature = "full")]
@@ -50,6 +57,7 @@ impl AppState {
         match request {
             // Resolving an address may issue further requests, and each updates the derived state.
             Request::Navigation(navigation) => return self.navigate(navigation),
+            Request::Playback(Playback::Undo) if self.section().is_some() => self.undo_lecture_edit(),
             Request::Playback(playback) => self.control_playback(playback),
             Request::Jump(jump) => self.jump(jump),
             Request::Simulation(simulation) => self.simulate(simulation),
@@ -67,6 +75,7 @@ impl AppState {
             Request::StandardCheck => self.run_preset(),
             Request::Author(action) => self.handle_editor_action(&action),
             Request::Editor(action) => self.handle_caret_action(action),
+            Request::Lecture(action) => self.act_in_lecture(action),
             Request::Lab(action) => self.act_in_lab(action),
             Request::Presentation(action) => self.present(action),
             Request::WhatIf(action) => return self.act_in_what_if(action),

@@ -1,5 +1,6 @@
 //! The requests that components, the playback clock and the address bar send to the reducer.
 
+use super::lecture::LectureAction;
 use super::{
     AuthorAction, Backup, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat,
     Goal, LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
@@ -60,6 +61,9 @@ pub enum Request {
     /// Replay the run under a change.
     #[doc(hidden)]
     WhatIf(WhatIfAction),
+    /// Show or edit a lecture.
+    #[doc(hidden)]
+    Lecture(LectureAction),
 }
 
 /// A request to open another page.
@@ -296,6 +300,9 @@ impl Request {
             Request::Playback(playback) => *playback != Playback::Tick,
             Request::Lab(action) => {
                 !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
+            }
+            Request::Lecture(action) => {
+                !matches!(action, LectureAction::Fetched(..) | LectureAction::Stored(..))
             }
             Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,
             Request::View(change) => !matches!(

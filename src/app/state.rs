@@ -6,6 +6,7 @@
 use super::class::Class;
 use super::course::review::Review;
 use super::lab::Lab;
+use super::lecture::Lectures;
 use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
 use super::playback::advance::Advance;
@@ -91,6 +92,7 @@ pub(super) struct Extension {
     pub slides: Slides,
     pub editor: Editor,
     pub lab: Lab,
+    pub lectures: Lectures,
     /// See [`AppState::notice`].
     pub notice: Option<String>,
     /// The steps that the last gesture took.
@@ -249,6 +251,10 @@ impl Kept {
     /// Retains a page that the user leaves, if it has a run. An unmodified shared run never replaces the user's own.
     pub(super) fn put(&mut self, page: Page) {
         let Some(mut page) = self.extension.lab.keep(page) else { return };
+        // A lecture keeps its own pages.
+        if page.shown_lesson().is_some_and(|page| page.course.is_excerpt()) {
+            return;
+        }
         let route = page.route();
         let is_same = |kept: &Page| is_same_page(&kept.route(), &route);
         if !page.has_changes() && self.pages.iter().any(|kept| is_same(kept) && kept.has_changes()) {

@@ -10,5 +10,7 @@ pub(crate) mod lesson;
 mod math;
 pub(crate) mod prose;
 mod questions;
+#[cfg(feature = "ui")]
+pub(crate) mod slides;
 
 pub use edition::{ArticleFile, Edition};

@@ -54,7 +54,7 @@ impl Lesson {
     }
 
     /// The `setup` of a lesson whose front matter describes no cluster.
-    pub(super) fn placeholder_setup() -> Setup {
+    pub(crate) fn placeholder_setup() -> Setup {
         Setup::Synod(synod::Config::apart(1, 3, 0))
     }
 

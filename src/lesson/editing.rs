@@ -6,7 +6,7 @@ use super::source::Span;
 use super::{Item, Lesson, Order};
 
 /// Returns the last line of the front matter, and the blocks after it.
-fn blocks(source: &str) -> (usize, Vec<Extent>) {
+pub(super) fn blocks(source: &str) -> (usize, Vec<Extent>) {
     let start = yaml::read(source).map_or(0, |(_, end)| end);
     let head_lines = source[..start].lines().count();
     let body = comments::remove(Span::within(source, start..source.len()), &mut Vec::new());

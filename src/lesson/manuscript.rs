@@ -1,5 +1,6 @@
 //! A lesson file as the command sees it when it publishes a course.
 
+use super::lecture::{VERSION_KEY, is_lecture};
 use super::parsing::{comments, front, structure, yaml};
 use super::references::survey;
 use super::source::Span;
@@ -13,6 +14,7 @@ pub struct Manuscript {
     pub metadata: BTreeMap<String, String>,
     /// Whether the file has neither a cluster nor a script.
     pub is_note: bool,
+    pub is_lecture: bool,
     /// All links and pictures, whatever their scheme.
     pub references: Vec<Reference>,
     /// The text of each heading that ends with `{#id}`, by its id.
@@ -40,14 +42,20 @@ impl Manuscript {
         let body = comments::remove(Span::within(&source, end..source.len()), &mut Vec::new());
         let (front, found) = (front::parse(&source, &mut Vec::new()).ok(), survey(&source));
         let has_nodes = pairs.iter().any(|pair| ["proposers", "acceptors", "servers"].contains(&&*pair.key));
+        let version = pairs.iter().find(|pair| pair.key == VERSION_KEY).and_then(|pair| pair.value.as_ref());
+        let marker = version.map(|version| format!("{VERSION_KEY}: {version}\n")).unwrap_or_default();
         Manuscript {
+            is_lecture: is_lecture(&source),
             metadata: pairs.into_iter().filter_map(|pair| Some((pair.key, pair.value?))).collect(),
             is_note: front
                 .as_ref()
                 .map_or_else(|| !has_nodes && !structure::has_script(&body), |front| front.is_note),
             references: found.references,
             heading_ids: found.heading_ids,
-            public_source: format!("---\n{}---\n{body}", front.map(|front| front.known).unwrap_or_default()),
+            public_source: format!(
+                "---\n{marker}{}---\n{body}",
+                front.map(|front| front.known).unwrap_or_default()
+            ),
         }
     }
 }

@@ -13,6 +13,7 @@ mod document;
 pub(crate) mod editing;
 mod figure;
 mod headings;
+pub(crate) mod lecture;
 mod manuscript;
 pub(crate) mod markup;
 mod math;
@@ -37,6 +38,7 @@ pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Quest
 pub use figure::Figure;
 pub(crate) use headings::Anchors;
 pub use headings::headings;
+pub use lecture::{Passage, is_lecture};
 pub use manuscript::Manuscript;
 pub use markup::{Markup, mathml};
 pub use parsing::file::{LENGTH_MAX, is_lesson, warnings};

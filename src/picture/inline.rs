@@ -36,3 +36,19 @@ impl InlineSvg {
         &self.0
     }
 }
+
+/// Pictures of what the page shows, which hides the outcome while a question is open.
+#[cfg(feature = "ui")]
+impl InlineSvg {
+    pub fn view(view: &crate::scene::View<'_>, group: &crate::scene::StepGroup<'_>, size: Size) -> Self {
+        Self(svg::inline(
+            &super::stage_of(view, group, size),
+            &Owners::default(),
+            &crate::text::say("region-network", &[]),
+        ))
+    }
+
+    pub fn grid(grid: &crate::scene::Grid) -> Self {
+        Self(svg::inline(&grid.sketch(), &Owners::default(), &grid.kind.title()))
+    }
+}

@@ -24,8 +24,8 @@ pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
 use crate::scene::{
-    Anchor, Diagram, Drawing, ExportInk, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape, Size,
-    StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
+    Anchor, Diagram, Drawing, ExportInk, Grid, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape,
+    Size, StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
 };
 use crate::sim::History;
 use crate::text::{Arg, Notation, Terms, say};
@@ -122,8 +122,12 @@ fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing<ExportInk> {
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
+    stage_of(&view, &StepGroup::last(&history), size)
+}
+
+fn stage_of(view: &View<'_>, group: &StepGroup<'_>, size: Size) -> Drawing<ExportInk> {
     let size = Size { height: size.height - SUMMARY_HEIGHT, ..size };
-    with_summary(StageLayout::new(&view, &StepGroup::last(&history), size, Medium::Picture).drawing(), &view)
+    with_summary(StageLayout::new(view, group, size, Medium::Picture).drawing(), view)
 }
 
 /// Returns the diagram of some steps, in which every message has its final outcome.
@@ -138,11 +142,16 @@ fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing<ExportInk>, String)
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
-    let of_length =
-        |length| grid(&history, &view, GridWindow { length: Some(length), ..GridWindow::default() });
-    let whole = (4..12).filter_map(of_length).find(|grid| grid.earlier.or(grid.later).is_none());
-    let grid = whole.or_else(|| of_length(12))?;
+    let grid = whole_grid(&history, &view)?;
     Some((grid.sketch(), format!("{}: {}", grid.kind.title(), subject.title)))
+}
+
+/// The smallest table that has every slot or ballot, up to 12.
+pub(crate) fn whole_grid(history: &History, view: &View<'_>) -> Option<Grid> {
+    let of_length =
+        |length| grid(history, view, GridWindow { length: Some(length), ..GridWindow::default() });
+    let whole = (4..12).filter_map(of_length).find(|grid| grid.earlier.or(grid.later).is_none());
+    whole.or_else(|| of_length(12))
 }
 
 fn render(drawing: &Drawing<ExportInk>, owners: &Owners, wanted: Wanted, title: &str) -> String {

@@ -1,7 +1,7 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::store::{Dispatch, Language, StateProps, Store};
-use super::titles::{page_identity, page_key, shows_presentation, slug, title, trail};
+use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
 use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
     PreferenceChange, Request, Scores,
@@ -23,6 +23,7 @@ use crate::ui::hooks::class::{class_start, use_class};
 use crate::ui::hooks::deferred::use_deferred;
 use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
 use crate::ui::hooks::keys::use_keys;
+use crate::ui::hooks::lectures::{stored_lectures, use_lecture_files, use_saved_lectures};
 use crate::ui::hooks::motion::{Motion, use_motion};
 use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
 use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
@@ -34,6 +35,7 @@ use crate::ui::pages::article::{NotePage, printable_lesson};
 use crate::ui::pages::glossary::{GlossaryPage, TermNote};
 use crate::ui::pages::lab::LabPage;
 use crate::ui::pages::ladder::LadderPage;
+use crate::ui::pages::lectures::{self, PrintedLecture};
 use crate::ui::pages::presentation::PresentationPage;
 use crate::ui::pages::run::RunPage;
 use crate::ui::pages::section::SectionPage;
@@ -48,10 +50,8 @@ use yew::prelude::*;
 pub fn App() -> Html {
     let store = use_reducer(initial_state);
     let dispatch = Dispatch(store.dispatcher());
-    // A detour has one entry in the browser's history, so that Back ends it.
-    let page =
-        if store.is_in_what_if() { ("what-if", String::new()) } else { (page_key(&store), slug(&store)) };
-    use_address(&store.0, page, &dispatch);
+    use_address(&store.0, history_entry(&store), &dispatch);
+    use_lecture_files(&store, &dispatch);
     use_clock(&store.0, &dispatch);
     use_keys(&store, &dispatch);
     use_saving(&store, &dispatch);
@@ -82,6 +82,7 @@ pub fn App() -> Html {
         }
     });
     let storage_warning = use_records(state, &dispatch);
+    let lecture_warning = use_saved_lectures(state, &dispatch);
     use_tab_state(&store);
     use_effect_with(state.progress.lacks_letters, |lacks| {
         document::set_root_attr("data-letters", lacks.then_some("off"));
@@ -97,7 +98,7 @@ pub fn App() -> Html {
                     <Banner ..BannerProps::of(state) />
                 }
                 { problem_bar(&dispatch, state.problem.as_ref()) }
-                { storage_warning }
+                { storage_warning }{ lecture_warning }
                 { notice(&dispatch, state) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
@@ -112,16 +113,17 @@ pub fn App() -> Html {
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };
-    let printed = Some(&state.page).filter(|_| state.presentation().is_on_paper && !state.shows_article());
     // Browsers do not wait for rendering before they print. Yew 0.23 yields before updating existing elements but not
     // before creating new ones, so the printable lesson is added beside the unchanged screen content.
-    html! {
-        <>
-            { screen }
-            if let Some(Page::Lesson(page)) = printed {
-                { printable_lesson(page) }
-            }
-        </>
+    html! { <>{ screen }{ printable(state) }</> }
+}
+
+fn printable(state: &Store) -> Html {
+    match &state.page {
+        _ if !state.presentation().is_on_paper || state.shows_article() => Html::default(),
+        _ if state.open_lecture().is_some() => html! { <PrintedLecture state={state.clone()} /> },
+        Page::Lesson(page) => printable_lesson(page),
+        _ => Html::default(),
     }
 }
 
@@ -131,6 +133,7 @@ fn initial_state() -> Store {
     state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
     state.author.kept = Rc::from(saved::DRAFTS.load());
     state.handle(LabAction::Load(LabRecord::from_json(&saved::LAB.load())));
+    state.handle(stored_lectures());
     state.take_up(&saved::RUNS.load());
     match saved::load_language() {
         Some(tag) => state.handle(PreferenceChange::Language(tag, LocaleSource::Person)),
@@ -149,7 +152,8 @@ fn initial_state() -> Store {
     let is_reload = url::is_reload();
     open_current_url(|request| match request {
         Request::Navigation(Navigation::Arrive(hash)) if is_reload => {
-            state.handle(Navigation::Arrive(state.address_after_reload(&hash)));
+            let slide = AppState::slide_before_reload(&load_tab(TAB_KEY));
+            state.handle(Navigation::Arrive(slide.unwrap_or_else(|| state.address_after_reload(&hash))));
         }
         request => state.handle(request),
     });
@@ -216,6 +220,9 @@ fn dialog_html(state: &Store) -> Html {
             let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
             let (preparing, problem) = (state.requests().words(), state.problem.clone());
             html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
+        }
+        _ if state.lectures().dialog.is_some() => {
+            html! { <lectures::dialogs::Dialog state={state.clone()} /> }
         }
         _ if state.layout().shows_rules => {
             html! { <RulesCard setup={state.session().map(|it| Rc::clone(it.history.world().setup()))} /> }

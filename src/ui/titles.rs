@@ -1,12 +1,26 @@
 //! The title and heading of the current page.
 
+use crate::app::lecture::LectureRoute;
 use crate::app::{AppState, Page, Sandbox, Section};
 use crate::text::Label as _;
 use crate::text::say;
 use crate::ui::platform::document::site_catalogue;
 
+/// Identifies the page for the browser's history. A lecture has one entry, and so has a detour, so that Back ends it.
+pub fn history_entry(state: &AppState) -> (&'static str, String) {
+    let awaits_lecture = matches!(state.section(), Some(Section::Lectures(LectureRoute::Slide(..))));
+    if state.is_in_what_if() {
+        ("what-if", String::new())
+    } else if state.shown_lecture().is_some() || awaits_lecture {
+        ("lecture", String::new())
+    } else {
+        (page_key(state), slug(state))
+    }
+}
+
 pub fn page_key(state: &AppState) -> &'static str {
     match state.page {
+        Page::Home if matches!(state.section(), Some(Section::Lectures(_))) => "lectures",
         Page::Home => "home",
         Page::Ladder => "ladder",
         Page::Glossary(_) => "glossary",
@@ -20,12 +34,22 @@ pub fn page_key(state: &AppState) -> &'static str {
 pub fn page_identity(state: &AppState) -> String {
     let term = if let Page::Glossary(term) = &state.page { term } else { "" };
     let detour = if state.is_asking_what_if() { "what-if" } else { "" };
-    [page_key(state), detour, &slug(state), term, if shows_presentation(state) { " " } else { "" }].concat()
+    let (page, slug) =
+        state.shown_lecture().map_or_else(|| (page_key(state), slug(state)), |_| ("lecture", String::new()));
+    [page, detour, &slug, term, if shows_presentation(state) { " " } else { "" }].concat()
 }
 
 /// Returns the banner's breadcrumb trail: the deck or the sandbox, then the lesson.
 pub fn trail(state: &AppState) -> Vec<String> {
     match &state.page {
+        _ if let Some(player) = state.shown_lecture() => {
+            let mut trail = vec![player.lecture.title().to_owned(), player.item().title.clone()];
+            trail.dedup();
+            trail
+        }
+        Page::Home if let Some(lecture) = state.open_lecture() => {
+            vec![say("lectures-title", &[]), lecture.title().to_owned()]
+        }
         Page::Home => {
             state.section().filter(|it| **it != Section::Front).map(Section::title).into_iter().collect()
         }
@@ -74,7 +98,7 @@ pub fn shows_presentation(state: &AppState) -> bool {
         || state.presentation().is_on && state.section().is_some_and(Section::has_steps)
 }
 
-pub fn slug(state: &AppState) -> String {
+fn slug(state: &AppState) -> String {
     if let Some(stage) = state.lab_stage() {
         return stage.key().to_owned();
     }

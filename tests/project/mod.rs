@@ -3,6 +3,5 @@
 mod architecture;
 mod deploy;
 mod surface;
-mod teaching;
 mod tidy;
 mod writing;

@@ -1,5 +1,6 @@
 //! The pages under the home page, and their addresses. All of them are [`Page::Home`].
 
+use crate::app::lecture::LectureRoute;
 use crate::app::{AppState, Page};
 use crate::lesson::{Deck, PracticeRole, decks};
 use crate::share::{Route, escaped, repaired, unescaped};
@@ -37,6 +38,9 @@ pub enum Section {
     /// The form that writes the student's hand-in file.
     #[doc(hidden)]
     HandIn,
+    /// The list of lectures, an outline, or a lecture that has yet to arrive.
+    #[doc(hidden)]
+    Lectures(LectureRoute),
     /// "Can these Raft logs occur?", with each server's log as typed.
     #[doc(hidden)]
     #[cfg(feature = "full")]
@@ -107,7 +111,7 @@ impl Section {
             ["practice"] => Section::Practice(PracticeRole::Acceptor, 1),
             ["practice", role] => Section::Practice(role.parse().ok()?, 1),
             ["practice", role, seed] => Section::Practice(role.parse().ok()?, seed.parse().ok()?),
-            _ => return None,
+            ref other => Section::Lectures(LectureRoute::parse(other)?),
         })
     }
 
@@ -119,6 +123,7 @@ impl Section {
             Section::Raft => "#/learn/raft".to_owned(),
             Section::Test(seed) => format!("#/learn/test/{seed}"),
             Section::Deck(deck) => format!("#/deck/{}", deck.map_or("none", |deck| deck.key)),
+            Section::Lectures(route) => route.to_string(),
             Section::HandIn => "#/hand-in".to_owned(),
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
@@ -139,10 +144,28 @@ impl Section {
 
     /// Whether the section has steps, which the stepping keys move through.
     pub(crate) fn has_steps(&self) -> bool {
-        self.page_address() != self.address()
+        self.step().is_some()
+    }
+
+    pub(crate) fn step(&self) -> Option<usize> {
+        match self {
+            #[cfg(feature = "full")]
+            Section::Compare(script) => Some(script.position),
+            _ => None,
+        }
+    }
+
+    /// Returns the section at a step, or at its last one.
+    pub(crate) fn at_step(&self, step: usize) -> Self {
+        match (self, step) {
+            #[cfg(feature = "full")]
+            (Section::Compare(script), _) => Section::Compare(script.at(step)),
+            _ => self.clone(),
+        }
     }
 
     /// The address without a step. A change of step is no new page.
+    #[cfg(feature = "ui")]
     pub(crate) fn page_address(&self) -> String {
         match self {
             #[cfg(feature = "full")]
@@ -160,6 +183,7 @@ impl Section {
             Section::Test(_) => "test-title",
             Section::Deck(Some(deck)) => return deck.title.to_owned(),
             Section::Deck(None) => "deck-none",
+            Section::Lectures(_) => "lectures-title",
             Section::HandIn => "hand-in-title",
             Section::Scenarios => "scenarios-title",
             Section::Challenges => "challenges-title",

@@ -28,6 +28,10 @@ pub(super) struct Detour {
 }
 
 impl Class {
+    pub(in crate::app) fn is_on_detour(&self) -> bool {
+        self.detour.is_some()
+    }
+
     pub(super) fn next_move(&self, question: &AskedQuestion) -> NextMove {
         let has_audience = self.connection == Connection::Online && self.phones > 0;
         let mut results = question.results();

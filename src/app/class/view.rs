@@ -139,10 +139,11 @@ impl Class {
 }
 
 impl AppState {
-    /// Whether the panel stands beside the slide: at a question, at the start of a lesson, or on request. This depends on
+    /// Whether the panel stands beside the slide: at a question, at the start of a lesson or lecture, or on request. This depends on
     /// the stop and not on the slide, because the panel changes how a stop's text is divided.
     pub(crate) fn shows_class_panel(&self) -> bool {
         let is_start = self.page.shown_lesson().is_some_and(|page| page.stop == 0 && page.is_on_path());
+        let is_start = is_start && self.player().is_none_or(|player| player.place.item == 0);
         self.presentation().is_on
             && self.class().is_some_and(|class| class.shows_code.unwrap_or(self.keeps_secret() || is_start))
     }

@@ -70,6 +70,13 @@ impl AppState {
     pub(crate) fn handle_editor_action(&mut self, action: &AuthorAction) {
         match action {
             AuthorAction::Record(title) => {
+                // A lesson that the user has only followed keeps its text and questions.
+                let followed = self.page.shown_lesson().filter(|page| page.is_on_path());
+                if let Some(page) = followed
+                    && let Some(entry) = self.catalogue().find(&page.course.lesson.slug)
+                {
+                    return self.resume_draft(entry.source(), Some(page.stop));
+                }
                 let Some(session) = self.session() else { return };
                 match drafts::record(title, &session.history, session.terms) {
                     Ok(source) => self.resume_draft(&source, Some(0)),

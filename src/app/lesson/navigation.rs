@@ -8,7 +8,7 @@ use crate::share::Route;
 impl AppState {
     /// Whether the page shows a note as an article. The editor and a presentation show it part by part.
     pub(crate) fn shows_article(&self) -> bool {
-        self.page.lesson().is_some_and(|page| page.course.lesson.is_note())
+        self.page.lesson().is_some_and(|page| page.course.lesson.is_note() && !page.course.is_excerpt())
             && !self.is_writing()
             && !self.presentation().is_seen()
     }

@@ -81,7 +81,9 @@ impl AppState {
         let history = &self.session()?.history;
         let scripted = || match &self.page {
             Page::Lesson(page) if history.cursor() == page.course.moment(page.stop) => {
-                let earlier = page.course.run.stops[..page.stop].iter().map(|stop| stop.events);
+                let is_slide =
+                    |&stop: &usize| self.player().is_none_or(|player| player.item().has_slide_at(stop));
+                let earlier = (0..page.stop).filter(is_slide).map(|stop| page.course.run.stops[stop].events);
                 earlier.rev().find(|&events| events < history.position())
             }
             _ => None,

@@ -85,17 +85,19 @@ impl AppState {
     /// Whether a step passes over the current moment, because it takes a whole round or a presented lesson's group of
     /// steps. It stops for a lesson's text, questions and answers.
     pub(crate) fn is_inside_round(&self) -> bool {
-        self.guess.is_none()
-            && !self.is_at_finding()
-            && (self.layout().preferences.by_round && self.page.is_inside_round()
+        let is_grouped = || {
+            self.layout().preferences.by_round && self.page.is_inside_round()
                 || self.presentation().is_on
-                    && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group))
+                    && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group)
+        };
+        self.guess.is_none() && !self.is_at_finding() && self.is_between_slides().unwrap_or_else(is_grouped)
     }
 
     /// Describes the next step, if it is a round of several events.
     pub(crate) fn describe_next_round(&self) -> Option<String> {
-        let session =
-            self.session().filter(|_| self.layout().preferences.by_round && !self.keeps_secret())?;
+        let session = self.session().filter(|_| {
+            self.layout().preferences.by_round && !self.keeps_secret() && self.is_between_slides().is_none()
+        })?;
         let mut after = self.page.clone();
         if !after.step() || !after.is_inside_round() {
             return None;
@@ -109,6 +111,16 @@ impl AppState {
 }
 
 impl LessonPage {
+    /// Whether the current stop is more than a step: it shows new text or an answer, or it begins or ends something.
+    pub(in crate::app) fn needs_attention(&self) -> bool {
+        let is_news = |(at, item): (usize, &Item)| self.is_news(at) && !matches!(item, Item::Run(_));
+        let has_news = self.visible().iter().enumerate().any(is_news);
+        let ends_part =
+            self.course.run.stops.get(self.stop + 1).is_none_or(|next| next.part != self.at().part);
+        let ends_task = self.task().is_some_and(|task| task.end == self.stop);
+        has_news || ends_part || ends_task || !self.has_stepped() || self.has_just_decided()
+    }
+
     /// Whether a presentation passes over the current stop, because its `together` group goes on.
     pub(in crate::app) fn is_inside_group(&self) -> bool {
         self.is_on_path()
@@ -127,20 +139,8 @@ impl LessonPage {
 
 impl Page {
     fn is_inside_round(&self) -> bool {
-        if let Page::Lesson(page) = self
-            && page.is_on_path()
-        {
-            let has_news = page
-                .visible()
-                .iter()
-                .enumerate()
-                .any(|(at, item)| page.is_news(at) && !matches!(item, Item::Run(_)));
-            let ends_part =
-                page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
-            let ends_task = page.task().is_some_and(|task| task.end == page.stop);
-            if has_news || ends_part || ends_task || !page.has_stepped() || page.has_just_decided() {
-                return false;
-            }
+        if self.shown_lesson().is_some_and(|page| page.is_on_path() && page.needs_attention()) {
+            return false;
         }
         self.session().is_some_and(|session| {
             session.next_event().is_some_and(|next| session.history.continues_round(&next))

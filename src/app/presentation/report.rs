@@ -3,6 +3,7 @@
 //! After its first request, a listener receives a report on every step. Only the application's own windows may send key
 //! presses. See `docs/embedding.md`.
 
+use crate::app::lecture::{Direction, LectureAction};
 use crate::app::lesson::page::WayBack;
 use crate::app::{
     AppState, Jump, KeyPress, LessonPage, Page, Playback, PresentationAction, Request, TaskStatus,
@@ -56,6 +57,10 @@ pub struct AudienceQuestion {
 impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
+        Self::of_page(state).map(|report| state.report_on_lecture(report))
+    }
+
+    fn of_page(state: &AppState) -> Option<Self> {
         #[cfg(feature = "full")]
         if let Some(crate::app::Section::Compare(script)) = state.section() {
             return Some(script.report(state));
@@ -151,7 +156,7 @@ impl AppState {
         {
             return say("next-slide", &[]);
         }
-        if let Some(description) = self.describe_point_at_stake() {
+        if let Some(description) = self.describe_next_item().or_else(|| self.describe_point_at_stake()) {
             return description;
         }
         if let Some(description) = self.describe_way_on().or_else(|| self.describe_next_round()) {
@@ -173,11 +178,17 @@ impl AppState {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }
                 let Some(stop) = page.course.run.stops.get(page.stop + 1) else { return nothing() };
-                let events = if self.presentation().is_on {
-                    page.events_in_group()
-                } else {
-                    stop.events - page.at().events
-                };
+                let next_slide = self
+                    .player()
+                    .and_then(|player| player.item().cues.iter().find(|cue| cue.step > page.stop));
+                let events =
+                    if let Some(slide) = next_slide.and_then(|cue| page.course.run.stops.get(cue.step)) {
+                        slide.events - page.at().events
+                    } else if self.presentation().is_on {
+                        page.events_in_group()
+                    } else {
+                        stop.events - page.at().events
+                    };
                 if events == 0 {
                     return page.course.lesson.parts[stop.part].title.clone();
                 }
@@ -221,13 +232,18 @@ impl AppState {
     /// Only the application's own speaker window may send `key` with a key. Unknown commands return `None`.
     pub fn remote_request(&self, command: &str, at: Option<f64>, key: Option<&str>) -> Option<Request> {
         match command {
+            "next" if self.is_improvising() => Some(LectureAction::Turn(Direction::Forward).into()),
+            "prev" if self.is_improvising() => Some(LectureAction::Turn(Direction::Back).into()),
             "next" => Some(Playback::Step.into()),
             "prev" => Some(Jump::Back.into()),
             "first" => Some(Jump::First.into()),
             "last" => Some(Jump::Last.into()),
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number")]
             "goto" => {
-                at.filter(|at| *at >= 0.0 && at.fract() == 0.0).map(|at| Jump::Seek(at as usize).into())
+                let step = at.filter(|at| *at >= 0.0 && at.fract() == 0.0)? as usize;
+                let slides = self.player().map(|player| player.lecture.slides()).unwrap_or_default();
+                let slide = slides.get(step).or(slides.last());
+                Some(slide.map_or(Jump::Seek(step).into(), |&place| LectureAction::Go(place).into()))
             }
             "blank" => is_enabled(self, "blank").then_some(Request::Presentation(PresentationAction::Blank)),
             "key" => request_for(self, &KeyPress { key: key?.to_owned(), ..KeyPress::default() }, None),

@@ -24,13 +24,16 @@ pub struct Backup {
     drafts: Vec<String>,
     #[serde(default)]
     lab: LabRecord,
+    /// The source of each lecture, newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    lectures: Vec<String>,
 }
 
 impl Backup {
     /// Creates a backup. The drafts are in their storage format.
     pub fn new(progress: Progress, scores: Scores, drafts: &str) -> Self {
         let drafts = Drafts::parse(drafts).into_iter().map(str::to_owned).collect();
-        Backup { version: VERSION, progress, scores, drafts, lab: LabRecord::default() }
+        Backup { version: VERSION, progress, scores, drafts, lab: LabRecord::default(), lectures: Vec::new() }
     }
 
     /// Adds the student's work in the lab.
@@ -67,7 +70,9 @@ impl AppState {
         self.add_backup(stored);
         let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
             .with_lab(LabRecord::clone(self.lab_record()));
-        let text = serde_json::to_string_pretty(&backup).expect("a backup is serializable");
+        let lectures = self.saved_lectures().list().iter().map(|lecture| lecture.source.to_owned()).collect();
+        let text =
+            serde_json::to_string_pretty(&Backup { lectures, ..backup }).expect("a backup is serializable");
         self.requests_mut().offer(Download::Backup, "paxoscope-backup.json".to_owned(), text.into());
     }
 
@@ -82,7 +87,11 @@ impl AppState {
                     ("drafts", count(backup.drafts.len())),
                     ("lessons", count(backup.progress.lessons.iter().count())),
                 ];
-                self.extension_mut().notice = Some(say("backup-imported", &args));
+                let mut notice = say("backup-imported", &args);
+                if !backup.lectures.is_empty() {
+                    notice.extend([" ", &say("backup-lectures", &[("count", count(backup.lectures.len()))])]);
+                }
+                self.extension_mut().notice = Some(notice);
             }
             Err(reason) => self.alert(Alert::Unreadable(reason)),
         }
@@ -96,6 +105,9 @@ impl AppState {
         self.scores_mut().add(&backup.scores);
         self.fit_scores_to_lessons();
         self.add_lab_record(&backup.lab);
+        for source in backup.lectures.iter().rev() {
+            self.lectures_mut().saved.add(source);
+        }
         let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
         self.author.kept =
             Drafts::parse(&self.author.kept).append(added.iter().map(String::as_str)).write().into();

@@ -129,7 +129,9 @@ impl Theme {
 
 impl AppState {
     pub(crate) fn record_progress(&mut self) {
-        if let Page::Lesson(page) = &self.page {
+        if let Page::Lesson(page) = &self.page
+            && !page.course.is_excerpt()
+        {
             let goal = match self.lesson_score() {
                 // Full marks finish a lesson, wherever the last point was earned.
                 Some(score) => score.is_complete().then_some(0),

@@ -29,6 +29,8 @@ impl Page {
         let Some(session) = self.session().filter(|_| !self.is_own_lab()) else { return false };
         // Steps supplied by a lesson, scenario, link or file can be recovered from that source.
         let given = match self {
+            // An item of a lecture has no route under which a run could be found again.
+            Page::Lesson(page) if page.course.is_excerpt() => return false,
             Page::Lesson(page) => page.course.run.events.len(),
             Page::Sandbox(sandbox) if sandbox.is_unmodified_import() => return false,
             Page::Sandbox(sandbox) => sandbox.given(),

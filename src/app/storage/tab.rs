@@ -1,6 +1,7 @@
 //! Per-tab state that survives a reload, besides the run: hand counts, the active challenge and the open custom lesson.
 
-use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox};
+use crate::app::lecture::LectureRoute;
+use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox, Section, Session};
 use crate::scene::Target;
 use crate::share::{OWN, OwnPlace, Route, parse_route, write_route};
 use crate::sim::{MomentId, MsgId};
@@ -14,6 +15,16 @@ struct Tab {
     question: Option<QuestionHands>,
     challenge: Option<String>,
     exploration: Option<Exploration>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lecture: Option<LecturePlace>,
+}
+
+/// The slide of a running lecture. The address bar lags behind it, and shows another page during a detour.
+#[derive(Serialize, Deserialize)]
+struct LecturePlace {
+    slide: String,
+    /// The link to the run of a live sandbox.
+    run: Option<String>,
 }
 
 /// The place in a sandbox that was opened from a custom lesson. Its address holds only the lesson's steps.
@@ -65,6 +76,9 @@ impl Page {
 impl AppState {
     /// Serializes the tab's state for [`AppState::restore_tab`].
     pub fn tab_state(&self) -> String {
+        if let Some(earlier) = self.lectures().tab.as_ref().filter(|_| self.awaits_lecture()) {
+            return earlier.clone();
+        }
         let pages = self.kept.pages().iter().chain([&self.page]).filter_map(Page::lesson);
         let lessons = pages.filter(|page| !page.hands.is_empty()).map(|page| LessonHands {
             slug: page.course.lesson.slug.clone(),
@@ -87,8 +101,44 @@ impl AppState {
             question,
             challenge,
             exploration: self.exploration(),
+            lecture: self.lecture_place(),
         })
         .expect("the tab state is serializable")
+    }
+
+    fn lecture_place(&self) -> Option<LecturePlace> {
+        let is_live = self.shown_lecture().is_some() && self.page.has_changes();
+        let session = self.session().filter(|session| is_live && !session.is_playing);
+        Some(LecturePlace {
+            slide: self.player()?.route().to_string(),
+            run: session.and_then(|session| session.link().ok()),
+        })
+    }
+
+    /// The address of the slide that a tab showed before a reload, if it was in a lecture.
+    #[doc(hidden)]
+    pub fn slide_before_reload(tab: &str) -> Option<String> {
+        Some(serde_json::from_str::<Tab>(tab).ok()?.lecture?.slide)
+    }
+
+    fn awaits_lecture(&self) -> bool {
+        matches!(self.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
+    }
+
+    /// Finishes [`Self::restore_tab`] once the lecture has been fetched.
+    pub(in crate::app) fn resume_lecture_tab(&mut self) {
+        if let Some(tab) = self.lectures_mut().tab.take() {
+            self.restore_tab(&tab);
+        }
+    }
+
+    fn restore_live_run(&mut self, LecturePlace { slide, run }: LecturePlace) {
+        if self.player().is_some_and(|player| player.route().to_string() == slide)
+            && let Some(Ok(Route::Run(run))) = run.as_deref().map(parse_route)
+            && let (Ok(session), Page::Sandbox(sandbox)) = (Session::of_run(&run), &mut self.page)
+        {
+            sandbox.session = session;
+        }
     }
 
     fn exploration(&self) -> Option<Exploration> {
@@ -155,7 +205,14 @@ impl AppState {
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.
     pub fn restore_tab(&mut self, text: &str) {
+        if self.awaits_lecture() {
+            self.lectures_mut().tab = Some(text.to_owned());
+            return;
+        }
         let tab: Tab = serde_json::from_str(text).unwrap_or_default();
+        if let Some(place) = tab.lecture {
+            self.restore_live_run(place);
+        }
         if let Some(exploration) = tab.exploration.filter(|it| it.address == self.address()) {
             self.restore_exploration(exploration);
         }

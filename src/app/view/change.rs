@@ -34,6 +34,8 @@ impl AppState {
     fn close(&mut self) {
         if self.dialog().is_some() {
             self.set_dialog(None);
+        } else if self.lectures().dialog.is_some() {
+            self.lectures_mut().dialog = None;
         } else if self.layout().shows_rules {
             self.extension_mut().layout.shows_rules = false;
         } else if self.tour().is_some() {

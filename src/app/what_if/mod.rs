@@ -8,13 +8,14 @@ mod view;
 
 pub use view::WhatIfView;
 
+use super::lecture::LectureAction;
 use super::{
     Alert, AppState, CheckAction, Jump, Location, Navigation, Page, Playback, PresentationAction, Request,
     Sandbox, Session, Simulation, Transfer, ViewChange,
 };
 use crate::check::Bounds;
 use crate::scene::what_if::{Change, Topic};
-use crate::share::{OWN, Route, Run, write_link};
+use crate::share::{Route, Run, write_link};
 use crate::sim::History;
 use crate::sim::replay::Replay;
 use crate::text::{Terms, say};
@@ -87,7 +88,7 @@ impl Subject {
         run.leave_line();
         let route = match page {
             Page::Lesson(lesson)
-                if run.cursor() == lesson.course.moment(lesson.stop) && lesson.course.lesson.slug != OWN =>
+                if run.cursor() == lesson.course.moment(lesson.stop) && lesson.course.is_in_catalogue() =>
             {
                 Some(page.route())
             }
@@ -143,6 +144,7 @@ impl AppState {
             // A run that the checker finds waits until it is watched.
             Request::Playback(Playback::Tick) if is_asking => return true,
             Request::Navigation(Navigation::Go(_) | Navigation::Arrive(_))
+            | Request::Lecture(LectureAction::Go(_))
             | Request::Transfer(Transfer::Import(_) | Transfer::ImportFile { .. }) => {
                 self.act_in_what_if(WhatIfAction::Leave);
                 return false;
@@ -171,7 +173,11 @@ impl AppState {
     /// Whether Escape has something smaller to close first.
     fn has_overlay(&self) -> bool {
         let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
-        has_menu || self.dialog().is_some() || self.layout().shows_rules || self.guess.is_some()
+        has_menu
+            || self.dialog().is_some()
+            || self.lectures().dialog.is_some()
+            || self.layout().shows_rules
+            || self.guess.is_some()
     }
 
     pub(super) fn act_in_what_if(&mut self, action: WhatIfAction) {

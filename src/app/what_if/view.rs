@@ -61,6 +61,7 @@ impl AppState {
     #[doc(hidden)]
     pub fn return_label(&self) -> String {
         let key = match self.what_if().map(|it| it.origin.page.shown_lesson()) {
+            _ if self.player().is_some() => "what-if-back-to-slide",
             Some(None) => "what-if-back-to-run",
             Some(Some(_)) if self.presentation().is_on => "what-if-back-to-slide",
             _ => "command-return",

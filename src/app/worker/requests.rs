@@ -214,6 +214,9 @@ impl AppState {
         if crate::app::homework::HandIn::is_meant(text) {
             return self.alert(Alert::Unreadable(say("hand-in-not-opened", &[])));
         }
+        if crate::lesson::is_lecture(text) {
+            return self.import_lecture(text);
+        }
         if crate::lesson::is_lesson(text) {
             return self.import_lesson(text, None);
         }

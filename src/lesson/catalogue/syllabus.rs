@@ -24,6 +24,9 @@ pub struct Syllabus {
     /// What the course folder says about each of its lessons, by slug.
     #[doc(hidden)]
     pub files: BTreeMap<String, CourseFile>,
+    /// The slug and source of each of the course's lectures, in teaching order.
+    #[doc(hidden)]
+    pub lectures: Vec<(String, String)>,
     /// The course's own starting code for stages of the lab.
     pub lab: BTreeMap<Stage, String>,
     /// Whether each student's final test is seeded by their number.
@@ -61,6 +64,14 @@ pub enum Destination {
 }
 
 impl Syllabus {
+    /// The source of one of the course's lectures.
+    pub(crate) fn lecture(&self, slug: &str) -> Option<&str> {
+        self.lectures
+            .iter()
+            .find(|(other, _)| other.eq_ignore_ascii_case(slug))
+            .map(|(_, source)| source.as_str())
+    }
+
     /// The position of a lesson in the course.
     pub(crate) fn position(&self, slug: &str) -> Option<usize> {
         self.order.iter().position(|other| other == slug)

@@ -15,6 +15,27 @@ pub(in crate::lesson) fn parse(
     block: Span<'_>,
     catalogue: Catalogue,
 ) -> Result<Question, LessonError> {
+    let Sections { question, choices, explanation } = split(block);
+    let explanation = explanation.ok_or_else(|| block.error("lesson-no-explanation", &[]));
+    let choices = choices.into_iter().map(|answer| choice(notation, block, catalogue, answer));
+    let choices: Vec<Choice> = choices.collect::<Result<_, _>>()?;
+    check(block, &choices)?;
+    Ok(Question {
+        place: block.place,
+        text: question.read(block, catalogue)?,
+        choices,
+        explanation: explanation?.read(block, catalogue)?,
+    })
+}
+
+/// The lines of an `ask` block, by what they belong to.
+pub(in crate::lesson) struct Sections<'a> {
+    pub question: Draft<'a>,
+    pub choices: Vec<Answer<'a>>,
+    pub explanation: Option<Draft<'a>>,
+}
+
+pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
     let mut question = Draft::default();
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
@@ -35,16 +56,7 @@ pub(in crate::lesson) fn parse(
             }
         }
     }
-    let explanation = explanation.ok_or_else(|| block.error("lesson-no-explanation", &[]));
-    let choices = choices.into_iter().map(|answer| choice(notation, block, catalogue, answer));
-    let choices: Vec<Choice> = choices.collect::<Result<_, _>>()?;
-    check(block, &choices)?;
-    Ok(Question {
-        place: block.place,
-        text: question.read(block, catalogue)?,
-        choices,
-        explanation: explanation?.read(block, catalogue)?,
-    })
+    Sections { question, choices, explanation }
 }
 
 /// Checks that there are at least two choices and that the correct one can be determined: either the author marks it,
@@ -85,10 +97,10 @@ fn choice(
 }
 
 /// A partly parsed choice.
-struct Answer<'a> {
-    is_right: bool,
-    text: Draft<'a>,
-    consequence: Draft<'a>,
+pub(in crate::lesson) struct Answer<'a> {
+    pub is_right: bool,
+    pub text: Draft<'a>,
+    pub consequence: Draft<'a>,
 }
 
 impl<'a> Answer<'a> {

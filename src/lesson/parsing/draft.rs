@@ -8,7 +8,7 @@ use crate::text::Notation;
 
 /// Text that may span several lines.
 #[derive(Default)]
-pub(super) struct Draft<'a> {
+pub(in crate::lesson) struct Draft<'a> {
     pub lines: Vec<Span<'a>>,
 }
 
@@ -28,10 +28,15 @@ impl<'a> Draft<'a> {
         Some(facts)
     }
 
+    /// The text as one line.
+    pub fn joined(&self) -> String {
+        let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
+        lines.join(" ").trim().to_owned()
+    }
+
     pub fn read(&self, block: Span<'_>, catalogue: Catalogue) -> Result<Vec<Inline>, LessonError> {
         let place: Place = self.lines.first().map_or(block.place, |line| line.place);
-        let lines: Vec<&str> = self.lines.iter().map(|line| line.text).collect();
-        match lines.join(" ").trim() {
+        match self.joined().as_str() {
             "" => Err(place.error("lesson-paragraph", &[])),
             text => Ok(markdown::paragraph(Span { text, place }, catalogue)),
         }

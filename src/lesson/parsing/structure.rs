@@ -62,12 +62,14 @@ pub(in crate::lesson) fn has_script(body: &str) -> bool {
     outline(body, 1).iter().any(|block| block.kind == BlockKind::Fence(Fence::Run))
 }
 
-/// Returns the byte ranges of code spans and code blocks. Questions, tasks and speaker notes count as prose.
+/// Returns the byte ranges of code spans and code blocks. Questions, tasks, speaker notes and a lecture's rewordings
+/// count as prose.
 #[doc(hidden)]
 pub fn code_ranges(body: &str) -> Vec<Range<usize>> {
     let is_code = |event: &Event<'_>| match event {
         Event::Start(Tag::CodeBlock(kind)) => {
             !matches!(language(kind).parse(), Ok(Fence::Ask | Fence::Task | Fence::Notes))
+                && !language(kind).eq_ignore_ascii_case("reword")
         }
         event => matches!(event, Event::Code(_)),
     };

@@ -6,6 +6,7 @@ pub mod deferred;
 pub mod double_click;
 pub mod focus;
 pub mod keys;
+pub mod lectures;
 pub mod motion;
 pub mod playback;
 pub mod pointer;

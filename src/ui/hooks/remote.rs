@@ -3,6 +3,7 @@
 //! Both receive a report after every step and send the same commands (`docs/embedding.md`). The speaker's window must
 //! subscribe first. Only Paxoscope's own windows may send key presses.
 
+use crate::app::lecture::LectureKey;
 use crate::app::{AppState, Page, PresentationAction, PresentationView, PresenterReport, Request};
 use crate::protocol::saturating_u32;
 use crate::share::OWN;
@@ -35,13 +36,20 @@ struct Subscribers {
 }
 
 impl Subscribers {
-    /// Whether other origins may receive reports about a page. They receive none about the visitor's own lessons and
-    /// files.
-    fn is_public(&self, page: &Page) -> bool {
+    /// Whether other origins may receive reports about a page. They receive none about the visitor's own lessons,
+    /// lectures and files.
+    fn is_public(&self, state: &AppState) -> bool {
+        let page = &state.page;
         let is_supplied =
             |code: &str| !code.is_empty() && self.supplied.iter().any(|address| address.contains(code));
         let is_file = matches!(page, Page::Sandbox(sandbox) if sandbox.brought.is_some());
+        let is_own_lecture = state.player().is_some_and(|player| match &player.lecture.key {
+            LectureKey::Named(_) => false,
+            LectureKey::Saved(_) => true,
+            LectureKey::Linked(code) => !is_supplied(code),
+        });
         !is_file
+            && !is_own_lecture
             && page
                 .lesson()
                 .is_none_or(|page| page.course.lesson.slug != OWN || is_supplied(&page.course.code))
@@ -123,7 +131,7 @@ pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
     let state = Rc::clone(&store.0);
     use_effect_with(report, move |(report, _)| {
         if let Some(report) = report {
-            send_report(&mut subscribers.borrow_mut(), report, &state.page);
+            send_report(&mut subscribers.borrow_mut(), report, &state);
         }
     });
     let presentation = store.0.presentation();
@@ -191,7 +199,8 @@ pub fn print_lesson(dispatch: &Dispatch) {
 /// this retries up to `tries` times.
 fn print_soon(dispatch: Dispatch, tries: u32) {
     let print = move || {
-        let is_awaited = dom::find(".lesson .steps").is_some() && dom::find(".paper").is_none();
+        let is_awaited =
+            dom::find(".lesson .steps, .outline, .slide-controls").is_some() && dom::find(".paper").is_none();
         if tries > 0 && is_awaited {
             print_soon(dispatch, tries - 1);
         } else if window().print().is_err() {
@@ -228,7 +237,7 @@ fn handle_message(
             None => subscribers.has_subscriber = true,
         }
         if let Some(report) = PresenterReport::of(&state.0) {
-            send_report(subscribers, &report, &state.0.page);
+            send_report(subscribers, &report, &state);
         }
         return;
     }
@@ -244,14 +253,14 @@ fn text_of(object: &JsValue, name: &str) -> Option<String> {
     Reflect::get(object, &name.into()).ok()?.as_string()
 }
 
-fn send_report(subscribers: &mut Subscribers, report: &PresenterReport, page: &Page) {
-    let report = &report_to_js(report, !subscribers.is_announced);
+fn send_report(subscribers: &mut Subscribers, report: &PresenterReport, state: &AppState) {
+    let report = &report_to_js(report, state, !subscribers.is_announced);
     subscribers.is_announced = true;
     if let Some(channel) = &subscribers.channel {
         let _ = channel.post_message(report);
     }
     // "/" means our own origin. A local file has no origin, but only another local file can open it.
-    let audience = if subscribers.is_public(page) || url::is_file() { "*" } else { "/" };
+    let audience = if subscribers.is_public(state) || url::is_file() { "*" } else { "/" };
     for window in &subscribers.windows {
         let _ = window.post_message(report, audience);
     }
@@ -273,7 +282,7 @@ const SPEAKER_LABELS: [&str; 11] = [
 ];
 
 /// Converts a report to the JavaScript object that subscribers receive. The first report is marked as such.
-fn report_to_js(report: &PresenterReport, is_first: bool) -> JsValue {
+fn report_to_js(report: &PresenterReport, state: &AppState, is_first: bool) -> JsValue {
     let object = Object::new();
     let set = |name: &str, value: JsValue| {
         let _ = Reflect::set(&object, &name.into(), &value);
@@ -296,6 +305,12 @@ fn report_to_js(report: &PresenterReport, is_first: bool) -> JsValue {
     set("notes", list(&report.notes));
     set("blank", report.is_blank.into());
     set("first", is_first.into());
+    if let Some((player, plan)) = state.player().zip(state.lecture_plan()) {
+        let minutes = [("start", plan.start.into()), ("end", plan.end.into()), ("total", plan.total.into())];
+        set("slide", player.counter().into());
+        set("plan", say("lecture-plan", &minutes).into());
+        set("due", plan.end.into());
+    }
     if let Some(question) = &report.question {
         let answers: Vec<String> = question.answers.iter().map(|answer| answer.0.clone()).collect();
         let hands: Array = question.answers.iter().map(|answer| JsValue::from(answer.1)).collect();

@@ -118,8 +118,10 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
         move || drop(listener)
     });
     // Firefox asks the user, so wait until there is something to lose. Its prompt would also end a full-screen presentation.
-    let has_work =
-        !state.author.kept.is_empty() || state.lab_record().has_code() || has_results(&state.progress);
+    let has_work = !state.author.kept.is_empty()
+        || !state.saved_lectures().list().is_empty()
+        || state.lab_record().has_code()
+        || has_results(&state.progress);
     use_effect_with(has_work && !state.presentation().is_on, |should_ask| {
         if *should_ask {
             storage::request_persistence();
@@ -185,7 +187,7 @@ fn use_lab_record(state: &AppState, dispatch: &Dispatch) -> bool {
 }
 
 /// Listens for another tab's changes to a stored value.
-fn on_change(slot: &'static storage::Slot, react: impl Fn() + 'static) -> EventListener {
+pub fn on_change(slot: &'static storage::Slot, react: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "storage", move |event| {
         if event.dyn_ref().and_then(StorageEvent::key).is_some_and(|key| slot.has_key(&key)) {
             react();

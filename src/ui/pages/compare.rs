@@ -19,10 +19,12 @@ use yew::prelude::*;
 pub struct CompareProps {
     pub script: ComparedScript,
     pub presentation: PresentationState,
+    /// The title and the slide counter, if the comparison is an item of a lecture.
+    pub in_lecture: Option<(String, String)>,
 }
 
 #[component]
-pub fn ComparePage(CompareProps { script, presentation }: &CompareProps) -> Html {
+pub fn ComparePage(CompareProps { script, presentation, in_lecture }: &CompareProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
     let comparison = use_memo((script.past().to_vec(), spoken()), |(moves, _)| Comparison::after(moves));
@@ -34,14 +36,17 @@ pub fn ComparePage(CompareProps { script, presentation }: &CompareProps) -> Html
         [("step", script.position.to_string().into()), ("count", script.moves.len().to_string().into())];
     html! {
         <main class="home compare">
-            <h1>{ localized("compare-title") }</h1>
+            <h1>{ in_lecture.as_ref().map_or_else(|| say("compare-title", &[]), |(title, _)| title.clone()) }</h1>
             if presentation.is_on {
                 { icon_button(localized_attr("command-present"), icon("close"), false, send(dispatch, PresentationAction::Present)) }
+                if let Some((_, counter)) = in_lecture { <span class="hall-place compare-counter">{ counter }</span> }
             }
-            <nav class="actions" aria-label={localized_attr("compare-scripts")}>{ for SCRIPTS.iter().map(|it| tab(it.0)) }{ tab("own") }</nav>
+            if in_lecture.is_none() {
+                <nav class="actions" aria-label={localized_attr("compare-scripts")}>{ for SCRIPTS.iter().map(|it| tab(it.0)) }{ tab("own") }</nav>
+            }
             <div class="compare-step">
-                <button type="button" class="line" aria-disabled={(script.position == 0).then_some("true")} onclick={send(dispatch, Jump::Back)}>{ localized("compare-back") }</button>
-                <button type="button" class="solid" aria-disabled={(script.position == script.moves.len()).then_some("true")} onclick={send(dispatch, Playback::Step)}>{ localized("compare-next") }</button>
+                <button type="button" class="line" aria-disabled={(in_lecture.is_none() && script.position == 0).then_some("true")} onclick={send(dispatch, Jump::Back)}>{ localized("compare-back") }</button>
+                <button type="button" class="solid" aria-disabled={(in_lecture.is_none() && script.position == script.moves.len()).then_some("true")} onclick={send(dispatch, Playback::Step)}>{ localized("compare-next") }</button>
                 <p role="status"><span class="quiet">{ say("compare-place", &place) }</span>{ " " }{ last_move_text(script.past()) }</p>
             </div>
             <div class="compare-sides">{ for [ComparedProtocol::Raft, ComparedProtocol::MultiPaxos].map(|protocol| side(dispatch, &comparison, protocol)) }</div>

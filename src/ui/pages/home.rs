@@ -1,7 +1,8 @@
 //! The home page: a live duel or the site's own course, search, and links to the other pages.
 
 use super::learn::{self, Record};
-use super::{catalogue, section};
+use super::{catalogue, lectures, section};
+use crate::app::lecture::LectureRoute;
 use crate::app::{
     AuthorAction, FIRST_LESSON, Home, LabRecord, Location, Navigation, Progress, Score, Scores, Section,
     SyllabusView, ViewChange, first_sandbox,
@@ -87,6 +88,7 @@ fn course_list(course: &SyllabusView, record: Record<'_>) -> Html {
             <p class="starts">
                 if catalogue.has_personal_test() { { section::link(&Section::Test(1)) } }
                 { section::link(&Section::HandIn) }
+                { section::link(&Section::Lectures(LectureRoute::List)) }
             </p>
         </section>
     }
@@ -120,6 +122,7 @@ fn built_in_lessons(dispatch: &Dispatch, record: Record<'_>) -> Html {
 }
 
 fn activities() -> Html {
+    let first_minute = Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 };
     let tile = |href: String, title: String, lead| html! { <a class="tile" {href}><b>{ title }</b><span>{ localized(lead) }</span></a> };
     let section = |section: Section, lead| tile(section.address(), section.title(), lead);
     html! {
@@ -131,6 +134,7 @@ fn activities() -> Html {
                     { tile(Section::Scenarios.address(), say("home-break", &[]), "home-break-lead") }
                     if cfg!(feature = "full") { { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") } }
                 </div>
+                if site_catalogue().offers(FIRST_LESSON) { <p>{ link("", &first_minute, say("home-first-minute", &[])) }</p> }
             </section>
             <section>
                 <h2>{ localized("home-exercises") }</h2>
@@ -148,13 +152,13 @@ fn link(class: &'static str, route: &Route, label: String) -> Html {
     html! { <a {class} href={write_route(route)}>{ label }</a> }
 }
 
-/// Renders the links into the built-in lessons.
+/// Renders the three ways in.
 fn first_links(record: Record<'_>) -> Html {
-    let first_minute = Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 };
     html! {
         <>
-            { learn::start(record) }
-            if site_catalogue().offers(FIRST_LESSON) { { link("button line", &first_minute, say("home-first-minute", &[])) } }
+            { lectures::link("button solid", &LectureRoute::List, "lecture-give") }
+            { learn::start(record, "learn-title") }
+            { link("button solid", &first_sandbox(), say("home-open-sandbox", &[])) }
         </>
     }
 }

@@ -63,7 +63,7 @@ pub fn course(dispatch: &Dispatch, record: Record<'_>, is_own_page: bool) -> Htm
                     { other_results(record) }
                 </label>
                 if is_own_page || total.missed > 0 {
-                    <p class="starts">if is_own_page { { start(record) } }{ review_button(dispatch, total) }</p>
+                    <p class="starts">if is_own_page { { start(record, "learn-start") } }{ review_button(dispatch, total) }</p>
                 }
                 for lessons in numbered.chunk_by(|a, b| a.1.part == b.1.part) {
                     { leaf(if is_own_page { "h2" } else { "h3" }, "", localized(part_key(lessons[0].1.part))) }
@@ -151,12 +151,12 @@ pub fn score_text(key: &str, score: Score) -> String {
 }
 
 /// Renders the link to the first lesson that the student has not been through.
-pub fn start(record: Record<'_>) -> Html {
+pub fn start(record: Record<'_>, first_label: &str) -> Html {
     let path = site_catalogue().learning_path(record.progress);
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
         if let Some(next) = path.iter().find(|lesson| lesson.is_ahead(record.scores)) {
-            <a class="button solid" href={write_route(&next.route)}>{ localized(if is_new { "learn-start" } else { "learn-continue" }) }</a>
+            <a class="button solid" href={write_route(&next.route)}>{ localized(if is_new { first_label } else { "learn-continue" }) }</a>
         }
     }
 }

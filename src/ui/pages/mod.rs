@@ -12,6 +12,7 @@ pub mod home;
 pub mod lab;
 pub mod ladder;
 pub mod learn;
+pub mod lectures;
 pub mod practice;
 pub mod presentation;
 pub mod problems;

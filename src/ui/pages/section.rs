@@ -34,6 +34,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Learn => learn::course(&dispatch, record, true),
         Section::Test(seed) => exam::page(state, seed),
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
+        Section::Lectures(ref route) => return super::lectures::page(&dispatch, state, route),
         Section::Raft => learn::raft(record),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),
@@ -54,7 +55,8 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::RaftProblems(seed) => html! { <super::problems::RaftProblemSheet {seed} /> },
         #[cfg(feature = "full")]
         Section::Compare(ref script) => {
-            return html! { <super::compare::ComparePage script={script.clone()} presentation={*state.presentation()} /> };
+            let in_lecture = state.player().map(|player| (player.item().title.clone(), player.counter()));
+            return html! { <super::compare::ComparePage script={script.clone()} presentation={*state.presentation()} {in_lecture} /> };
         }
         Section::Practice(role, seed) => {
             html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }

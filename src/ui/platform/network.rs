@@ -1,4 +1,4 @@
-//! Requests to the server. Only a class's relay receives any.
+//! Requests to the server: for our lectures, and to a class's relay.
 
 use super::window;
 use js_sys::Array;
@@ -15,7 +15,15 @@ pub async fn post_json(url: &str, body: &str) -> Result<String, Option<u16>> {
     options.set_headers(&Array::of1(&Array::of2(&"Content-Type".into(), &"application/json".into())));
     options.set_body(&body.into());
     options.set_signal(Some(&AbortSignal::timeout_with_u32(TIMEOUT_MS)));
-    let response = JsFuture::from(window().fetch_with_str_and_init(url, &options)).await.map_err(|_| None)?;
+    fetch(url, &options).await
+}
+
+pub async fn get_text(url: &str) -> Result<String, Option<u16>> {
+    fetch(url, &RequestInit::new()).await
+}
+
+async fn fetch(url: &str, options: &RequestInit) -> Result<String, Option<u16>> {
+    let response = JsFuture::from(window().fetch_with_str_and_init(url, options)).await.map_err(|_| None)?;
     let response: Response = response.unchecked_into();
     if !response.ok() {
         return Err(Some(response.status()));

@@ -18,6 +18,8 @@ pub const SCORES: Slot = Slot::of_site("paxoscope.scores.1", |here, base, stored
 
 pub const RUNS: Slot = Slot::of_site("paxoscope.run.1", merge_changed);
 pub const DRAFTS: Slot = Slot::of_site("paxoscope.lesson.1", merge_drafts);
+/// The reducer merges these, so that the outline shows the changes of other tabs.
+pub const LECTURES: Slot = Slot::of_site("paxoscope.lectures.1", |here, _, _| here.to_owned());
 pub const LAB: Slot = Slot::of_site("paxoscope.lab.1", merge_fields);
 pub const LAYOUT: Slot = Slot::shared("paxoscope.layout.1", merge_fields);
 pub const EDITOR_WIDTH: Slot = Slot::shared("paxoscope.editor.1", |here, _, _| here.to_owned());

@@ -79,6 +79,7 @@ learn-progress = { $done } von { $count } geschafft{ $minutes ->
    *[other] {" "}· noch { $minutes } Min.
 }
 learn-minutes = { $minutes } Min.
+home-open-sandbox = Sandbox öffnen
 learn-start = Kurs beginnen
 learn-continue = Kurs fortsetzen
 raft-title = Von Paxos zu Raft
@@ -104,7 +105,7 @@ home-course-continue = Kurs fortsetzen
 preview-title = Probleme im Kursordner
 preview-stale = Hat eine Datei einen Fehler, zeigt die Seite ihre letzte funktionierende Fassung.
 backup-title = Sicherung
-backup-lead = Deine Entwürfe und dein Fortschritt liegen nur in diesem Browser.
+backup-lead = Deine Vorlesungen, deine Entwürfe und dein Fortschritt liegen nur in diesem Browser.
 backup-export = Sicherung exportieren
 backup-import = Sicherung importieren
 backup-imported = Importiert: { $drafts ->

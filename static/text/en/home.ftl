@@ -79,6 +79,7 @@ learn-progress = { $done } of { $count } finished{ $minutes ->
    *[other] {" "}· { $minutes } min left
 }
 learn-minutes = { $minutes } min
+home-open-sandbox = Open the sandbox
 learn-start = Start the course
 learn-continue = Continue the course
 raft-title = From Paxos to Raft
@@ -104,7 +105,7 @@ home-course-continue = Continue the course
 preview-title = Problems in the course folder
 preview-stale = If a file has an error, the page shows its last version that worked.
 backup-title = Backup
-backup-lead = Your drafts and progress are stored only in this browser.
+backup-lead = Your lectures, drafts and progress are stored only in this browser.
 backup-export = Export a backup
 backup-import = Import a backup
 backup-imported = Imported { $drafts ->

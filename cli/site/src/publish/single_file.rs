@@ -28,6 +28,9 @@ pub(super) const PACKED: [&str; 8] = [
     "codemirror.js",
 ];
 
+/// The folder of the files that the page fetches. The loader answers for them.
+const LECTURES: &str = "lectures/";
+
 /// Whether a folder holds a [`SINGLE_FILE`] that [`Site::write_single_file`] wrote.
 pub fn has_single_file(folder: &Path) -> bool {
     std::fs::read_to_string(folder.join(SINGLE_FILE)).is_ok_and(|page| page.contains(r#"id="module.wasm""#))
@@ -49,6 +52,9 @@ impl Site {
     /// The page with all its files inlined.
     pub fn single_file(&self) -> Result<String> {
         let mut packed = PACKED.map(|name| (name, name)).to_vec();
+        packed.extend(
+            self.files().filter(|(name, _)| name.starts_with(LECTURES)).map(|(name, _)| (name, name)),
+        );
         let mut page = String::new();
         for line in self.text(INDEX)?.lines().filter(|line| !line.contains(PLACEHOLDER)) {
             let file = attribute(line, "href").unwrap_or_default();

@@ -33,6 +33,10 @@ pub fn icon(name: &str) -> Html {
         "up" => "M3 10.5 8 5.5l5 5",
         "down" => "M3 5.5 8 10.5l5-5",
         "present" => "M2 3h12v8H2zM8 11v3M5 14h6",
+        "add" => "M2 3h12v10H2zM8 5.8v4.4M5.8 8h4.4",
+        "plus" => "M8 3.5v9M3.5 8h9",
+        "list" => "M2.5 4h1M6 4h7.5M2.5 8h1M6 8h7.5M2.5 12h1M6 12h7.5",
+        "undo" => "M5.5 3 2.5 6l3 3M2.5 6h7a3.5 3.5 0 0 1 0 7H7",
         "grid" => "M2 3h12v10H2zM2 8h12M6 3v10M10 3v10",
         "view" => "M2 3h12v4.5H2zM2 9.5h12V13H2z",
         "spotlight" => {

@@ -1,6 +1,7 @@
 //! The model checker's panel: goals, bounds and results.
 
 use super::challenge::challenge_panel;
+use crate::app::lecture::LectureAction;
 use crate::app::{
     AppState, CheckAction, FindingView, Request, Section, goals, loopless, preset_words, unsplit,
 };
@@ -240,7 +241,10 @@ fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html
                 { leaf("p", "quiet", &finding.within) }
             }
             if finding.can_play {
-                <p class="actions">{ button("solid", localized("check-play"), act(dispatch, CheckAction::Play)) }</p>
+                <p class="actions">
+                    { button("solid", localized("check-play"), act(dispatch, CheckAction::Play)) }
+                    { button("line", localized("lecture-add"), send(dispatch, LectureAction::AddFinding)) }
+                </p>
             }
         </>
     }

@@ -1,5 +1,7 @@
 //! The page header: brand, current location and navigation.
 
+use crate::app::lecture::player::Player;
+use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{
     AppState, CheckAction, DialogKind, Layout, LayoutChange, LocaleSource, PreferenceChange,
     PresentationAction, Request, Section, Theme, ViewChange, WhatIfAction, first_sandbox,
@@ -8,8 +10,9 @@ use crate::share::{Route, write_route};
 use crate::text::Label as _;
 use crate::text::{languages, say, spoken};
 use crate::ui::components::common::icons::{icon, logo};
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::components::common::words::{flag, icon_button, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
+use crate::ui::pages::lectures::slide_controls;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use crate::ui::titles::{page_key, site_name, trail};
 use web_sys::HtmlSelectElement;
@@ -23,6 +26,9 @@ pub struct BannerProps {
     layout: Layout,
     is_checker_open: bool,
     is_editing: bool,
+    /// The slide counter of a lecture.
+    counter: Option<String>,
+    can_add_to_lecture: bool,
 }
 
 impl BannerProps {
@@ -36,6 +42,8 @@ impl BannerProps {
             } else {
                 page_key(state)
             },
+            counter: state.player().map(Player::counter),
+            can_add_to_lecture: !state.clips().is_empty(),
             theme: state.progress.theme,
             layout: state.layout(),
             is_checker_open: state.checker.is_open,
@@ -49,13 +57,21 @@ impl BannerProps {
 pub fn Banner(props: &BannerProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let &BannerProps { ref trail, page, theme, layout, is_checker_open, is_editing } = props;
+    let &BannerProps {
+        ref trail,
+        page,
+        theme,
+        layout,
+        is_checker_open,
+        is_editing,
+        ref counter,
+        can_add_to_lecture,
+    } = props;
     let toggle = |label, is_on, change: LayoutChange| {
         html! {
             <button type="button" class="tab" aria-pressed={flag(is_on)} onclick={send(dispatch, change)}>{ localized(label) }</button>
         }
     };
-    let current = |name: &str| (page == name).then_some("page");
     let label = say("theme-label", &[("theme", theme.label().into())]);
     let has_run = ["lesson", "sandbox", "lab"].contains(&page);
     html! {
@@ -74,17 +90,12 @@ pub fn Banner(props: &BannerProps) -> Html {
                 }
             </p>
             <nav aria-label={localized_attr("nav-label")}>
-                <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>
-                    { localized("nav-lessons") }
-                </a>
-                <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
-                    { localized("nav-sandbox") }
-                </a>
+                { counter.as_ref().map_or_else(|| main_links(page), |counter| slide_controls(dispatch, counter)) }
                 if has_run && !is_editing {
                     <button type="button" class="tab ask-what-if" aria-label={localized_attr("command-what-if")} title={format!("{} (Shift W)", say("command-what-if", &[]))}
                         onclick={send(dispatch, WhatIfAction::Open)}>{ icon("fork") }{ leaf("span", "", localized("command-what-if")) }</button>
                 }
-                if page != "lab" {
+                if page != "lab" && (counter.is_none() || page == "sandbox") {
                     <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
                         onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
                 }
@@ -95,6 +106,9 @@ pub fn Banner(props: &BannerProps) -> Html {
                     if !is_editing { { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) } }
                     <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
                         onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
+                }
+                if can_add_to_lecture {
+                    { icon_button(localized_attr("lecture-add"), icon("add"), false, send(dispatch, LectureAction::Toggle(LectureDialog::Add))) }
                 }
                 if has_run || page == "note" {
                     <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
@@ -113,6 +127,20 @@ pub fn Banner(props: &BannerProps) -> Html {
                 </button>
             </nav>
         </header>
+    }
+}
+
+fn main_links(page: &str) -> Html {
+    let current = |name: &str| (page == name).then_some("page");
+    html! {
+        <>
+            <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>
+                { localized("nav-lessons") }
+            </a>
+            <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
+                { localized("nav-sandbox") }
+            </a>
+        </>
     }
 }
 

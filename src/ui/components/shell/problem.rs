@@ -5,6 +5,7 @@ use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::hooks::tools::retry_button;
+use crate::ui::pages::lectures;
 use crate::ui::platform::{url, window};
 use crate::ui::store::{Dispatch, Store, send};
 use std::cell::RefCell;
@@ -36,6 +37,7 @@ pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
             if let Some(text) = state.notice() {
                 <div>
                     { leaf("p", "", text) }
+                    { state.notice_offer().map(|offer| lectures::offer(dispatch, offer)) }
                     if is_reminder {
                         { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
                     }

@@ -147,7 +147,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     modal_dialog(&dispatch, &dialog, "share", &say("share-title", &[]), body)
 }
 
-fn open_file(dispatch: Dispatch) -> Callback<Event> {
+pub fn open_file(dispatch: Dispatch) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
@@ -158,13 +158,8 @@ fn open_file(dispatch: Dispatch) -> Callback<Event> {
     })
 }
 
-fn link_html(
-    link: &str,
-    code: Option<&Qr>,
-    is_expected: bool,
-    status: &UseStateHandle<String>,
-    is_large: &UseStateHandle<bool>,
-) -> Html {
+/// Renders a link with the ways to pass it on. `status` says whether it has been copied.
+pub fn link_field(link: &str, status: &UseStateHandle<String>) -> Html {
     let copy = {
         let (link, status) = (link.to_owned(), status.clone());
         Callback::from(move |_: MouseEvent| {
@@ -180,14 +175,9 @@ fn link_html(
         let link = link.to_owned();
         Callback::from(move |_: MouseEvent| system::share_link(&link))
     };
-    let size = {
-        let is_large = is_large.clone();
-        Callback::from(move |_: MouseEvent| is_large.set(!*is_large))
-    };
     let fragment = &link[link.find('#').unwrap_or(0)..];
     html! {
         <>
-            { leaf("p", "quiet", localized("share-link-hint")) }
             if link.starts_with("file:") {
                 { leaf("p", "quiet", localized("share-link-file")) }
             }
@@ -199,6 +189,25 @@ fn link_html(
                 }
             </p>
             <p><a href={["?present", fragment].concat()} target="_blank" rel="noopener">{ localized("share-present") }</a></p>
+        </>
+    }
+}
+
+fn link_html(
+    link: &str,
+    code: Option<&Qr>,
+    is_expected: bool,
+    status: &UseStateHandle<String>,
+    is_large: &UseStateHandle<bool>,
+) -> Html {
+    let size = {
+        let is_large = is_large.clone();
+        Callback::from(move |_: MouseEvent| is_large.set(!*is_large))
+    };
+    html! {
+        <>
+            { leaf("p", "quiet", localized("share-link-hint")) }
+            { link_field(link, status) }
             if code.is_none() && is_expected {
                 <div class="qr qr-waiting"></div>
             }

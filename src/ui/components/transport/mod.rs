@@ -33,7 +33,6 @@ fn timeline(state: &AppState, session: &Session) -> (Timeline, Vec<Option<usize>
 }
 
 #[derive(PartialEq, Properties)]
-#[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
 pub struct TransportProps {
     timeline: Timeline,
     owners: Vec<Option<usize>>,
@@ -41,7 +40,8 @@ pub struct TransportProps {
     terms: Terms,
     is_playing: bool,
     speed: i8,
-    by_round: bool,
+    /// `None` in a lecture, which sets its own pace.
+    by_round: Option<bool>,
     can_undo: bool,
     can_redo: bool,
     /// The description of the next step.
@@ -59,7 +59,7 @@ impl TransportProps {
             terms: session.terms,
             is_playing: session.is_playing,
             speed: state.speed,
-            by_round: state.layout().preferences.by_round,
+            by_round: state.is_between_slides().is_none().then_some(state.layout().preferences.by_round),
             can_undo: is_enabled(state, "undo"),
             can_redo: is_enabled(state, "redo"),
             next: state.next_words(),
@@ -72,7 +72,7 @@ impl TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let step_size = if props.by_round { "by-round" } else { "by-message" };
+    let step_size = props.by_round.map(|by_round| if by_round { "by-round" } else { "by-message" });
     html! {
         <footer>
             <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
@@ -83,7 +83,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                     { icon_button(localized_attr("command-undo"), "↶".into(), !props.can_undo, send(dispatch, Playback::Undo)) }
                     { icon_button(localized_attr("command-redo"), "↷".into(), !props.can_redo, send(dispatch, Playback::Redo)) }
                     { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
-                    { button("line step-size", localized(step_size), send(dispatch, LayoutChange::ToggleStepSize)) }
+                    { step_size.map(|label| button("line step-size", localized(label), send(dispatch, LayoutChange::ToggleStepSize))) }
                     <button type="button" class="next-step" onclick={send(dispatch, Playback::Step)}>
                         <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ &props.next }</b><kbd aria-hidden="true">{ "→" }</kbd>
                     </button>

@@ -36,11 +36,12 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
         return nothing();
     };
     let (presentation, slide) = (state.presentation(), state.slide());
+    let is_title = state.shown_lecture().is_some_and(|player| player.place.item == 0);
     let round_rows = state.view().map_or(0, |view| scene::row_count(view.setup()));
     let style = format!("--round-rows:{round_rows};--band:{}em", decimal(layout.band.height, 2));
     html! {
         <>
-            <main class="hall" ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
+            <main class={classes!("hall", is_title.then_some("title-slide"))} ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
                 data-pointer={pointer_key(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
                 { skip_links() }
                 { head(dispatch, state, &report, slide.backdrop) }

@@ -1,5 +1,6 @@
 //! The progress indicator and the presenter's toolbar.
 
+use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{
     AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
     PresenterReport, Quiz, Request, is_enabled,
@@ -31,7 +32,11 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                 <div class="hall-tools">
                     { step("command-back", "back", Jump::Back.into()) }
                     { step("command-step", "step", Playback::Step.into()) }
-                    { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
+                    if state.player().is_some() {
+                        { step("lecture-overview", "list", LectureAction::Toggle(LectureDialog::Overview).into()) }
+                    } else {
+                        { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
+                    }
                     if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
@@ -84,6 +89,7 @@ const DOTS_MAX: usize = 16;
 fn progress(state: &AppState, report: &PresenterReport) -> Html {
     let label = format!("{} / {}", report.at, report.last);
     match &state.page {
+        _ if let Some(player) = state.shown_lecture() => leaf("p", "hall-place", player.counter()),
         Page::Lesson(page) if page.course.lesson.parts.len() <= DOTS_MAX => {
             let at = page.at().part;
             html! {

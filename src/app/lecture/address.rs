@@ -1,0 +1,110 @@
+//! The addresses of lectures and of their slides.
+
+use std::fmt;
+use std::rc::Rc;
+
+/// Says where a lecture's source is. No name contains a dot, so the three forms cannot be confused.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LectureKey {
+    /// A lecture of the site's course, or one of ours.
+    Named(String),
+    /// `saved.ID`: a lecture in this browser.
+    Saved(String),
+    /// `own.CODE`: the compressed source itself.
+    Linked(Rc<str>),
+}
+
+/// A slide within an item.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Cue {
+    /// The stop of a lesson or run, counted from the item's start, or the move of a comparison.
+    pub step: usize,
+    /// Whether the answer is shown, if that takes a press of its own.
+    pub is_answered: bool,
+}
+
+/// A place in a lecture, such as `3/17a/1`. It does not depend on the length of the items before it.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Bookmark {
+    /// The title slide is item 0.
+    pub(crate) item: usize,
+    pub(crate) cue: Cue,
+    /// The screenful, if the slide's text needs several.
+    pub(crate) page: usize,
+}
+
+impl Bookmark {
+    pub(crate) fn new(item: usize, step: usize) -> Self {
+        Bookmark { item, cue: Cue { step, is_answered: false }, page: 0 }
+    }
+}
+
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LectureRoute {
+    /// `#/lectures`
+    List,
+    /// `#/lectures/KEY`
+    Outline(LectureKey),
+    /// `#/lecture/KEY/BOOKMARK`
+    Slide(LectureKey, Bookmark),
+}
+
+impl LectureRoute {
+    pub(crate) fn parse(segments: &[&str]) -> Option<Self> {
+        Some(match *segments {
+            ["lectures" | "lecture"] => LectureRoute::List,
+            ["lectures", key] => LectureRoute::Outline(parse_key(key)),
+            ["lecture", key, ref place @ ..] if place.len() <= 3 => {
+                let number =
+                    |index: usize| place.get(index).unwrap_or(&"0").trim_end_matches('a').parse().ok();
+                let is_answered = place.get(1).is_some_and(|step| step.ends_with('a'));
+                let cue = Cue { step: number(1)?, is_answered };
+                LectureRoute::Slide(parse_key(key), Bookmark { item: number(0)?, cue, page: number(2)? })
+            }
+            _ => return None,
+        })
+    }
+
+    pub(crate) fn key(&self) -> Option<&LectureKey> {
+        match self {
+            LectureRoute::List => None,
+            LectureRoute::Outline(key) | LectureRoute::Slide(key, _) => Some(key),
+        }
+    }
+}
+
+fn parse_key(text: &str) -> LectureKey {
+    match text.split_once('.') {
+        Some(("own", code)) => LectureKey::Linked(code.into()),
+        Some(("saved", id)) => LectureKey::Saved(id.to_owned()),
+        _ => LectureKey::Named(text.to_owned()),
+    }
+}
+
+impl fmt::Display for LectureKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LectureKey::Named(name) => f.write_str(name),
+            LectureKey::Saved(id) => write!(f, "saved.{id}"),
+            LectureKey::Linked(code) => write!(f, "own.{code}"),
+        }
+    }
+}
+
+impl fmt::Display for LectureRoute {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LectureRoute::List => f.write_str("#/lectures"),
+            LectureRoute::Outline(key) => write!(f, "#/lectures/{key}"),
+            LectureRoute::Slide(key, start) if *start == Bookmark::default() => write!(f, "#/lecture/{key}"),
+            LectureRoute::Slide(key, Bookmark { item, cue, page }) => {
+                let answered = if cue.is_answered { "a" } else { "" };
+                write!(f, "#/lecture/{key}/{item}/{}{answered}", cue.step)?;
+                if *page == 0 { Ok(()) } else { write!(f, "/{page}") }
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! *Add to lecture*: turns what is on the screen into an item.
+
+use super::played::describe;
+use super::{LectureKey, Offer};
+use crate::app::{Alert, AppState, LessonPage, Section};
+use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
+use crate::share::{LinkTooLong, OWN, OWN_LINK};
+use crate::text::{Label as _, say};
+
+/// A way to add the open page.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Clip {
+    Part,
+    Lesson,
+    Run,
+    Sandbox,
+    Comparison,
+}
+
+impl AppState {
+    pub(crate) fn clips(&self) -> Vec<Clip> {
+        let mut clips = Vec::new();
+        if let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) {
+            // Its lecture can be copied instead.
+            if page.course.is_excerpt() {
+                return clips;
+            }
+            clips.extend((page.course.lesson.parts.len() > 1 && !self.shows_article()).then_some(Clip::Part));
+            clips.push(Clip::Lesson);
+        } else if self.session().is_some_and(|session| session.history.line().len() > 1) {
+            clips.push(Clip::Run);
+        }
+        clips.extend((self.shows_cluster() && self.lab_stage().is_none()).then_some(Clip::Sandbox));
+        clips.extend(self.section().is_some_and(Section::has_steps).then_some(Clip::Comparison));
+        clips
+    }
+
+    fn clipped(&self, clip: Clip) -> Result<LectureItem, String> {
+        let item = |title: &str, subject, address: &str| LectureItem {
+            title: title.trim().to_owned(),
+            show: Show::new(subject, address),
+            ..LectureItem::default()
+        };
+        match (clip, self.page.shown_lesson(), self.session()) {
+            (Clip::Part | Clip::Lesson, Some(page), _) => {
+                let mut item =
+                    item(page.course.title_in(self.catalogue()), Subject::Lesson, &lesson_address(page)?);
+                if clip == Clip::Part {
+                    let name = page.course.part_name(page.at().part);
+                    item.show.set(Setting::From, Some(&name));
+                    item.show.set(Setting::To, Some(&name));
+                }
+                Ok(item)
+            }
+            (_, _, Some(session)) => {
+                let subject = if clip == Clip::Run { Subject::Run } else { Subject::Sandbox };
+                let link = session.link().map_err(LinkTooLong::words)?;
+                Ok(item(&session.history.world().setup().label(), subject, &link))
+            }
+            (_, _, None) => {
+                let section = self.extension().section.at_step(0);
+                Ok(item(&section.title(), Subject::Compare, &section.address()))
+            }
+        }
+    }
+
+    /// Appends the open page to the saved lecture with this id, or to a new one.
+    pub(super) fn add_clip(&mut self, clip: Clip, id: Option<String>) {
+        self.lectures_mut().dialog = None;
+        if self.clips().contains(&clip)
+            && let Err(reason) = self.clipped(clip).and_then(|item| self.append_item(item, id))
+        {
+            self.alert(Alert::Warning(reason));
+        }
+    }
+
+    fn append_item(&mut self, item: LectureItem, id: Option<String>) -> Result<(), String> {
+        let id = id.unwrap_or_else(|| self.lectures_mut().saved.add(&super::blank_lecture()));
+        let source = self.lectures().saved.get(&id).ok_or_else(|| say("lecture-not-here", &[]))?;
+        let mut file = Lecture::parse(source).map_err(|error| describe(&error))?;
+        match (file.items.last_mut(), item.show.get(Setting::To)) {
+            (Some(last), Some(part)) if self.is_next_part(last, &item) => {
+                last.show.set(Setting::To, Some(&part.text));
+            }
+            _ => file.items.push(item),
+        }
+        if self.save_lecture(&id, &file, None) {
+            self.lectures_mut().selected = file.items.len();
+            self.notify(
+                say("lecture-added", &[("title", file.title.into())]),
+                Offer::Outline(LectureKey::Saved(id)),
+            );
+        }
+        Ok(())
+    }
+
+    /// Whether the part on the screen continues an item's range.
+    fn is_next_part(&self, last: &LectureItem, item: &LectureItem) -> bool {
+        let previous = |page: &LessonPage| Some(page.course.part_name(page.at().part.checked_sub(1)?));
+        let previous = self.page.shown_lesson().and_then(previous);
+        last.show.subject() == item.show.subject()
+            && last.questions.is_empty()
+            && last.show.get(Setting::To).is_some_and(|end| Some(end.text) == previous)
+    }
+}
+
+fn lesson_address(page: &LessonPage) -> Result<String, String> {
+    match (page.course.lesson.slug.as_str(), &*page.course.code) {
+        (OWN, "") => Err(say("own-too-long", &[])),
+        (OWN, code) => Ok([OWN_LINK, code].concat()),
+        (slug, _) => Ok(slug.to_owned()),
+    }
+}

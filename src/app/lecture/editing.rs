@@ -1,0 +1,222 @@
+//! The outline's changes to a saved lecture. Each one rewrites the source, which is all that is stored.
+
+use super::address::LectureKey;
+use super::excerpt::Pace;
+use super::item::Material;
+use super::played::{PlayedLecture, describe};
+use super::typing::{Field, with_typed_text};
+use crate::app::{Alert, AppState};
+use crate::lesson::LENGTH_MAX;
+use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
+use crate::text::say;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+const UNDO_MAX: usize = 100;
+
+/// A change to the selected item, unless it names another.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+pub enum LectureEdit {
+    Type(Field, String),
+    /// Adds an item after the selected one.
+    Insert(NewItem),
+    Move {
+        from: usize,
+        to: usize,
+    },
+    Remove,
+    /// Shows these parts or steps, counted from 0.
+    Trim(RangeInclusive<usize>),
+    Pace(Pace),
+    AddQuestion,
+    RemoveQuestion(usize),
+    MarkRight {
+        question: usize,
+        choice: usize,
+    },
+}
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum NewItem {
+    Lesson(&'static str),
+    Slide,
+    Question,
+    Sandbox,
+}
+
+/// A lecture as it was before a change.
+#[derive(Clone, Debug)]
+pub(super) struct Revision {
+    pub id: String,
+    source: Option<Rc<str>>,
+    selected: usize,
+    /// Keystrokes in one field are undone together.
+    field: Option<Field>,
+}
+
+fn blank_question() -> OwnQuestion {
+    let choices = vec![OwnChoice { is_right: true, ..OwnChoice::default() }, OwnChoice::default()];
+    OwnQuestion { choices, ..OwnQuestion::default() }
+}
+
+impl AppState {
+    pub(super) fn edit_lecture(&mut self, edit: LectureEdit) {
+        let Some(lecture) = self.open_lecture().cloned() else { return };
+        let LectureKey::Saved(id) = &lecture.key else { return };
+        let mut selected = self.selected_item();
+        let mut file = lecture.file.clone();
+        let places = 1..=file.items.len();
+        let field = if let LectureEdit::Type(field, _) = edit { Some(field) } else { None };
+        match edit {
+            LectureEdit::Type(Field::Source, source) => return self.replace_source(id, &source),
+            // Writing the outline of a file that cannot be read would erase it.
+            _ if lecture.items[0].error().is_some() => return,
+            LectureEdit::Type(field, text) => file = with_typed_text(&lecture, selected, field, &text),
+            LectureEdit::Insert(kind) => {
+                file.items.insert(selected, self.new_item(kind));
+                selected += 1;
+                self.lectures_mut().dialog = None;
+            }
+            LectureEdit::Move { from, to } if places.contains(&from) && places.contains(&to) => {
+                let item = file.items.remove(from - 1);
+                file.items.insert(to - 1, item);
+                selected = to;
+            }
+            _ if !places.contains(&selected) => return,
+            LectureEdit::Remove => {
+                file.items.remove(selected - 1);
+                self.confirm_removal(&lecture.items[selected].title);
+            }
+            edit => edit_item(&mut file.items[selected - 1], &lecture, selected, edit),
+        }
+        if self.save_lecture(id, &file, field) {
+            self.lectures_mut().selected = selected;
+        }
+    }
+
+    fn new_item(&self, kind: NewItem) -> LectureItem {
+        let titled = |key| LectureItem { title: say(key, &[]), ..LectureItem::default() };
+        match kind {
+            NewItem::Slide => titled("lecture-kind-slide"),
+            NewItem::Question => {
+                LectureItem { questions: vec![blank_question()], ..titled("lecture-kind-question") }
+            }
+            NewItem::Sandbox => {
+                LectureItem { show: Show::new(Subject::Sandbox, "#/sandbox"), ..titled("nav-sandbox") }
+            }
+            NewItem::Lesson(slug) => LectureItem {
+                title: self.catalogue().find(slug).map_or(slug, |entry| entry.title).to_owned(),
+                show: Show::new(Subject::Lesson, slug),
+                ..LectureItem::default()
+            },
+        }
+    }
+
+    /// The source is kept with any errors, because the user is in the middle of typing it.
+    fn replace_source(&mut self, id: &str, source: &str) {
+        match Lecture::parse(source) {
+            Err(error) if source.len() > LENGTH_MAX => self.alert(Alert::Warning(error.message)),
+            _ => self.revise_lecture(id, Some(source), Some(Field::Source)),
+        }
+    }
+
+    /// Saves a lecture, unless its file would read back differently. Returns whether it did.
+    pub(super) fn save_lecture(&mut self, id: &str, file: &Lecture, field: Option<Field>) -> bool {
+        let source = file.to_string();
+        let refusal = match Lecture::parse(&source) {
+            Ok(read) if read == *file => {
+                self.revise_lecture(id, Some(&source), field);
+                return true;
+            }
+            Ok(_) => say("lecture-unwritable", &[]),
+            Err(error) => error.message,
+        };
+        self.extension_mut().notice = None;
+        self.alert(Alert::Warning(refusal));
+        false
+    }
+
+    /// Replaces or removes a saved lecture, in a way that can be undone.
+    pub(super) fn revise_lecture(&mut self, id: &str, source: Option<&str>, field: Option<Field>) {
+        let selected = self.selected_item();
+        let lectures = self.lectures_mut();
+        let before = lectures.saved.get(id).map(Rc::from);
+        if before.as_deref() == source {
+            return;
+        }
+        let revisions = Rc::make_mut(&mut lectures.revisions);
+        let continues = |last: &Revision| {
+            field.is_some() && last.field == field && last.id == id && last.selected == selected
+        };
+        if !revisions.last().is_some_and(continues) {
+            revisions.push(Revision { id: id.to_owned(), source: before, selected, field });
+        }
+        if revisions.len() > UNDO_MAX {
+            revisions.remove(0);
+        }
+        lectures.saved.set(id, source);
+    }
+
+    pub(super) fn confirm_removal(&mut self, title: &str) {
+        self.notify(say("lecture-removed", &[("title", title.into())]), super::Offer::Undo);
+    }
+
+    /// The latest change that the page shows: one to the open outline, or a removal from the list.
+    pub(crate) fn undoable_revision(&self) -> Option<usize> {
+        let crate::app::Section::Lectures(route) = self.section()? else { return None };
+        self.lectures().revisions.iter().rposition(|revision| match route.key() {
+            Some(key) => *key == LectureKey::Saved(revision.id.clone()),
+            None => self.lectures().saved.get(&revision.id).is_none(),
+        })
+    }
+
+    pub(in crate::app) fn undo_lecture_edit(&mut self) {
+        let Some(index) = self.undoable_revision() else { return };
+        let lectures = self.lectures_mut();
+        let revision = Rc::make_mut(&mut lectures.revisions).remove(index);
+        lectures.saved.set(&revision.id, revision.source.as_deref());
+        lectures.selected = revision.selected;
+    }
+
+    /// Saves a lecture from a file, and opens its outline.
+    pub(in crate::app) fn import_lecture(&mut self, source: &str) {
+        match Lecture::parse(source) {
+            Ok(_) => self.save_and_outline(source),
+            Err(error) => self.alert(Alert::Unreadable(describe(&error))),
+        }
+    }
+}
+
+fn edit_item(item: &mut LectureItem, lecture: &PlayedLecture, index: usize, edit: LectureEdit) {
+    match edit {
+        LectureEdit::Trim(range) if !range.is_empty() => {
+            let ends = [*range.start(), *range.end()];
+            let [from, to] = match &lecture.items[index].material {
+                Material::Lesson(cited, _) if *range.end() < cited.whole.lesson.parts.len() => {
+                    ends.map(|part| cited.whole.part_name(part))
+                }
+                Material::Run(_, count) | Material::Comparison(_, count) if range.end() <= count => {
+                    ends.map(|step| step.to_string())
+                }
+                _ => return,
+            };
+            item.show.set(Setting::From, Some(&from));
+            item.show.set(Setting::To, Some(&to));
+        }
+        LectureEdit::Pace(pace) => {
+            item.show.set(Setting::Pace, (pace != Pace::Normal).then_some(pace.into()));
+        }
+        LectureEdit::AddQuestion => item.questions.push(blank_question()),
+        LectureEdit::RemoveQuestion(question) if question < item.questions.len() => {
+            _ = item.questions.remove(question);
+        }
+        LectureEdit::MarkRight { question, choice } if question < item.questions.len() => {
+            for (index, answer) in item.questions[question].choices.iter_mut().enumerate() {
+                answer.is_right = index == choice;
+            }
+        }
+        _ => {}
+    }
+}

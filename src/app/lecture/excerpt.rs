@@ -1,0 +1,131 @@
+//! Makes a lesson of an item, so that the presenter, the votes and *What if…* need to know nothing about lectures.
+
+use super::address::Cue;
+use crate::app::{LessonPage, PlayedLesson, Session};
+use crate::lesson::{Item, Lesson, Part, Run, Stop, Verdict};
+use crate::text::Terms;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// How far one press goes.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
+pub enum Pace {
+    /// One step.
+    Slow,
+    /// As the lesson is presented, or one round of a run.
+    #[default]
+    Normal,
+    /// Up to the next text or question.
+    Quick,
+}
+
+/// A lesson under construction.
+pub(super) struct Excerpt {
+    lesson: Lesson,
+    run: Run,
+}
+
+impl Excerpt {
+    /// An excerpt without a cluster, and so far without parts.
+    pub(super) fn new(title: &str) -> Self {
+        let lesson = Lesson {
+            slug: String::new(),
+            title: title.to_owned(),
+            deck: None,
+            chapter: None,
+            summary: String::new(),
+            setup: Rc::new(Lesson::placeholder_setup()),
+            terms: Terms::Standard,
+            beside: None,
+            intro: Vec::new(),
+            parts: Vec::new(),
+        };
+        Excerpt { lesson, run: Run::default() }
+    }
+
+    /// Takes some parts of a lesson. The earlier events stay, but have no stops, so the first part opens in its own state.
+    pub(super) fn of_parts(title: &str, whole: &PlayedLesson, parts: &RangeInclusive<usize>) -> Self {
+        let first = *parts.start();
+        let mut lesson = Lesson { title: title.to_owned(), ..Lesson::clone(&whole.lesson) };
+        lesson.parts = lesson.parts[parts.clone()].to_vec();
+        if first > 0 {
+            lesson.intro.clear();
+        }
+        let mut run = Run::default();
+        for stop in whole.run.stops.iter().filter(|stop| parts.contains(&stop.part)) {
+            run.stops.push(Stop { part: stop.part - first, ..*stop });
+        }
+        for verdict in whole.run.verdicts.iter().filter(|verdict| parts.contains(&verdict.part)) {
+            run.verdicts.push(Verdict { part: verdict.part - first, ..*verdict });
+        }
+        run.events = whole.run.events[..run.stops.last().map_or(0, |stop| stop.events)].to_vec();
+        Excerpt { lesson, run }
+    }
+
+    /// Takes some steps of a run's current branch, as one part.
+    pub(super) fn of_steps(
+        title: &str,
+        session: &Session,
+        steps: &RangeInclusive<usize>,
+        pace: Pace,
+    ) -> Self {
+        let mut history = session.history.clone();
+        let mut excerpt = Excerpt::new(title);
+        excerpt.lesson.setup = Rc::clone(history.world().setup());
+        excerpt.lesson.terms = session.terms;
+        // A part with a script shows the stage.
+        excerpt.add_part(vec![Item::Run(Vec::new())]);
+        history.seek(*steps.end());
+        let run = &mut excerpt.run;
+        run.events = history.events().cloned().collect();
+        run.stops[0].events = *steps.start();
+        for events in steps.clone().skip(1) {
+            history.seek(events);
+            let goes_on = |next| pace == Pace::Quick || pace == Pace::Normal && history.continues_round(next);
+            if !run.events.get(events).is_some_and(goes_on) {
+                run.stops.push(Stop { events, ..run.stops[0] });
+            }
+        }
+        excerpt
+    }
+
+    /// Puts the lecturer's text before the lesson's own.
+    pub(super) fn introduce(&mut self, text: Vec<Item>) {
+        let prose = text
+            .into_iter()
+            .filter_map(|item| if let Item::Prose(block) = item { Some(block) } else { None });
+        self.lesson.intro = prose.chain(std::mem::take(&mut self.lesson.intro)).collect();
+    }
+
+    /// Appends a part that takes no steps.
+    pub(super) fn add_part(&mut self, items: Vec<Item>) {
+        let Lesson { title, parts, .. } = &mut self.lesson;
+        self.run.stops.push(Stop { part: parts.len(), events: self.run.events.len(), items: items.len() });
+        parts.push(Part { title: title.clone(), scenes: Vec::new(), items, notes: String::new() });
+    }
+
+    pub(super) fn play(self) -> Rc<PlayedLesson> {
+        Rc::new(
+            PlayedLesson::new(Rc::new(self.lesson), self.run).expect("these events have been played before"),
+        )
+    }
+}
+
+/// Returns the places at which the presses stop.
+pub(super) fn cues(lesson: &Rc<PlayedLesson>, pace: Pace) -> Vec<Cue> {
+    let mut shown = LessonPage::new(Rc::clone(lesson), 0);
+    let mut cues = vec![Cue::default()];
+    while shown.step() {
+        let is_passed_over = match pace {
+            Pace::Slow => false,
+            Pace::Normal => shown.is_inside_group(),
+            Pace::Quick => !shown.needs_attention(),
+        };
+        if !is_passed_over {
+            cues.push(Cue { step: shown.stop, is_answered: shown.is_told });
+        }
+    }
+    cues
+}

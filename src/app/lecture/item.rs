@@ -1,0 +1,227 @@
+//! Plays one item of a lecture.
+
+use super::address::Cue;
+use super::excerpt::{Excerpt, Pace, cues};
+use super::played::describe;
+use super::reference::{Cited, locate, step_range};
+use crate::app::{AppState, Location, Page, PlayedLesson, Sandbox, Section};
+use crate::lesson::lecture::{LectureItem, Located, Setting, Subject};
+use crate::lesson::{Block, Inline, Item, LessonError};
+use crate::protocol::saturating_u32;
+use crate::share::Route;
+use crate::text::say;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The page on which an item is shown.
+#[derive(Debug)]
+pub(crate) enum Venue {
+    Lesson(Rc<PlayedLesson>),
+    Sandbox(Box<Sandbox>),
+    Comparison(Section),
+}
+
+/// What an item is made from.
+#[derive(Debug)]
+pub(crate) enum Material {
+    Title,
+    Text,
+    Question,
+    Lesson(Cited, RangeInclusive<usize>),
+    /// The steps that are shown, and the number that there are.
+    Run(RangeInclusive<usize>, usize),
+    Comparison(RangeInclusive<usize>, usize),
+    Sandbox,
+    /// The item cannot be shown, so its one slide states the error.
+    Missing,
+}
+
+#[derive(Debug)]
+pub(crate) struct PlayedItem {
+    pub title: String,
+    pub material: Material,
+    pub venue: Venue,
+    pub pace: Pace,
+    /// Its slides. There is at least one.
+    pub cues: Vec<Cue>,
+    pub errors: Vec<LessonError>,
+}
+
+impl PlayedItem {
+    fn of_excerpt(excerpt: Excerpt, material: Material, pace: Pace) -> Self {
+        let played = excerpt.play();
+        PlayedItem {
+            title: played.lesson.title.clone(),
+            cues: cues(&played, pace),
+            venue: Venue::Lesson(played),
+            material,
+            pace,
+            errors: Vec::new(),
+        }
+    }
+
+    /// A slide with one line of plain text.
+    pub(super) fn plain(title: &str, text: &str, material: Material) -> Self {
+        let mut excerpt = Excerpt::new(&title_or(title, &say("lecture-untitled", &[])));
+        excerpt.add_part(paragraph(text));
+        PlayedItem::of_excerpt(excerpt, material, Pace::Normal)
+    }
+
+    pub(crate) fn has_slide_at(&self, step: usize) -> bool {
+        self.cues.binary_search_by_key(&step, |cue| cue.step).is_ok()
+    }
+
+    pub(crate) fn error(&self) -> Option<&LessonError> {
+        self.errors.first()
+    }
+
+    /// The line below the title in an outline.
+    pub(crate) fn description(&self) -> String {
+        let number = |name: &'static str, value: usize| (name, saturating_u32(value).into());
+        match &self.material {
+            _ if let Some(error) = self.error() => error.message.clone(),
+            Material::Title => say("lecture-kind-title", &[]),
+            Material::Text | Material::Missing => say("lecture-kind-slide", &[]),
+            Material::Question => say("lecture-kind-question", &[]),
+            Material::Sandbox => say("lecture-kind-sandbox", &[]),
+            Material::Comparison(..) => say("compare-title", &[]),
+            Material::Run(steps, _) => {
+                say("lecture-kind-run", &[number("count", steps.end() - steps.start())])
+            }
+            Material::Lesson(cited, parts) => match parts.clone().count() {
+                count if count == cited.whole.lesson.parts.len() => say("lecture-kind-lesson", &[]),
+                count => say(
+                    "lecture-kind-parts",
+                    &[
+                        number("count", count),
+                        number("first", parts.start() + 1),
+                        number("last", parts.end() + 1),
+                    ],
+                ),
+            },
+        }
+    }
+}
+
+fn paragraph(text: &str) -> Vec<Item> {
+    vec![Item::Prose(Block::Paragraph(vec![Inline::Text(text.to_owned())]))]
+}
+
+fn title_or(title: &str, default: &str) -> String {
+    if title.is_empty() { default } else { title }.to_owned()
+}
+
+impl AppState {
+    /// `slug` is the lecture's name in the site's course, if it has one.
+    pub(super) fn play_item(&mut self, slug: &str, item: &LectureItem) -> Result<PlayedItem, LessonError> {
+        let catalogue = self.catalogue();
+        let subject = item.show.subject()?;
+        let text = catalogue.parse_text(slug, &item.text, item.line)?;
+        // A faulty question or rewording does not keep the rest of the item from being shown.
+        let mut errors = Vec::new();
+        let mut questions = Vec::new();
+        for question in &item.questions {
+            let parsed =
+                catalogue.parse_question(slug, question).inspect_err(|error| errors.push(error.clone()));
+            questions.push(parsed.unwrap_or_else(|error| paragraph(&describe(&error))));
+        }
+        if let Some(stray) =
+            item.rewordings.first().filter(|_| !matches!(subject, Some((Subject::Lesson, _))))
+        {
+            return Err(stray.target.error("lecture-unknown-passage"));
+        }
+        let Some((subject, address)) = subject else {
+            return Ok(PlayedItem { errors, ..own_slides(&item.title, text, questions) });
+        };
+        let pace = match item.show.get(Setting::Pace) {
+            Some(name) => name.text.parse().map_err(|_| name.error("lecture-unknown-pace"))?,
+            None => Pace::Normal,
+        };
+        let (mut excerpt, material) = match (subject, locate(subject, &address)?) {
+            (Subject::Lesson, Location::Route(route)) => {
+                let mut cited = self.cite(&route, &address)?;
+                let parts = cited.parts(&item.show)?;
+                let whole = self.reword(&mut cited, item, &mut errors);
+                let title = title_or(&item.title, &whole.lesson.title);
+                (Excerpt::of_parts(&title, &whole, &parts), Material::Lesson(cited, parts))
+            }
+            (Subject::Run, Location::Route(route)) => {
+                let session = self.sandbox_at(&route, &address)?.session;
+                let count = session.history.line().len() - 1;
+                let steps = step_range(&item.show, count)?;
+                let title = title_or(&item.title, &say("picture-untitled", &[]));
+                (Excerpt::of_steps(&title, &session, &steps, pace), Material::Run(steps, count))
+            }
+            (Subject::Sandbox | Subject::Compare, _) if !text.is_empty() || !questions.is_empty() => {
+                return Err(item.line.error("lecture-no-room", &[]));
+            }
+            (Subject::Sandbox, Location::Route(route)) => return self.live_sandbox(item, &route, &address),
+            (Subject::Compare, Location::Section(section)) => return comparison(item, section, &address),
+            _ => return Err(address.error("lecture-wrong-address")),
+        };
+        excerpt.introduce(text);
+        for question in questions {
+            excerpt.add_part(question);
+        }
+        Ok(PlayedItem { errors, ..PlayedItem::of_excerpt(excerpt, material, pace) })
+    }
+
+    fn sandbox_at(&mut self, route: &Route, address: &Located) -> Result<Sandbox, LessonError> {
+        self.load_lesson_for(route);
+        match self.open(route).map_err(|problem| address.line.report(problem.words()))? {
+            Page::Sandbox(sandbox) => Ok(sandbox),
+            _ => Err(address.error("lecture-wrong-address")),
+        }
+    }
+
+    fn live_sandbox(
+        &mut self,
+        item: &LectureItem,
+        route: &Route,
+        address: &Located,
+    ) -> Result<PlayedItem, LessonError> {
+        let mut session = self.sandbox_at(route, address)?.session;
+        // Such a sandbox would be the lab.
+        if session.history.world().setup().script().is_some() {
+            return Err(address.error("lecture-wrong-address"));
+        }
+        session.history = session.history.until_cursor();
+        let link = Some(Box::new(session.run()));
+        Ok(PlayedItem {
+            title: title_or(&item.title, &say("nav-sandbox", &[])),
+            material: Material::Sandbox,
+            venue: Venue::Sandbox(Box::new(Sandbox { link, ..Sandbox::new(session, None) })),
+            pace: Pace::Normal,
+            cues: vec![Cue::default()],
+            errors: Vec::new(),
+        })
+    }
+}
+
+/// The text shares its slide with the first question.
+fn own_slides(title: &str, mut text: Vec<Item>, questions: Vec<Vec<Item>>) -> PlayedItem {
+    let (material, name) = if questions.is_empty() {
+        (Material::Text, "lecture-kind-slide")
+    } else {
+        (Material::Question, "lecture-kind-question")
+    };
+    let mut excerpt = Excerpt::new(&title_or(title, &say(name, &[])));
+    let mut questions = questions.into_iter();
+    text.extend(questions.next().unwrap_or_default());
+    excerpt.add_part(text);
+    questions.for_each(|question| excerpt.add_part(question));
+    PlayedItem::of_excerpt(excerpt, material, Pace::Normal)
+}
+
+fn comparison(item: &LectureItem, section: Section, address: &Located) -> Result<PlayedItem, LessonError> {
+    let count = section.at_step(usize::MAX).step().ok_or_else(|| address.error("lecture-wrong-address"))?;
+    let moves = step_range(&item.show, count)?;
+    Ok(PlayedItem {
+        title: title_or(&item.title, &section.title()),
+        cues: moves.clone().map(|step| Cue { step, is_answered: false }).collect(),
+        material: Material::Comparison(moves, count),
+        venue: Venue::Comparison(section),
+        errors: Vec::new(),
+        pace: Pace::Normal,
+    })
+}

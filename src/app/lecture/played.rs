@@ -1,0 +1,166 @@
+//! A lecture that is ready to be shown.
+
+use super::address::{Bookmark, LectureKey, LectureRoute};
+use super::item::{Material, PlayedItem};
+use crate::app::{AppState, Progress};
+use crate::lesson::lecture::{Lecture, LectureItem};
+use crate::lesson::{Catalogue, LessonError, Syllabus};
+use crate::protocol::saturating_u32;
+use crate::text::{say, spoken};
+use crate::tools::drafts;
+use std::rc::Rc;
+
+const SLIDES_MAX: usize = 2_000;
+/// For an item whose time is not given.
+const SLIDES_PER_MINUTE: usize = 3;
+
+#[derive(Debug)]
+pub(crate) struct PlayedLecture {
+    pub key: LectureKey,
+    /// The key under which it opens in any browser, unless it is too long for a link.
+    pub public_key: Option<LectureKey>,
+    pub source: Rc<str>,
+    pub language: &'static str,
+    pub file: Lecture,
+    /// The title slide, and then the file's items.
+    pub items: Vec<Rc<PlayedItem>>,
+}
+
+impl PlayedLecture {
+    pub(crate) fn title(&self) -> &str {
+        &self.items[0].title
+    }
+
+    /// An item as it is written. The title slide has none.
+    pub(crate) fn written(&self, item: usize) -> Option<&LectureItem> {
+        self.file.items.get(item.checked_sub(1)?)
+    }
+
+    pub(crate) fn minutes(&self, item: usize) -> u32 {
+        let estimate = match self.items[item].material {
+            Material::Sandbox => 5,
+            Material::Question => 3,
+            _ => saturating_u32(self.items[item].cues.len().div_ceil(SLIDES_PER_MINUTE)),
+        };
+        self.written(item).map_or(0, |written| written.minutes.unwrap_or(estimate))
+    }
+
+    pub(crate) fn minutes_before(&self, item: usize) -> u32 {
+        (0..item).map(|earlier| self.minutes(earlier)).sum()
+    }
+
+    pub(crate) fn slides(&self) -> Vec<Bookmark> {
+        let mut slides = Vec::new();
+        for (item, played) in self.items.iter().enumerate() {
+            slides.extend(played.cues.iter().map(|&cue| Bookmark { item, cue, page: 0 }));
+        }
+        slides
+    }
+
+    /// The number of the slide at or before a place, from 1.
+    pub(crate) fn slide_number(&self, place: Bookmark) -> usize {
+        let earlier: usize = self.items[..place.item].iter().map(|item| item.cues.len()).sum();
+        earlier + self.items[place.item].cues.partition_point(|cue| *cue <= place.cue).max(1)
+    }
+
+    /// States the planned time and the number of slides.
+    pub(crate) fn length(&self) -> String {
+        let minutes = self.minutes_before(self.items.len());
+        say(
+            "lecture-length",
+            &[("minutes", minutes.into()), ("slides", saturating_u32(self.slides().len()).into())],
+        )
+    }
+
+    /// The address of an item.
+    pub(crate) fn route(&self, item: usize) -> LectureRoute {
+        LectureRoute::Slide(self.shown_key().clone(), Bookmark::new(item, 0))
+    }
+
+    /// The key in the address of a slide. It is the public one, because lecturers pass on whatever is in the address bar.
+    pub(crate) fn shown_key(&self) -> &LectureKey {
+        self.public_key.as_ref().unwrap_or(&self.key)
+    }
+
+    /// Finds an item that plays like this one, so that a keystroke in the outline does not play every lesson again.
+    fn find(&self, wanted: &LectureItem) -> Option<&Rc<PlayedItem>> {
+        let shown = |item: &LectureItem| LectureItem { minutes: None, notes: String::new(), ..item.clone() };
+        let index = self
+            .file
+            .items
+            .iter()
+            .position(|item| item.title == wanted.title && shown(item) == shown(wanted))?;
+        // An error has a line, which may have moved.
+        Some(&self.items[index + 1]).filter(|item| item.error().is_none() && self.language == spoken())
+    }
+}
+
+pub(super) fn describe(error: &LessonError) -> String {
+    say(
+        "lecture-error",
+        &[("line", error.line.to_string().into()), ("message", error.message.as_str().into())],
+    )
+}
+
+fn fault(title: &str, error: LessonError) -> Rc<PlayedItem> {
+    let slide = PlayedItem::plain(title, &describe(&error), Material::Missing);
+    Rc::new(PlayedItem { errors: vec![error], ..slide })
+}
+
+impl AppState {
+    /// Plays a lecture. An item with an error becomes a slide that states it, and so does a file that cannot be read.
+    pub(super) fn play_lecture(&mut self, key: LectureKey, source: Rc<str>) -> PlayedLecture {
+        let (title_slide, file) = match Lecture::parse(&source) {
+            Ok(file) => (Rc::new(PlayedItem::plain(&file.title, &file.summary, Material::Title)), file),
+            Err(error) => (fault("", error), Lecture::default()),
+        };
+        let earlier = self.lectures().open.clone().filter(|open| open.key == key || open.source == source);
+        let slug = key.to_string();
+        let mut items = vec![title_slide];
+        let mut slides = 1;
+        for item in &file.items {
+            let too_long = || {
+                fault(
+                    &item.title,
+                    item.line.error("lecture-too-long", &[("slides", saturating_u32(SLIDES_MAX).into())]),
+                )
+            };
+            let played = match earlier.as_ref().and_then(|earlier| earlier.find(item)) {
+                _ if slides > SLIDES_MAX => too_long(),
+                Some(played) => Rc::clone(played),
+                None => self.play_item(&slug, item).map_or_else(|error| fault(&item.title, error), Rc::new),
+            };
+            slides += played.cues.len();
+            items.push(if slides > SLIDES_MAX { too_long() } else { played });
+        }
+        let public_key = match key {
+            LectureKey::Saved(_) => Some(drafts::code(&source))
+                .filter(|code| !code.is_empty())
+                .map(|code| LectureKey::Linked(code.into())),
+            _ => Some(key.clone()),
+        };
+        PlayedLecture { key, public_key, source, language: spoken(), file, items }
+    }
+}
+
+/// Checks lectures for the command line.
+#[doc(hidden)]
+pub struct LectureChecker(AppState);
+
+impl LectureChecker {
+    /// The lectures may refer to the lessons of this course.
+    #[doc(hidden)]
+    pub fn new(course: Option<Syllabus>) -> Self {
+        let mut state = AppState::new(Progress::default());
+        state.extension_mut().catalogue = Some(course.map(Catalogue::new).unwrap_or_default());
+        LectureChecker(state)
+    }
+
+    /// Returns a description of the lecture's length, or its errors.
+    #[doc(hidden)]
+    pub fn check(&mut self, source: &str) -> Result<String, Vec<LessonError>> {
+        let lecture = self.0.play_lecture(LectureKey::Named(String::new()), source.into());
+        let errors: Vec<LessonError> = lecture.items.iter().flat_map(|item| item.errors.clone()).collect();
+        if errors.is_empty() { Ok(lecture.length()) } else { Err(errors) }
+    }
+}

@@ -1,0 +1,89 @@
+//! Where lectures come from: the site's course, our own files, this browser or a link.
+
+use super::address::{LectureKey, LectureRoute};
+use crate::app::{AppState, Section};
+use crate::lesson::lecture::Located;
+use crate::text::{ENGLISH, say, spoken};
+use crate::tools::drafts;
+use std::rc::Rc;
+
+/// The lectures in `static/lectures/`, from the easiest to the hardest. They are fetched when they are needed.
+#[doc(hidden)]
+pub const READY_LECTURES: [&str; 6] = ["marshall", "javed", "helwer", "meling", "krishnamurthy", "raft"];
+
+/// Why there is no source.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Unavailable {
+    /// The file at this path has yet to be fetched.
+    Pending(String),
+    FetchFailed,
+    /// There is no such lecture, as this message explains.
+    Unknown(String),
+}
+
+impl AppState {
+    pub(crate) fn lecture_source(&self, key: &LectureKey) -> Result<Rc<str>, Unavailable> {
+        match key {
+            LectureKey::Named(name) => self.named_lecture(name),
+            LectureKey::Saved(id) => self
+                .lectures()
+                .saved
+                .get(id)
+                .map(Rc::from)
+                .ok_or_else(|| Unavailable::Unknown(say("lecture-not-here", &[]))),
+            LectureKey::Linked(code) => match self.lectures().open.as_ref().filter(|open| open.key == *key) {
+                Some(open) => Ok(Rc::clone(&open.source)),
+                None => drafts::source(code)
+                    .map(Rc::from)
+                    .map_err(|_| Unavailable::Unknown(say("lecture-bad-link", &[]))),
+            },
+        }
+    }
+
+    fn named_lecture(&self, name: &str) -> Result<Rc<str>, Unavailable> {
+        if let Some(source) = self.catalogue().syllabus().and_then(|course| course.lecture(name)) {
+            return Ok(source.into());
+        }
+        let Some(name) = READY_LECTURES.iter().find(|ready| ready.eq_ignore_ascii_case(name)) else {
+            let known = [self.course_lectures(), READY_LECTURES.to_vec()].concat();
+            return Err(Unavailable::Unknown(
+                Located::from(name.to_owned()).unknown("lecture-unknown", &known).message,
+            ));
+        };
+        let fetched = |language: &str| {
+            let path = format!("lectures/{name}.{language}.md");
+            self.lectures()
+                .fetched
+                .get(&path)
+                .cloned()
+                .ok_or(Unavailable::Pending(path))?
+                .ok_or(Unavailable::FetchFailed)
+        };
+        match fetched(spoken()) {
+            // A language need not have every lecture.
+            Err(Unavailable::FetchFailed) => fetched(ENGLISH),
+            result => result,
+        }
+    }
+
+    /// The names of the lectures in the site's course.
+    pub(crate) fn course_lectures(&self) -> Vec<&'static str> {
+        let lectures = self.catalogue().syllabus().into_iter().flat_map(|course| &course.lectures);
+        lectures.map(|(name, _)| name.as_str()).collect()
+    }
+
+    /// The paths that the page must fetch now.
+    #[doc(hidden)]
+    pub fn pending_lectures(&self) -> Vec<String> {
+        let keys = match self.section() {
+            Some(Section::Lectures(LectureRoute::List)) => {
+                READY_LECTURES.map(|name| LectureKey::Named(name.to_owned())).to_vec()
+            }
+            _ => self.wanted_lecture().into_iter().collect(),
+        };
+        let pending = |key| {
+            if let Err(Unavailable::Pending(path)) = self.lecture_source(key) { Some(path) } else { None }
+        };
+        keys.iter().filter_map(pending).collect()
+    }
+}

@@ -1,0 +1,181 @@
+//! A lecture's slides for the printer, with vector pictures and plain text. They are divided as in the presentation.
+
+use super::html::{Element, element};
+use super::lesson::illustration;
+use super::prose::Prose;
+use crate::app::lecture::Printout;
+use crate::app::lecture::item::{PlayedItem, Venue};
+use crate::app::{AppState, Backdrop, GridPlace, LessonPage, PresenterReport, Slide, SlideCard};
+use crate::lesson::{Item, prose};
+use crate::picture::inline::InlineSvg;
+use crate::picture::{Subject, decimal, whole_grid};
+use crate::scene::{Lanes, Size, View};
+use crate::text::{Terms, say};
+
+/// The pixels of a drawing for each em of the slide, at which its labels are about as large as the text.
+const DRAWN_EM: f32 = 17.0;
+const THUMBNAIL: Size = Size { width: 720.0, height: 405.0 };
+
+pub(crate) fn printed_lecture(state: &AppState) -> Element {
+    let is_handout = state.lectures().printout == Printout::Handout;
+    let mut pages = Vec::new();
+    state.rehearse(&mut |state| {
+        let slide = state.slide();
+        if !is_handout || !shows_answer(state, &slide) {
+            pages.extend(page(state, &slide));
+        }
+    });
+    element("div")
+        .class(if is_handout { "paper printed-handout" } else { "paper printed-lecture" })
+        .children(pages)
+}
+
+/// Whether a slide explains an answer, or plays the steps that decide a question or solve a task.
+fn shows_answer(state: &AppState, slide: &Slide) -> bool {
+    let Some(page) = state.page.shown_lesson() else { return false };
+    match slide.card {
+        Some(SlideCard::Question(..)) => !page.waits_for_answer(),
+        Some(SlideCard::Task) => page.task().is_some_and(|task| page.stop > task.start),
+        Some(SlideCard::Prediction) | None => !slide.feedback.is_empty(),
+    }
+}
+
+fn page(state: &AppState, slide: &Slide) -> Option<Element> {
+    let prose = Prose(state.catalogue());
+    let player = state.player()?;
+    let PresenterReport { mut trail, step, .. } = PresenterReport::of(state)?;
+    let header = element("header")
+        .child(element("h2").children(prose.title(&trail.pop()?)))
+        .child(element("p").class("quiet").children(trail.pop()));
+    let step = if state.session().is_some() { slide.step.clone() } else { step };
+    let words = element("div")
+        .class("printed-words")
+        .attribute("style", &format!("--formula-scale:{}", decimal(slide.formula_scale.unwrap_or(1.0), 2)))
+        .children(slide.text.iter().map(|block| prose.block(block)))
+        .children((!step.is_empty()).then(|| element("p").class("quiet").child(step)))
+        .children(state.page.shown_lesson().and_then(|page| card(prose, page, slide.card?)))
+        .children(slide.feedback.iter().map(|block| prose.block(block)));
+    let page = element("section")
+        .class(if player.place.item == 0 { "printed-slide title-slide" } else { "printed-slide" })
+        .attribute("data-backdrop", slide.backdrop.into())
+        .child(header)
+        .child(element("div").class("printed-pictures").children(pictures(state, slide.backdrop)))
+        .child(words)
+        .child(element("small").child(player.counter()));
+    Some(page)
+}
+
+fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
+    let SlideCard::Question(item, columns) = card else {
+        let place = page.task()?;
+        let task = page.course.task(place)?;
+        let text = if page.stop == place.end { &task.explanation } else { &task.text };
+        return Some(
+            element("p")
+                .child(element("b").child(say("task-label", &[])))
+                .child(" ")
+                .children(prose.inlines(text)),
+        );
+    };
+    let Item::Ask(question) = &page.part().items[item] else { return None };
+    let right = page.right_answer(item).filter(|_| page.is_revealed(item));
+    let shown =
+        question.choices.iter().enumerate().filter(|(index, _)| right.is_none_or(|right| right == *index));
+    let choices = element("ol")
+        .class(if right.is_some() { "printed-answer" } else { "" })
+        .attribute("start", &(right.unwrap_or(0) + 1).to_string())
+        .attribute("style", &format!("--answer-columns:{columns}"))
+        .children(shown.map(|(_, choice)| element("li").children(prose.inlines(&choice.text))));
+    Some(
+        element("div")
+            .class("printed-question")
+            .child(element("b").children(prose.inlines(&question.text)))
+            .child(choices),
+    )
+}
+
+fn pictures(state: &AppState, backdrop: Backdrop) -> Vec<Element> {
+    let Some((session, layout)) = state.session().zip(state.slide_layout()) else {
+        return compared_logs(state);
+    };
+    let own = state
+        .page
+        .shown_lesson()
+        .map(|page| new_pictures(Prose(state.catalogue()), page))
+        .unwrap_or_default();
+    let table = || Some(InlineSvg::grid(&whole_grid(&session.history, &state.view()?)?));
+    let network = |share: f32| {
+        let height = DRAWN_EM * (layout.body.height - layout.band.height);
+        Some(InlineSvg::view(
+            &View { hidden: layout.idle, ..state.view()? },
+            &state.step_group()?,
+            Size { width: DRAWN_EM * share * layout.body.width, height },
+        ))
+    };
+    let drawings = match (backdrop, layout.grid) {
+        (Backdrop::Nothing, _) => [None, None],
+        (Backdrop::Picture, _) if !own.is_empty() => return own,
+        (Backdrop::Grid, _) | (_, Some((GridPlace::Alone, _))) => [table(), None],
+        (_, Some(_)) => [network(0.7), table()],
+        (_, None) => [network(1.0), None],
+    };
+    drawings.into_iter().flatten().map(|drawing| element("figure").child(drawing)).collect()
+}
+
+/// The figures and pictures that take the stage's place at this stop.
+fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
+    let picture = |block| {
+        Some(prose::Block::from(block)).filter(prose::Block::is_picture).map(|block| prose.block(&block))
+    };
+    let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0).filter_map(picture);
+    let news = page.readable().iter().enumerate().filter(|(index, _)| page.is_news(*index));
+    let news = news.filter_map(|(_, item)| match item {
+        Item::Figure(figure) => {
+            Some(element("figure").child(InlineSvg::illustration(&illustration(page, *figure))))
+        }
+        Item::Prose(block) => picture(block),
+        _ => None,
+    });
+    intro.chain(news).collect()
+}
+
+fn compared_logs(state: &AppState) -> Vec<Element> {
+    match state.section() {
+        #[cfg(feature = "full")]
+        Some(crate::app::Section::Compare(script)) => {
+            let comparison = crate::scene::protocols::raft::comparison::Comparison::after(script.past());
+            let side = |index: usize| {
+                let name = crate::text::Label::label(&**comparison.sides[index].world().setup());
+                let sentences = comparison.differences.iter().map(|it| {
+                    element("p")
+                        .child(element("b").child(it.topic.title()))
+                        .child(" ")
+                        .child(&*it.sentences[index])
+                });
+                element("div")
+                    .child(element("b").child(&*name))
+                    .child(element("figure").child(InlineSvg::grid(&comparison.grids[index])))
+                    .child(element("div").children(sentences))
+            };
+            vec![side(0), side(1)]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Draws the stage halfway through an item, where it is busy and gives no outcome away.
+pub(crate) fn thumbnail(item: &PlayedItem) -> Option<InlineSvg> {
+    let (history, at) = match &item.venue {
+        Venue::Lesson(played) if played.lesson.has_cluster() => {
+            (&played.history, played.run.stops[played.last_stop() / 2].events)
+        }
+        Venue::Sandbox(sandbox) => (&sandbox.session.history, sandbox.session.history.position()),
+        Venue::Lesson(_) | Venue::Comparison(_) => return None,
+    };
+    let lanes = Lanes::default();
+    Some(InlineSvg::stage(
+        Subject { history, terms: Terms::Standard, lanes: &lanes, title: "" },
+        at,
+        THUMBNAIL,
+    ))
+}

@@ -1,0 +1,144 @@
+//! The file format of lectures, which `docs/lectures.md` describes.
+//!
+//! A lecture is a lesson file in which each section is an item. The types here keep its text as Markdown, and keep what
+//! they do not understand, so that the outline can change one item and write the file back without loss. `app::lecture`
+//! resolves the references and plays them.
+
+mod content;
+mod passages;
+mod read;
+mod show;
+mod write;
+
+pub use passages::Passage;
+pub(crate) use passages::{Wording, passages, reworded};
+pub use read::is_lecture;
+pub(crate) use show::{Setting, Show, Subject};
+
+use super::{LessonError, Place};
+use crate::text::Arg;
+
+/// The front-matter key that marks a lecture. Its value is the format's version.
+pub(in crate::lesson) const VERSION_KEY: &str = "paxoscope-lecture";
+const VERSION: &str = "1";
+const ITEMS_MAX: u32 = 100;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Lecture {
+    pub title: String,
+    pub summary: String,
+    /// The other lines of the front matter.
+    pub other_keys: String,
+    /// The text before the first item. It is for the lecturer, and is on no slide.
+    pub guide: String,
+    pub items: Vec<LectureItem>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct LectureItem {
+    pub line: SourceLine,
+    pub title: String,
+    /// `None` leaves the time to an estimate.
+    pub minutes: Option<u32>,
+    pub show: Show,
+    /// The text before the first question.
+    pub text: String,
+    pub questions: Vec<OwnQuestion>,
+    pub notes: String,
+    pub rewordings: Vec<Rewording>,
+}
+
+/// An `ask` block, which may be half written.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct OwnQuestion {
+    pub line: SourceLine,
+    pub text: String,
+    pub choices: Vec<OwnChoice>,
+    pub explanation: String,
+    /// The text after the block.
+    pub conclusion: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct OwnChoice {
+    pub text: String,
+    pub is_right: bool,
+    pub consequence: String,
+}
+
+/// The lecturer's own words for a passage of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Rewording {
+    /// The rest of the opening fence, such as `text 2 of part 3`.
+    pub target: Located,
+    pub text: String,
+}
+
+impl Rewording {
+    const SEPARATOR: &str = " of part ";
+
+    pub fn new(passage: Passage, part: &str, text: String) -> Self {
+        Rewording { target: format!("{passage}{}{part}", Self::SEPARATOR).into(), text }
+    }
+
+    /// The passage, and the name of its part.
+    pub fn place(&self) -> Option<(Passage, Located)> {
+        let (passage, part) = self.target.text.split_once(Self::SEPARATOR)?;
+        Some((Passage::parse(passage)?, Located { text: part.to_owned(), line: self.target.line }))
+    }
+}
+
+/// The line on which something was read. It serves only errors, so all lines count as equal.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct SourceLine(usize);
+
+impl PartialEq for SourceLine {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl SourceLine {
+    pub fn error(self, key: &str, args: &[(&str, Arg)]) -> LessonError {
+        Place { line: self.0, column: 1 }.error(key, args)
+    }
+
+    /// Places another parser's message on this line.
+    pub fn report(self, message: String) -> LessonError {
+        LessonError { line: self.0, column: 1, message }
+    }
+}
+
+/// A piece of one line.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Located {
+    pub text: String,
+    pub line: SourceLine,
+}
+
+impl From<String> for Located {
+    fn from(text: String) -> Self {
+        Located { text, line: SourceLine::default() }
+    }
+}
+
+impl Located {
+    fn start(&self) -> String {
+        const LENGTH_MAX: usize = 80;
+        crate::protocol::script::shortened(&self.text, LENGTH_MAX)
+    }
+
+    pub fn error(&self, key: &str) -> LessonError {
+        self.line.error(key, &[("text", self.start().into())])
+    }
+
+    /// Reports that nothing has this name, and suggests the nearest of the known ones.
+    pub fn unknown(&self, key: &str, known: &[&str]) -> LessonError {
+        let written = self.start().to_lowercase();
+        let likeness = |name: &&&str| strsim::sorensen_dice(&written, &name.to_lowercase());
+        let is_typo = |name: &&&str| strsim::osa_distance(&written, name) <= 1;
+        let closest = || known.iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));
+        let nearest = known.iter().find(is_typo).or_else(closest).copied().unwrap_or_default();
+        self.line.error(key, &[("text", self.start().into()), ("nearest", nearest.into())])
+    }
+}

@@ -1,0 +1,79 @@
+//! The `show` block, which says what an item puts on the stage.
+
+use super::Located;
+use crate::lesson::LessonError;
+use strum::VariantNames as _;
+
+/// The key whose value is the item's address.
+#[derive(Clone, Copy, Debug, PartialEq, strum::EnumString, strum::IntoStaticStr, strum::VariantNames)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Subject {
+    Lesson,
+    Run,
+    Sandbox,
+    Compare,
+    /// It is recognized only to be refused.
+    Lecture,
+}
+
+#[derive(Clone, Copy, strum::IntoStaticStr, strum::VariantNames)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum Setting {
+    From,
+    To,
+    Pace,
+}
+
+/// The block's `key: value` lines, as written. A slide of text has none.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Show(pub(super) Vec<Located>);
+
+fn key_and_value(entry: &Located) -> (Located, Located) {
+    let (key, value) = entry.text.split_once(':').unwrap_or((&entry.text, ""));
+    let piece =
+        |text: &str| Located { text: text.trim().trim_matches(['"', '\'']).to_owned(), line: entry.line };
+    (piece(&key.to_lowercase()), piece(value))
+}
+
+impl Show {
+    pub fn new(subject: Subject, address: &str) -> Self {
+        Show(vec![format!("{}: {address}", <&str>::from(subject)).into()])
+    }
+
+    /// Checks the keys, and returns the subject with its address.
+    pub fn subject(&self) -> Result<Option<(Subject, Located)>, LessonError> {
+        let known = [Subject::VARIANTS, Setting::VARIANTS].concat();
+        let mut subject = None;
+        let mut seen = Vec::new();
+        for (key, value) in self.0.iter().map(key_and_value) {
+            if !known.contains(&key.text.as_str()) {
+                return Err(key.unknown("lecture-unknown-key", &known));
+            }
+            if let Ok(kind) = key.text.parse()
+                && subject.replace((kind, value)).is_some()
+            {
+                return Err(key.error("lecture-one-subject"));
+            }
+            if seen.contains(&key) {
+                return Err(key.error("lesson-key-twice"));
+            }
+            seen.push(key);
+        }
+        match self.0.first() {
+            Some(first) if subject.is_none() => Err(first.error("lecture-one-subject")),
+            _ => Ok(subject),
+        }
+    }
+
+    pub fn get(&self, setting: Setting) -> Option<Located> {
+        let name: &str = setting.into();
+        self.0.iter().map(key_and_value).find(|(key, _)| key.text == name).map(|(_, value)| value)
+    }
+
+    /// Sets or removes a setting.
+    pub fn set(&mut self, setting: Setting, value: Option<&str>) {
+        let name: &str = setting.into();
+        self.0.retain(|entry| key_and_value(entry).0.text != name);
+        self.0.extend(value.map(|value| format!("{name}: {value}").into()));
+    }
+}

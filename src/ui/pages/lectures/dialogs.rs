@@ -1,0 +1,210 @@
+//! The dialogs of lectures: the overview, *Add to lecture*, the choice of a lesson, sharing and printing.
+
+use super::item_form::select;
+use super::{action, link, list, rows};
+use crate::app::AppState;
+use crate::app::lecture::item::Venue;
+use crate::app::lecture::played::PlayedLecture;
+use crate::app::lecture::{
+    Bookmark, Clip, LectureAction, LectureDialog, LectureEdit, LectureKey, LectureRoute, NewItem, Printout,
+};
+use crate::lesson::lecture::Lecture;
+use crate::lesson::{Entry, decks};
+use crate::text::say;
+use crate::ui::components::common::dialog::{modal_dialog, use_modal};
+use crate::ui::components::common::prose;
+use crate::ui::components::common::words::{button, leaf, localized, localized_attr, nothing};
+use crate::ui::components::shell::share::link_field;
+use crate::ui::hooks::remote::print_lesson;
+use crate::ui::platform::{dom, url};
+use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[component]
+pub fn Dialog(StateProps { state }: &StateProps) -> Html {
+    let dispatch = &use_dispatch();
+    let node = use_modal();
+    let query = use_state(String::new);
+    let status = use_state(String::new);
+    let target = use_state(|| 0);
+    use_effect_with((), |()| {
+        dom::reset_selects(".lecture-dialog select");
+        dom::focus_first(".lecture-dialog :is(input, .tile, [aria-current])");
+    });
+    let (title, body) = match (state.lectures().dialog, state.open_lecture()) {
+        (Some(LectureDialog::Add), _) => ("lecture-add", add(dispatch, state, &target)),
+        (Some(LectureDialog::Lessons), _) => ("lecture-choose-lesson", lessons(dispatch, state, &query)),
+        (Some(LectureDialog::Print), _) => ("lecture-pdf", print(dispatch)),
+        (Some(LectureDialog::Share), Some(lecture)) => {
+            ("nav-share", share(dispatch, state, lecture, &status))
+        }
+        (Some(LectureDialog::Overview), Some(lecture)) => {
+            ("lecture-overview", overview(dispatch, state, lecture))
+        }
+        _ => return nothing(),
+    };
+    modal_dialog(dispatch, &node, "lecture-dialog", &say(title, &[]), leaf("div", "stacked", body))
+}
+
+fn tile(title: &str, hint: &str, onclick: Callback<MouseEvent>) -> Html {
+    button("tile", Html::from_iter(vec![leaf("b", "", title), leaf("span", "", hint)]), onclick)
+}
+
+fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html {
+    let row = |index: usize| {
+        let go = |step| send(dispatch, LectureAction::Go(Bookmark::new(index, step)));
+        let mut parts = Vec::new();
+        if let Venue::Lesson(played) = &lecture.items[index].venue {
+            for (number, part) in played.lesson.parts.iter().enumerate().skip(1) {
+                let title = if part.title == played.lesson.title {
+                    localized("lecture-kind-question")
+                } else {
+                    prose::title(&part.title)
+                };
+                parts.push(button(
+                    "small",
+                    title,
+                    go(played.run.stops.partition_point(|stop| stop.part < number)),
+                ));
+            }
+        }
+        let is_current = state.player().is_some_and(|player| player.place.item == index);
+        html! {
+            <li>
+                { leaf("span", "quiet", lecture.slide_number(Bookmark::new(index, 0)).to_string()) }
+                <button type="button" class="item-row" aria-current={is_current.then_some("true")} onclick={go(0)}>{ rows::content(lecture, index) }</button>
+                { leaf("p", "", Html::from_iter(parts)) }
+            </li>
+        }
+    };
+    let saved = state.saved_lectures().id_of(&lecture.source).map(LectureKey::Saved);
+    let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
+    let outline =
+        link("button line", &LectureRoute::Outline(saved.unwrap_or_else(|| lecture.key.clone())), label);
+    Html::from_iter(vec![
+        leaf(
+            "p",
+            "actions",
+            Html::from_iter(vec![outline, link("button line", &LectureRoute::List, "lecture-all")]),
+        ),
+        leaf("ol", "item-rows overview-rows", (0..lecture.items.len()).map(row).collect::<Html>()),
+    ])
+}
+
+/// `target` is the index of a saved lecture, the latest first. After them comes a new one.
+fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) -> Html {
+    let saved = state.saved_lectures().list();
+    let mut titles: Vec<String> = saved
+        .iter()
+        .map(|lecture| list::title(&Lecture::parse(lecture.source).unwrap_or_default()))
+        .collect();
+    titles.push(say("lecture-new", &[]));
+    let id = saved.get(**target).map(|lecture| lecture.id.clone());
+    let lesson = state.page.shown_lesson();
+    let choice = |clip| {
+        let (label, hint) = match clip {
+            Clip::Part => ("lecture-clip-part", lesson.map(|page| page.part().title.clone())),
+            Clip::Lesson => ("lecture-clip-lesson", lesson.map(|page| page.course.lesson.title.clone())),
+            Clip::Run => ("lecture-clip-run", Some(say("lecture-clip-run-hint", &[]))),
+            Clip::Sandbox => ("lecture-kind-sandbox", Some(say("lecture-clip-sandbox-hint", &[]))),
+            Clip::Comparison => ("lecture-clip-comparison", None),
+        };
+        tile(
+            &say(label, &[]),
+            &hint.unwrap_or_default(),
+            send(dispatch, LectureAction::Add(clip, id.clone())),
+        )
+    };
+    let setter = target.setter();
+    Html::from_iter(vec![
+        select("lecture-target", &titles, **target, &Callback::from(move |index| setter.set(index))),
+        leaf("div", "tiles", state.clips().into_iter().map(choice).collect::<Html>()),
+    ])
+}
+
+/// Enter adds the first lesson in the list.
+fn lessons(dispatch: &Dispatch, state: &AppState, query: &UseStateHandle<String>) -> Html {
+    let catalogue = state.catalogue();
+    let found: Vec<Entry> = if query.trim().is_empty() {
+        catalogue.lessons().collect()
+    } else {
+        let results = catalogue.home(&state.progress, query);
+        let entries = results
+            .ranked_in(catalogue, query)
+            .into_iter()
+            .filter_map(|result| catalogue.find(result.route.text()?));
+        let named = catalogue.find(&query.trim().to_lowercase().replace(' ', "-"));
+        let others = entries.filter(|entry| Some(*entry) != named);
+        named.into_iter().chain(others).filter(|entry| !entry.is_start).collect()
+    };
+    let insert = |entry: &Entry| LectureEdit::Insert(NewItem::Lesson(entry.slug));
+    let choice = |entry: &Entry| {
+        let deck =
+            decks().iter().find(|deck| deck.key == entry.deck).map(|deck| format!(" ({})", deck.title));
+        tile(
+            entry.title,
+            &format!("{}{}", entry.summary, deck.unwrap_or_default()),
+            send(dispatch, insert(entry)),
+        )
+    };
+    let setter = query.setter();
+    let oninput =
+        move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let onsubmit = found
+        .first()
+        .map(|entry| send(dispatch, insert(entry)))
+        .unwrap_or_default()
+        .reform(|event: SubmitEvent| event.prevent_default());
+    let nothing_found = found.is_empty().then(|| say("search-nothing", &[("text", query.trim().into())]));
+    html! {
+        <>
+            <form {onsubmit}>
+                <input type="text" aria-label={localized_attr("command-search")} placeholder={localized_attr("command-search")} autocomplete="off" {oninput} />
+                <p role="status">{ nothing_found }</p>
+            </form>
+            { leaf("div", "lesson-choices", found.iter().map(choice).collect::<Html>()) }
+        </>
+    }
+}
+
+fn share(
+    dispatch: &Dispatch,
+    state: &AppState,
+    lecture: &PlayedLecture,
+    status: &UseStateHandle<String>,
+) -> Html {
+    let hint = match lecture.public_key {
+        None => "lecture-no-link",
+        Some(LectureKey::Named(_)) => "lecture-link-hint",
+        Some(_) => "lecture-own-link-hint",
+    };
+    let link = url::address_without_hash() + &state.in_language(lecture.route(0).to_string());
+    html! {
+        <>
+            { leaf("p", "", localized(hint)) }
+            if lecture.public_key.is_some() { { link_field(&link, status) } }
+            <p role="status" class="quiet">{ &**status }</p>
+            { action(dispatch, "line", "lecture-download", LectureAction::Download.into()) }
+        </>
+    }
+}
+
+fn print(dispatch: &Dispatch) -> Html {
+    let choice = |label, hint, printout| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_| {
+            dispatch.dispatch(LectureAction::Print(printout));
+            print_lesson(&dispatch);
+        });
+        tile(&say(label, &[]), &say(hint, &[]), onclick)
+    };
+    let choices = vec![
+        choice("lecture-slides", "lecture-slides-hint", Printout::Slides),
+        choice("lecture-handout", "lecture-handout-hint", Printout::Handout),
+    ];
+    Html::from_iter(vec![
+        leaf("div", "tiles", Html::from_iter(choices)),
+        leaf("p", "quiet", localized("lecture-pdf-hint")),
+    ])
+}

@@ -1,0 +1,59 @@
+//! The lectures of the site's course, ours and the user's own.
+
+use super::{action, link, unavailable};
+use crate::app::AppState;
+use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, READY_LECTURES};
+use crate::lesson::lecture::Lecture;
+use crate::text::say;
+use crate::ui::components::common::words::{leaf, localized};
+use crate::ui::components::shell::share::open_file;
+use crate::ui::store::Dispatch;
+use yew::prelude::*;
+
+pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
+    let named = |names: &[&str]| names.iter().map(|name| LectureKey::Named((*name).to_owned())).collect();
+    let own =
+        state.saved_lectures().list().into_iter().map(|lecture| LectureKey::Saved(lecture.id)).collect();
+    let group = |title, keys: Vec<LectureKey>| {
+        let tiles: Result<Html, _> =
+            keys.iter().map(|key| Ok(tile(dispatch, key, &state.lecture_source(key)?))).collect();
+        let content = tiles
+            .map_or_else(|reason| unavailable(dispatch, &reason), |tiles| leaf("ul", "tiles wide", tiles));
+        html! { if !keys.is_empty() { <section>{ leaf("h2", "", localized(title)) }{ content }</section> } }
+    };
+    html! {
+        <>
+            { leaf("p", "lead", localized("lectures-lead")) }
+            <p class="starts">
+                { action(dispatch, "line", "lecture-new", LectureAction::Create.into()) }
+                <label class="button line choose-file">
+                    { localized("lecture-open-file") }
+                    <input type="file" class="visually-hidden" accept=".md,text/markdown" onchange={open_file(dispatch.clone())} />
+                </label>
+            </p>
+            { group("lectures-course", named(&state.course_lectures())) }
+            { group("lectures-own", own) }
+            { group("lectures-ready", named(&READY_LECTURES)) }
+        </>
+    }
+}
+
+pub fn title(lecture: &Lecture) -> String {
+    if lecture.title.is_empty() { say("lecture-untitled", &[]) } else { lecture.title.clone() }
+}
+
+fn tile(dispatch: &Dispatch, key: &LectureKey, source: &str) -> Html {
+    let lecture = Lecture::parse(source).unwrap_or_default();
+    let start = LectureRoute::Slide(key.clone(), Bookmark::default());
+    let outline = if let LectureKey::Saved(_) = key { "lecture-edit" } else { "lecture-outline" };
+    html! {
+        <li class="tile lecture-tile">
+            <a href={start.to_string()}>{ leaf("b", "", title(&lecture)) }</a>
+            { leaf("span", "", &lecture.summary) }
+            <p class="actions" role="group" aria-label={title(&lecture)}>
+                { action(dispatch, "solid", "nav-present", LectureAction::Present(start).into()) }
+                { link("button line", &LectureRoute::Outline(key.clone()), outline) }
+            </p>
+        </li>
+    }
+}

@@ -1,0 +1,140 @@
+# Vorlesungen.
+lectures-title = Vorlesungen
+lectures-lead = Eine Vorlesung ist ein Link. Halte sie mit der Bild-ab-Taste, und gib denselben Link danach deinen Studierenden.
+lectures-course = In diesem Kurs
+lectures-own = Deine Vorlesungen
+lectures-ready = Fertig vorbereitet, je 50 Minuten
+lecture-give = Vorlesung halten
+lecture-all = Alle Vorlesungen
+lecture-new = Neue Vorlesung
+lecture-new-title = Meine Vorlesung
+lecture-untitled = Ohne Titel
+lecture-open-file = Datei öffnen
+lecture-edit = Bearbeiten
+lecture-outline = Gliederung und PDF
+lecture-loading = Wird geladen…
+lecture-overview = Übersicht
+lecture-previous = Vorige Folie
+lecture-next = Nächste Folie
+lecture-end = Ende der Vorlesung
+lecture-plan = Geplant: Minute { $start } bis { $end } von { $total }
+
+# Die Gliederung.
+lecture-length = { $minutes } Min. · { $slides ->
+    [one] { $slides } Folie
+   *[other] { $slides } Folien
+}
+lecture-minutes = { $count } Min.
+lecture-saved = in diesem Browser gespeichert
+lecture-copy = Kopie anlegen
+lecture-copy-title = { $title } (Kopie)
+lecture-delete = Vorlesung löschen
+lecture-source = Als Markdown bearbeiten
+lecture-guide = Hinweise zur Vorbereitung
+lecture-kind-title = Titelfolie
+lecture-kind-slide = Folie
+lecture-kind-question = Frage
+lecture-kind-sandbox = Live-Sandbox
+lecture-kind-run = Aufgezeichneter Lauf, { $count ->
+    [one] { $count } Schritt
+   *[other] { $count } Schritte
+}
+lecture-kind-lesson = Lektion, alle Teile
+lecture-kind-parts = Lektion, { $count ->
+    [one] Teil { $first }
+   *[other] Teile { $first } bis { $last }
+}
+lecture-run-hint = Einen eigenen Lauf spielst du in der Sandbox durch. Wähle dort „Zur Vorlesung hinzufügen“:
+lecture-sandbox-hint = Diesen Cluster steuerst du im Hörsaal von Hand, und die Bild-ab-Taste führt weiter. Einen anderen Cluster oder Zustand stellst du in der Sandbox her. Wähle dort „Zur Vorlesung hinzufügen“.
+lecture-item = Ausgewählter Eintrag
+lecture-preview = Vorschau
+lecture-up = Nach oben (Alt ↑ in der Liste)
+lecture-down = Nach unten (Alt ↓ in der Liste)
+lecture-remove = Entfernen
+lecture-removed = „{ $title }“ wurde entfernt.
+lecture-restore = Wiederherstellen
+lecture-field-title = Titel
+lecture-field-summary = Untertitel
+lecture-field-minutes = Minuten
+lecture-field-text = Text („- “ am Zeilenanfang ergibt eine Liste)
+lecture-field-lead-in = Einleitender Text (optional)
+lecture-field-notes = Vortragsnotizen
+lecture-field-answer = Antwort { $number }
+lecture-field-explanation = Erklärung (optional)
+lecture-field-conclusion = Text nach der Antwort (optional)
+lecture-right = richtig
+lecture-is-right = Antwort { $number } ist richtig
+lecture-add-question = Frage am Ende hinzufügen
+lecture-remove-question = Frage entfernen
+lecture-from = Von
+lecture-to = Bis
+lecture-pace = Ein Tastendruck zeigt
+lecture-pace-slow = Einen Schritt
+lecture-pace-normal = Zusammengehörige Schritte
+lecture-pace-quick = Alle Schritte bis zum nächsten Text
+lecture-reword = Öffne einen Teil, um seine Folien umzuformulieren
+lecture-reworded = umformuliert
+lecture-passage = { $kind ->
+    [introduction] Einleitung
+    [title] Überschrift
+    [question] Frage { $number }
+    [explanation] Erklärung { $number }
+    [notes] Notizen zu diesem Teil
+   *[other] Text { $number }
+}
+
+# Die Dialoge.
+lecture-add = Zur Vorlesung hinzufügen
+lecture-added = Zu „{ $title }“ hinzugefügt.
+lecture-open = Vorlesung öffnen
+lecture-target = Vorlesung
+lecture-clip-part = Dieser Teil
+lecture-clip-lesson = Die ganze Lektion
+lecture-clip-run = Dieser Lauf
+lecture-clip-run-hint = Die Bild-ab-Taste spielt ihn ab.
+lecture-clip-sandbox-hint = Du machst von diesem Zustand aus von Hand weiter.
+lecture-clip-comparison = Dieser Vergleich
+lecture-choose-lesson = Lektion hinzufügen
+lecture-link-hint = Mit diesem Link gehen Studierende die Vorlesung in ihrem eigenen Tempo durch.
+lecture-own-link-hint = Der Link enthält die Vorlesung im jetzigen Stand, samt Antworten und Vortragsnotizen. Teile nach einer Änderung einen neuen.
+lecture-no-link = Diese Vorlesung ist zu lang für einen Link. Teile ihre Datei, oder veröffentliche sie in einem Kursordner.
+lecture-download = Markdown-Datei herunterladen
+lecture-pdf = PDF
+lecture-pdf-hint = Wähle im Druckdialog „Als PDF speichern“.
+lecture-slides = Folien
+lecture-slides-hint = Eine 16:9-Seite je Folie.
+lecture-handout = Handout
+lecture-handout-hint = Vier Folien je Seite, ohne die Antworten.
+backup-lectures = Die Sicherung enthält auch { $count ->
+    [one] { $count } Vorlesung
+   *[other] { $count } Vorlesungen
+}.
+
+# Fehler.
+lecture-error = Zeile { $line }: { $message }
+lecture-fetch-failed = Die Vorlesung ließ sich nicht laden. Prüfe deine Verbindung.
+lecture-not-stored = Deine letzten Änderungen an Vorlesungen sind nicht gespeichert, weil der Speicher des Browsers voll oder abgeschaltet ist.
+lecture-conflict = Zwei Tabs haben eine Vorlesung gleichzeitig geändert. Deine Liste enthält beide Fassungen.
+lecture-not-here = Dieser Browser hat diese Vorlesung nicht. Sie wurde gelöscht oder in einem anderen Browser angelegt; dort liefert „Teilen“ einen Link, der überall funktioniert.
+lecture-bad-link = Der Link zu dieser Vorlesung ist unvollständig oder beschädigt. Bitte noch einmal um den Link oder um die Datei der Vorlesung.
+lecture-unknown = Es gibt keine Vorlesung „{ $text }“. Meinst du „{ $nearest }“?
+lecture-unmarked = Der Kopf einer Vorlesung braucht die Zeile „paxoscope-lecture: 1“.
+lecture-version = Diese Vorlesung hat die Formatversion „{ $text }“, aber dieses Paxoscope liest nur Version 1.
+lecture-too-large = Eine Vorlesung kann höchstens { $items } Einträge und { $size } KB Text haben.
+lecture-too-long = Dieser Eintrag entfällt, weil eine Vorlesung höchstens { $slides } Folien haben kann.
+lecture-nested = Eine Vorlesung kann weder sich selbst noch eine andere enthalten. Kopiere die Einträge, die du brauchst.
+lecture-unknown-key = Unbekannter Schlüssel „{ $text }“. Meinst du „{ $nearest }“?
+lecture-unknown-pace = Es gibt kein Tempo „{ $text }“. Nimm slow, normal oder quick.
+lecture-one-subject = Ein Eintrag zeigt genau eine Lektion, einen Lauf, eine Sandbox oder einen Vergleich, etwa „lesson: duel“. Beginne den nächsten mit einer „##“-Überschrift.
+lecture-wrong-address = „{ $text }“ ist nicht die Art von Adresse, die dieser Schlüssel braucht.
+lecture-unknown-lesson = Es gibt keine Lektion „{ $text }“. Meinst du „{ $nearest }“?
+lecture-faulty-lesson = Die Lektion „{ $text }“ hat einen Fehler.
+lecture-unknown-part = Die Lektion hat keinen Teil „{ $text }“. Meinst du „{ $nearest }“?
+lecture-unknown-step = Hier muss ein Schritt von 0 bis { $last } stehen.
+lecture-reversed = Der Bereich endet bei „{ $text }“, also vor seinem Anfang.
+lecture-unknown-passage = Dieser Eintrag hat keine Stelle „{ $text }“ zum Umformulieren. Nenne eine aus seiner Lektion, etwa „text 2 of part 3“.
+lecture-bad-rewording = Die neue Formulierung würde Teile, Schritte oder Antworten der Lektion ändern und wird deshalb nicht verwendet.
+lecture-script = Eine Vorlesung hat keinen Cluster für ein Skript oder eine Aufgabe. Schreibe dafür eine Lektion, und zeige diese.
+lecture-no-room = Eine Sandbox oder ein Vergleich hat keinen Platz für Text oder Fragen. Gib ihnen einen eigenen Eintrag.
+lecture-unfinished-question = Eine Frage braucht ihren Text und mindestens zwei Antworten, von denen genau eine richtig ist.
+lecture-unwritable = Diese Änderung wurde nicht übernommen, weil ein offener Codeblock oder Kommentar andere Einträge verschlucken würde. Schließe ihn mit „Als Markdown bearbeiten“.

@@ -1,0 +1,140 @@
+# Lectures.
+lectures-title = Lectures
+lectures-lead = A lecture is one link. Present it with Page Down, and give the same link to your students afterwards.
+lectures-course = In this course
+lectures-own = Your lectures
+lectures-ready = Ready to give, 50 minutes each
+lecture-give = Give a lecture
+lecture-all = All lectures
+lecture-new = New lecture
+lecture-new-title = My lecture
+lecture-untitled = Untitled
+lecture-open-file = Open a file
+lecture-edit = Edit
+lecture-outline = Outline and PDF
+lecture-loading = Loading…
+lecture-overview = Overview
+lecture-previous = Previous slide
+lecture-next = Next slide
+lecture-end = End of the lecture
+lecture-plan = Planned: minute { $start } to { $end } of { $total }
+
+# The outline.
+lecture-length = { $minutes } min · { $slides ->
+    [one] { $slides } slide
+   *[other] { $slides } slides
+}
+lecture-minutes = { $count } min
+lecture-saved = saved in this browser
+lecture-copy = Make a copy
+lecture-copy-title = { $title } (copy)
+lecture-delete = Delete the lecture
+lecture-source = Edit as Markdown
+lecture-guide = Notes for preparation
+lecture-kind-title = Title slide
+lecture-kind-slide = Slide
+lecture-kind-question = Question
+lecture-kind-sandbox = Live sandbox
+lecture-kind-run = Recorded run, { $count ->
+    [one] { $count } step
+   *[other] { $count } steps
+}
+lecture-kind-lesson = Lesson, all parts
+lecture-kind-parts = Lesson, { $count ->
+    [one] part { $first }
+   *[other] parts { $first } to { $last }
+}
+lecture-run-hint = For a run of your own, step it in the sandbox and choose “Add to lecture”:
+lecture-sandbox-hint = You step this cluster by hand in class, and Page Down goes on. For another cluster or state, set it up in the sandbox and choose “Add to lecture”.
+lecture-item = Selected item
+lecture-preview = Preview
+lecture-up = Move up (Alt ↑ in the list)
+lecture-down = Move down (Alt ↓ in the list)
+lecture-remove = Remove
+lecture-removed = Removed “{ $title }”.
+lecture-restore = Bring it back
+lecture-field-title = Title
+lecture-field-summary = Subtitle
+lecture-field-minutes = Minutes
+lecture-field-text = Text (start a line with “- ” for a list)
+lecture-field-lead-in = Opening text (optional)
+lecture-field-notes = Speaker notes
+lecture-field-answer = Answer { $number }
+lecture-field-explanation = Explanation (optional)
+lecture-field-conclusion = Text after the answer (optional)
+lecture-right = right
+lecture-is-right = Answer { $number } is right
+lecture-add-question = Add a question at its end
+lecture-remove-question = Remove the question
+lecture-from = From
+lecture-to = To
+lecture-pace = One press shows
+lecture-pace-slow = One step
+lecture-pace-normal = The steps that belong together
+lecture-pace-quick = All steps up to the next text
+lecture-reword = Open a part to reword its slides
+lecture-reworded = reworded
+lecture-passage = { $kind ->
+    [introduction] Introduction
+    [title] Heading
+    [question] Question { $number }
+    [explanation] Explanation { $number }
+    [notes] Notes on this part
+   *[other] Text { $number }
+}
+
+# The dialogs.
+lecture-add = Add to lecture
+lecture-added = Added to “{ $title }”.
+lecture-open = Open the lecture
+lecture-target = Lecture
+lecture-clip-part = This part
+lecture-clip-lesson = The whole lesson
+lecture-clip-run = This run
+lecture-clip-run-hint = Page Down replays it.
+lecture-clip-sandbox-hint = You go on from this state by hand.
+lecture-clip-comparison = This comparison
+lecture-choose-lesson = Add a lesson
+lecture-link-hint = Students open this link and go through the lecture at their own pace.
+lecture-own-link-hint = The link contains the lecture as it is now, including its answers and speaker notes. Share a new one after an edit.
+lecture-no-link = This lecture is too long for a link. Share its file, or publish it in a course folder.
+lecture-download = Download the Markdown file
+lecture-pdf = PDF
+lecture-pdf-hint = Choose “Save as PDF” in the print dialog.
+lecture-slides = Slides
+lecture-slides-hint = One 16:9 page per slide.
+lecture-handout = Handout
+lecture-handout-hint = Four slides to a page, without the answers.
+backup-lectures = It also has { $count ->
+    [one] { $count } lecture
+   *[other] { $count } lectures
+}.
+
+# Errors.
+lecture-error = Line { $line }: { $message }
+lecture-fetch-failed = The lecture could not be loaded. Check your connection.
+lecture-not-stored = Your latest changes to lectures are not saved, because the browser’s storage is full or turned off.
+lecture-conflict = Two tabs changed a lecture at the same time. Your list of lectures has both versions.
+lecture-not-here = This browser does not have this lecture. It was deleted, or made in another browser; there, “Share” gives a link that works anywhere.
+lecture-bad-link = The link to this lecture is incomplete or damaged. Ask for the link again, or for the lecture’s file.
+lecture-unknown = There is no lecture “{ $text }”. Did you mean “{ $nearest }”?
+lecture-unmarked = A lecture’s front matter needs the line “paxoscope-lecture: 1”.
+lecture-version = This lecture has the format version “{ $text }”, but this Paxoscope reads only version 1.
+lecture-too-large = A lecture can have at most { $items } items and { $size } KB of text.
+lecture-too-long = This item is left out, because a lecture can have at most { $slides } slides.
+lecture-nested = A lecture cannot include itself or another lecture. Copy the items that you need.
+lecture-unknown-key = Unknown key “{ $text }”. Did you mean “{ $nearest }”?
+lecture-unknown-pace = There is no pace “{ $text }”. Use slow, normal or quick.
+lecture-one-subject = An item shows exactly one lesson, run, sandbox or comparison, as in “lesson: duel”. Start the next item with a “##” heading.
+lecture-wrong-address = “{ $text }” is not the kind of address that this key needs.
+lecture-unknown-lesson = There is no lesson “{ $text }”. Did you mean “{ $nearest }”?
+lecture-faulty-lesson = The lesson “{ $text }” has an error.
+lecture-unknown-part = The lesson has no part “{ $text }”. Did you mean “{ $nearest }”?
+lecture-unknown-step = This must be a step from 0 to { $last }.
+lecture-reversed = The range ends at “{ $text }”, which is before its start.
+lecture-unknown-passage = This item has no passage “{ $text }” to reword. Name one of its lesson, as in “text 2 of part 3”.
+lecture-bad-rewording = The new wording would change the lesson’s parts, steps or answers, so it is not used.
+lecture-script = A lecture has no cluster for a script or task. Put it in a lesson, and show that.
+lecture-no-room = A sandbox or comparison has no room for text or questions. Give them an item of their own.
+lecture-unfinished-question = A question needs its text and at least two answers, of which exactly one is right.
+lecture-unwritable = This change was not made, because an open code block or comment would swallow other items. Close it with “Edit as Markdown”.

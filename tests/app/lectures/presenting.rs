@@ -1,0 +1,142 @@
+//! Giving a lecture with a remote.
+
+use super::*;
+use crate::common::fault_profile::Rng;
+use crate::common::seeds;
+use paxoscope::app::{WhatIfAction, commands};
+use paxoscope::scene::what_if::Change;
+
+const TITLES: [&str; 7] =
+    ["Why agree?", "The duel", "The underdog", "Your turn", "Gaps", "Quorums", "Progress"];
+
+fn reloaded(state: &AppState) -> AppState {
+    let tab = state.tab_state();
+    let mut next = at("#/");
+    next.handle(PresentationAction::Stay);
+    next.handle(Navigation::Arrive(AppState::slide_before_reload(&tab).expect("a slide")));
+    next.restore_tab(&tab);
+    fetch(&mut next);
+    next
+}
+
+#[test]
+fn page_keys_pass_every_slide_in_both_modes() {
+    for is_presenting in [true, false] {
+        let mut state = presented(&outlined(WEEK), "0");
+        if !is_presenting {
+            state.handle(PresentationAction::Present);
+        }
+        let forward = walk(&mut state, "PageDown");
+        assert_eq!(titles(&forward), TITLES);
+        let mut numbers: Vec<usize> = forward.iter().map(|state| report(state).at).collect();
+        numbers.dedup();
+        assert_eq!(numbers, Vec::from_iter(0..=report(&state).last));
+        assert!(titles(&walk(&mut state, "PageUp")).iter().rev().eq(TITLES));
+        assert_eq!(report(&state).at, 0);
+        assert!(state.progress.lessons.is_empty(), "an item is not a lesson that has been read");
+    }
+}
+
+#[test]
+fn range_opens_in_its_own_state_without_motion() {
+    let before = presented(&outlined(WEEK), "1");
+    let mut state = before.clone();
+    press(&mut state, "PageDown");
+    let events =
+        |state: &AppState| -> Vec<_> { state.session().expect("a run").history.events().cloned().collect() };
+    assert_eq!(events(&state), events(&at("#/lesson/duel/8")));
+    assert!(state.transition_from(&before).phases.is_empty());
+    assert_eq!(report(&state).story, "A already has its promises.\nNow B wakes up.");
+    assert_eq!(report(&state).notes[0], "Take bets.");
+}
+
+#[test]
+fn what_if_and_a_reload_return_to_every_slide() {
+    let mut detours = 0;
+    for mut state in walk(&mut presented(&outlined(WEEK), "0"), "PageDown") {
+        let slide = report(&state);
+        assert_eq!(report(&reloaded(&state)), slide);
+        state.handle(WhatIfAction::Open);
+        if state.what_if_view().is_some() {
+            state.handle(WhatIfAction::Ask(Change::parse("crash=0,0").expect("a change")));
+            state.handle(WhatIfAction::CarryOn);
+            detours += usize::from(state.address() != slide.address);
+            assert_eq!(report(&reloaded(&state)), slide);
+            press(&mut state, "Escape");
+        }
+        assert_eq!(report(&state), slide);
+    }
+    assert!(detours > 15, "{detours}");
+}
+
+#[test]
+fn page_down_returns_from_a_detour() {
+    for key in ["e", "X"] {
+        let mut state = presented(&outlined(WEEK), "2/9");
+        let slide = report(&state);
+        let chord = KeyPress { key: key.to_owned(), shift: key == "X", ctrl: false };
+        state.handle(request_for(&state, &chord, None).expect("a request"));
+        assert_ne!(report(&state), slide);
+        press(&mut state, "PageDown");
+        assert_eq!(report(&state), slide);
+    }
+}
+
+#[test]
+fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
+    let mut state = presented(&outlined(WEEK), "4");
+    for key in ["1", "1", "PageDown", "PageUp"] {
+        press(&mut state, key);
+    }
+    for state in [reloaded(&state), state] {
+        assert_eq!(state.session().expect("a run").history.position(), 2);
+    }
+}
+
+#[test]
+fn another_page_ends_the_lecture() {
+    for address in ["#/", "#/sandbox", "#/lesson/duel/0", "#/compare/learning/0", "#/lab/accept"] {
+        for item in ["2", "4"] {
+            let mut state = presented(&outlined(WEEK), item);
+            state.handle(Navigation::Arrive(address.to_owned()));
+            assert_eq!(state.address(), at(address).address());
+            assert_eq!(AppState::slide_before_reload(&state.tab_state()), None);
+        }
+    }
+}
+
+#[test]
+fn page_down_reaches_the_end_after_any_keys() {
+    let outline = outlined(WEEK);
+    let chords: Vec<&str> = commands().iter().map(|command| command.keys[0]).collect();
+    for seed in seeds::of(0..600) {
+        let mut rng = Rng::new(seed);
+        let mut state = presented(&outline, &format!("{}/{}", rng.below(8), rng.below(12)));
+        let mut pressed = Vec::new();
+        for _ in 0..25 {
+            let chord = chords[usize::try_from(rng.below(chords.len() as u64)).expect("an index")];
+            let key = chord.trim_start_matches("Ctrl+").trim_start_matches("Shift+").to_owned();
+            let press = KeyPress { key, ctrl: chord.contains("Ctrl+"), shift: chord.contains("Shift+") };
+            if let Some(request) = request_for(&state, &press, None) {
+                pressed.push(chord);
+                state.handle_input(request);
+            }
+        }
+        // The screen may be blank, with a dialog over it.
+        while request_for(&state, &KeyPress { key: "PageUp".to_owned(), ..KeyPress::default() }, None)
+            .is_none()
+        {
+            assert!(pressed.len() < 30, "seed {seed}: {pressed:?}");
+            pressed.push("Escape");
+            press(&mut state, "Escape");
+        }
+        let is_at_end = |state: &AppState| report(state).next[..] == ["End of the lecture"];
+        for presses in 0.. {
+            assert!(presses < 200, "seed {seed}: {pressed:?}");
+            if is_at_end(&state) {
+                break;
+            }
+            press(&mut state, "PageDown");
+        }
+    }
+}

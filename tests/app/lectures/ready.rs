@@ -1,0 +1,104 @@
+//! The six lectures in `static/lectures/`.
+
+use super::*;
+use paxoscope::app::lecture::{LectureChecker, READY_LECTURES};
+use paxoscope::app::{LocaleSource, PreferenceChange};
+use paxoscope::check::{Bounds, Finder, Goal, Outcome};
+use paxoscope::lesson::references;
+use paxoscope::share::{Route, parse_route};
+use paxoscope::sim::World;
+use std::rc::Rc;
+
+fn opened(name: &str, language: &str) -> AppState {
+    let mut state = at(&format!("#/lecture/{name}"));
+    state.handle(PreferenceChange::Language(language.to_owned(), LocaleSource::Browser));
+    state.handle(PresentationAction::Stay);
+    fetch(&mut state);
+    state
+}
+
+#[test]
+fn each_takes_fifty_minutes_and_at_most_150_presses_in_both_languages() {
+    for name in READY_LECTURES {
+        let [german, english] = ["de", "en"].map(|language| {
+            let mut state = opened(name, language);
+            let length = LectureChecker::new(None).check(&source(&state)).expect(name);
+            assert!(length.starts_with("50 "), "{name}: {length}");
+            let slides = walk(&mut state, "PageDown");
+            assert!(slides.len() <= 151, "{name}.{language}: {} presses", slides.len() - 1);
+            assert!(
+                language != "en" || titles(&slides).ends_with(&["Summary".to_owned(), "Homework".to_owned()])
+            );
+            let right_answer =
+                |slide: PresenterReport| (slide.at, slide.question.map(|question| question.right));
+            let mut answers: Vec<_> = slides.iter().map(report).map(right_answer).collect();
+            answers.dedup();
+            answers
+        });
+        assert_eq!(german, english, "{name}");
+    }
+}
+
+#[test]
+fn only_the_opened_lecture_is_fetched_and_its_translation_keeps_the_slide() {
+    assert_eq!(at("#/").pending_lectures(), [""; 0]);
+    let mut state = at("#/lecture/raft/3/0");
+    assert_eq!(state.pending_lectures(), ["lectures/raft.en.md"]);
+    fetch(&mut state);
+    let english = report(&state);
+    state.handle(PreferenceChange::Language("de".to_owned(), LocaleSource::Browser));
+    fetch(&mut state);
+    assert_eq!(report(&state).at, english.at);
+    assert_ne!(report(&state).story, english.story);
+}
+
+#[test]
+fn every_link_opens_and_is_the_same_in_german() {
+    for name in READY_LECTURES {
+        let links = |language| -> Vec<String> {
+            references(&source(&opened(name, language))).into_iter().map(|link| link.to).collect()
+        };
+        let [german, english] = ["de", "en"].map(links);
+        assert_eq!(german, english);
+        for link in english {
+            assert_eq!(at(&link).problem, None, "{link}");
+        }
+    }
+}
+
+/// Returns the text between `start` and `end`, or an empty string if either is missing.
+fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
+    let after = text.split_once(start).map_or("", |(_, after)| after);
+    after.split_once(end).map_or("", |(found, _)| found)
+}
+
+#[test]
+fn every_exercise_has_a_shortest_solution() {
+    let files = READY_LECTURES.map(|name| source(&opened(name, "en"))).concat();
+    let exercises: Vec<&str> = files.lines().filter(|line| line.contains("[Solution](")).collect();
+    assert_eq!(exercises.len(), 23);
+    for line in exercises {
+        let name = between(line, "**", "**");
+        let steps = between(line, "`). ", " steps");
+        let bounds = Bounds::parse(between(line, "bounds `", "`")).expect(name);
+        let goal = Goal::parse(between(line, "(`", "`)")).expect(name);
+        let Ok(Route::Sandbox(setup)) = parse_route(between(line, "[Start](", ")")) else {
+            panic!("{name}: no start")
+        };
+        let Ok(Route::Run(run)) = parse_route(between(line, "[Solution](", ")")) else {
+            panic!("{name}: no run")
+        };
+        assert_eq!(*run.setup, setup, "{name}: the solution uses another cluster");
+        let mut world = World::new(Rc::new(setup));
+        let (outcome, _) = Finder::new(world.clone(), bounds, vec![goal.clone()]).run();
+        let Outcome::Found(_, shortest) = outcome else { panic!("{name}: {outcome:?}") };
+        assert_eq!(shortest.len().to_string(), steps, "{name}: length of the shortest run");
+        let events = run.line().unwrap_or_else(|error| panic!("{name}: {error:?}"));
+        assert_eq!(events.len().to_string(), steps, "{name}");
+        for event in events {
+            assert!(!goal.is_reached(&world), "{name}: reached too early");
+            world.apply(event).expect("the run replays");
+        }
+        assert!(goal.is_reached(&world), "{name}: not reached");
+    }
+}
