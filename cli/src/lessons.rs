@@ -4,8 +4,9 @@ use crate::arguments::Lessons;
 use crate::course::CourseFolder;
 use anstream::println;
 use anyhow::Result;
+use paxoscope::app::lecture::LectureChecker;
 use paxoscope::app::warnings_of;
-use paxoscope::lesson::{BUILT_IN, BUILT_IN_STARTS, parse, report};
+use paxoscope::lesson::{BUILT_IN, BUILT_IN_STARTS, is_lecture, parse, report};
 use std::process::ExitCode;
 
 /// Checks lessons, or lists the scenes they cover. Incomplete coverage is not a failure.
@@ -48,12 +49,29 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
     let (mut sources, mut notes, mut errors) = (Vec::new(), Vec::new(), 0);
     for path in &options.files {
         if path.is_dir() {
-            let course = CourseFolder::read(path)?;
+            let mut course = CourseFolder::read(path)?;
+            notes.extend(course.check_lectures());
             errors += course.error_count();
             notes.extend(course.diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")));
-            sources.extend(course.files.into_iter().map(|file| (file.name, file.source)));
+            sources.extend(
+                course
+                    .files
+                    .into_iter()
+                    .filter(|file| !file.manuscript.is_lecture)
+                    .map(|file| (file.name, file.source)),
+            );
         } else {
             sources.push((path.display().to_string(), crate::files::read(path)?));
+        }
+    }
+    let mut faulty_lectures = 0;
+    for (name, source) in sources.extract_if(.., |(_, source)| is_lecture(source)) {
+        match LectureChecker::new(None).check(&source) {
+            Ok(length) => notes.push(format!("{name}: {length}\n")),
+            Err(errors) => {
+                faulty_lectures += 1;
+                notes.extend(errors.iter().map(|error| format!("{name}:{error}\n")));
+            }
         }
     }
     let named: Vec<(&str, &str)> =
@@ -62,13 +80,14 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
     notes.extend(named.iter().flat_map(|(name, source)| warnings(name, source)));
     // Programs read the last line, so it must not report success if a picture or a setting is wrong.
     let verdict = match errors {
+        0 if faulty_lectures > 0 => format!("\nLectures with errors: {faulty_lectures}."),
         0 => String::new(),
         1 => "\nThe course folder has 1 other error.".to_owned(),
         _ => format!("\nThe course folder has {errors} other errors."),
     };
     Ok(report::LessonReport {
         text: notes.concat() + &report.text + &verdict,
-        holds: report.holds && errors == 0,
+        holds: report.holds && errors == 0 && faulty_lectures == 0,
     })
 }
 

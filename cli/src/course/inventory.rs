@@ -8,7 +8,7 @@ impl CourseFolder {
     /// Lists the files that are published, and then the others with the reason.
     pub fn inventory(&self, folder: &Path) -> String {
         let mut published: BTreeMap<&str, String> = BTreeMap::new();
-        published.extend(self.files.iter().map(|file| (&*file.path, format!("#/lesson/{}", file.slug))));
+        published.extend(self.files.iter().map(|file| (&*file.path, file.address())));
         published.extend(self.syllabus.addresses.keys().map(|path| (&**path, "a picture".to_owned())));
         let lab_files: BTreeSet<String> =
             self.syllabus.lab.keys().map(|stage| format!("{}/{}.rhai", lab::FOLDER, stage.key())).collect();

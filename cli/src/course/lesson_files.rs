@@ -27,6 +27,11 @@ impl LessonFile {
         (self.manuscript, self.source) = (Manuscript::read(&source), source);
     }
 
+    /// The file's address on the site.
+    pub fn address(&self) -> String {
+        format!("#/{}/{}", if self.manuscript.is_lecture { "lecture" } else { "lesson" }, self.slug)
+    }
+
     /// Orders files by folder. A folder's front page comes first, and `week2.md` before `week10.md`.
     fn compare(&self, other: &Self) -> Ordering {
         let rank = |file: &Self| {
@@ -72,7 +77,9 @@ fn prepared(
     let generator = selection.generator;
     // One unreadable note does not stop the others.
     let ensure_opens =
-        |file: &LessonFile| match is_note.then(|| parse(&file.slug, &file.source)) {
+        |file: &LessonFile| match (is_note && !file.manuscript.is_lecture)
+            .then(|| parse(&file.slug, &file.source))
+        {
             Some(Err(error)) => Err(Diagnostic::left_out(Severity::Warning, &file.name, &error.message)
                 .at(error.line, error.column)),
             _ => Ok(()),

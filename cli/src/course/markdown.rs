@@ -26,7 +26,8 @@ pub fn regex(pattern: &str) -> Regex {
 impl Markdown {
     pub fn new(body: &str) -> Self {
         static TAG: LazyLock<Regex> = LazyLock::new(|| regex(r"</?[A-Za-z](?:[^<>`$\n]|\n[^<>`$\n])*>"));
-        static PROSE_FENCE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)^[`~]{3,} *(?:ask|task|notes)\b"));
+        static PROSE_FENCE: LazyLock<Regex> =
+            LazyLock::new(|| regex(r"(?i)^[`~]{3,} *(?:ask|task|notes|reword)\b"));
         let untagged = TAG.replace_all(body, |found: &Captures<'_>| {
             let tag = found.get(0).expect("a match");
             // The end of a fold also ends its last paragraph. Any other tag becomes text without a meaning.

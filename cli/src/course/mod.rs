@@ -32,6 +32,7 @@ use diagnostic::{Diagnostic, Severity};
 use generator::Generator;
 use lesson_files::LessonFile;
 use lookup::Lookup;
+use paxoscope::app::lecture::LectureChecker;
 use paxoscope::lesson::{self, CourseFile, Syllabus};
 use paxoscope_site::Site;
 use references::Resolver;
@@ -43,7 +44,7 @@ use std::path::Path;
 /// The contents of a course folder.
 #[derive(Clone, Default)]
 pub struct CourseFolder {
-    /// The lessons, in the order that the folder gives them.
+    /// The lessons and lectures, in the order that the folder gives them.
     pub files: Vec<LessonFile>,
     pub diagnostics: Vec<Diagnostic>,
     /// `None` if `course.toml` sets none.
@@ -117,10 +118,12 @@ impl CourseFolder {
             .or_else(|| self.generator.excludes_picture(path))
     }
 
-    /// Plays every lesson and adds its errors and warnings. Returns the slugs of the lessons that fail.
+    /// Plays every lesson and lecture, and adds their errors and warnings. Returns the slugs of the lessons that fail.
     pub fn play(&mut self) -> Vec<String> {
         let mut failed = Vec::new();
-        for LessonFile { name, slug, source, .. } in &self.files {
+        for LessonFile { name, slug, source, .. } in
+            self.files.iter().filter(|file| !file.manuscript.is_lecture)
+        {
             let errors =
                 lesson::parse(slug, source).map_or_else(|error| vec![error], |it| lesson::examine(&it).1);
             if !errors.is_empty() {
@@ -135,7 +138,26 @@ impl CourseFolder {
                 self.diagnostics.extend(found.into_iter().map(diagnostic));
             }
         }
+        self.check_lectures();
         failed
+    }
+
+    /// Plays every lecture and adds its errors. Returns a line about each of the others.
+    pub fn check_lectures(&mut self) -> Vec<String> {
+        let mut checker = None;
+        let mut lines = Vec::new();
+        for file in self.files.iter().filter(|file| file.manuscript.is_lecture) {
+            match checker
+                .get_or_insert_with(|| LectureChecker::new(Some(self.syllabus())))
+                .check(&file.source)
+            {
+                Ok(length) => lines.push(format!("{}: {length}\n", file.name)),
+                Err(errors) => self.diagnostics.extend(errors.into_iter().map(|error| {
+                    Diagnostic::new(Severity::Error, &file.name, error.message).at(error.line, error.column)
+                })),
+            }
+        }
+        lines
     }
 
     pub fn error_count(&self) -> usize {
@@ -150,6 +172,11 @@ impl CourseFolder {
             .iter()
             .map(|file| (file.slug.clone(), file.manuscript.public_source.clone()))
             .collect();
+        let is_lecture = |slug: &mut String| {
+            self.files.iter().any(|file| file.slug == *slug && file.manuscript.is_lecture)
+        };
+        let lectures = syllabus.order.extract_if(.., is_lecture);
+        syllabus.lectures = lectures.filter_map(|slug| syllabus.sources.remove_entry(&slug)).collect();
         syllabus
     }
 

@@ -2,6 +2,7 @@
 
 use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
 use super::{CourseFolder, create};
+use paxoscope::app::lecture::LectureChecker;
 use paxoscope::article::Edition;
 use paxoscope::lesson::Syllabus;
 use paxoscope::share::{Route, parse_route, write_route};
@@ -236,4 +237,28 @@ fn pages_that_jekyll_holds_back_are_left_out_and_named() {
         &found,
         &["_posts/2001-01-01-moved.md: note:", "_posts/2999-01-01-exam.md: note:", "answers/2.md: note:"],
     );
+}
+
+#[test]
+fn lecture_is_checked_and_published_beside_the_lessons() {
+    let lecture = |lesson: &str| {
+        format!(
+            "---\npaxoscope-lecture: 1\ntitle: Week 6\nroom: SECRET\n---\n## A\n```show\nlesson: {lesson}\n```\n\
+             ![map](map.svg) %% SECRET %%\n\n```reword title of part 1\nMine <!-- SECRET -->\n```\n"
+        )
+    };
+    let note = "---\nlecture: 1\n---\n# Tea\n\n## Water\n\n[The lecture](week6.md)";
+    let publish_with =
+        |lesson| publish(&[("tea.md", note), ("week6.md", &lecture(lesson)), ("map.svg", SVG)]);
+    let (course, found) = publish_with("tea");
+    assert_starts(&found, &["tea.md:2:1: warning"]);
+    assert_eq!(course.order, ["tea"]);
+    assert!(course.addresses.contains_key("map.svg"));
+    assert_article(&course, "tea", &["#/lecture/week6"]);
+    let published = course.lectures[0].1.clone();
+    assert_eq!(LectureChecker::new(Some(course)).check(&published).as_deref(), Ok("1 min · 2 slides"));
+    for (lesson, message) in [("tee", "Did you mean “tea”?"), ("week6", "cannot include itself")] {
+        let error = publish_with(lesson).1.remove(1);
+        assert!(error.starts_with("week6.md:8:1") && error.contains(message), "{error}");
+    }
 }

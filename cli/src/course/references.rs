@@ -179,6 +179,9 @@ impl<'a> Resolver<'a> {
 
     /// Links to a lesson, at the heading that an anchor names.
     fn lesson(&mut self, link: Link<'_>, target: &'a LessonFile, anchor: &str) -> Destination {
+        if target.manuscript.is_lecture {
+            return Destination::Link(target.address());
+        }
         let route = |stop| write_route(&Route::Lesson { slug: target.slug.clone(), stop });
         // Obsidian writes `#Part#Heading` for a nested heading, and `#^id` for a paragraph.
         let anchor = anchor.rsplit('#').next().unwrap_or_default();
