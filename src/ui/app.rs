@@ -219,7 +219,7 @@ fn dialog_html(state: &Store) -> Html {
                     .map(|hash| [url::address_without_hash(), hash].concat());
             let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
             let (preparing, problem) = (state.requests().words(), state.problem.clone());
-            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} /> }
+            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.clips().is_empty()} /> }
         }
         _ if state.lectures().dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }

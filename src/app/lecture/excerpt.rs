@@ -118,12 +118,14 @@ pub(super) fn cues(lesson: &Rc<PlayedLesson>, pace: Pace) -> Vec<Cue> {
     let mut shown = LessonPage::new(Rc::clone(lesson), 0);
     let mut cues = vec![Cue::default()];
     while shown.step() {
+        // A part that begins with its script would only repeat the last slide under a new title.
+        let is_empty = shown.visible().is_empty() && !shown.part().items.is_empty();
         let is_passed_over = match pace {
             Pace::Slow => false,
             Pace::Normal => shown.is_inside_group(),
             Pace::Quick => !shown.needs_attention(),
         };
-        if !is_passed_over {
+        if !is_passed_over && !is_empty {
             cues.push(Cue { step: shown.stop, is_answered: shown.is_told });
         }
     }

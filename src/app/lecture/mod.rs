@@ -210,6 +210,7 @@ impl AppState {
             }
             LectureAction::Toggle(dialog) => {
                 self.pause();
+                self.set_dialog(None);
                 let open = &mut self.lectures_mut().dialog;
                 *open = (*open != Some(dialog)).then_some(dialog);
             }

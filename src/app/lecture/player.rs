@@ -185,9 +185,19 @@ impl AppState {
             && !self.is_asking_what_if()
     }
 
+    /// Whether the next step answers a question that was made with `Q`. At the end of a script there is no such step.
+    fn awaits_prediction(&self) -> bool {
+        let ends_script = self
+            .page
+            .shown_lesson()
+            .is_some_and(|page| page.is_on_path() && page.stop == page.course.last_stop());
+        self.guess.as_ref().is_some_and(|guess| !guess.is_told)
+            && (!ends_script || self.prediction_event().is_some())
+    }
+
     /// Whether a step in this direction would leave the item.
     pub(super) fn is_at_edge(&self, direction: Direction) -> bool {
-        let Some(player) = self.shown_lecture().filter(|_| self.guess.is_none()) else { return false };
+        let Some(player) = self.shown_lecture().filter(|_| !self.awaits_prediction()) else { return false };
         let cues = &player.item().cues;
         match (&self.page, direction) {
             (Page::Lesson(page), Direction::Forward) => {
@@ -252,7 +262,7 @@ impl AppState {
             .session()
             .is_some_and(|session| session.history.position() + 1 < session.history.line().len());
         let is_live_sandbox = self.shown_lecture().is_some() && self.page.shown_lesson().is_none();
-        if !self.is_improvising() || self.guess.is_some() || self.presentation().is_blank {
+        if !self.is_improvising() || self.awaits_prediction() || self.presentation().is_blank {
             direction.step()
         } else if is_live_sandbox {
             if self.is_at_edge(direction) { direction.step() } else { request }

@@ -98,6 +98,9 @@ impl AppState {
             && sandbox.session.history.is_empty()
             && self.lab_stage().is_none()
         {
+            if self.player().is_some() {
+                return say("lecture-sandbox-empty", &[]);
+            }
             let can_step = sandbox.session.next_event().is_some();
             return say(if can_step { "sandbox-empty" } else { "sandbox-idle" }, &[]);
         }

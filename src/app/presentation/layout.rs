@@ -149,10 +149,20 @@ impl LessonPage {
         self.course.moment(last.unwrap_or(self.stop))
     }
 
+    /// The part's last moment with the most slots. That is its end, unless a log is cut short.
+    fn fullest_moment(&self) -> MomentId {
+        let start = self.course.moment(self.first_stop(self.at().part));
+        let slots = |&moment: &MomentId| scene::slots_used(&self.course.history.moment(moment).world);
+        (start.0..=self.part_end().0).map(MomentId).max_by_key(slots).unwrap_or(start)
+    }
+
     /// Returns the nodes of the roles that neither the part's steps nor its text involve.
     fn idle_nodes(&self) -> NodeSet {
         let (course, setup) = (&self.course, &self.course.lesson.setup);
-        let (start, end) = (course.moment(self.first_stop(self.at().part)), self.part_end());
+        // A lecture's own question keeps the stage of the steps before it.
+        let is_added = course.is_excerpt() && self.part().title == course.lesson.title;
+        let start = course.moment(self.first_stop(self.at().part.saturating_sub(is_added.into())));
+        let end = self.part_end();
         if start == end || self.part().items.iter().any(|item| item.task().is_some()) {
             return NodeSet::default();
         }
@@ -189,7 +199,7 @@ impl Inputs {
         let mut history = page.course.history.clone();
         history.travel(page.course.moment(page.course.last_stop()));
         let usual = self.layout(&history, None, None).grid;
-        history.travel(page.part_end());
+        history.travel(page.fullest_moment());
         self.layout(&history, Some(page), usual)
     }
 

@@ -172,6 +172,9 @@ impl AppState {
         let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
             return self.step_slides(&layout);
         };
+        if !self.shows_cluster() && !page.has_picture() {
+            layout.band = layout.text_area(0.0);
+        }
         let mut slides = match (self.current_question(), self.task()) {
             (Some(item), _) => self.question_slides(page, item, &layout),
             (None, Some(view)) => {
@@ -204,7 +207,9 @@ impl AppState {
     /// The author's text stays for as long as the description of a step has room beside it.
     fn story_slides(&self, page: &LessonPage, layout: &SlideLayout) -> Vec<Slide> {
         let (story, is_new) = page.story();
-        let text = blocks(story);
+        // The text that led up to a question may no longer be true after it.
+        let latest = page.readable().iter().rfind(|item| !matches!(item, Item::Run(_)));
+        let text = if !is_new && latest.is_some_and(Item::is_graded) { Vec::new() } else { blocks(story) };
         let step = self.fitting_step(page, layout, pages::height(&text, layout.band.width));
         if !step.is_empty() && !text.is_empty() {
             vec![Slide { text, step, ..Slide::default() }]
@@ -259,7 +264,12 @@ impl AppState {
         let width = layout.band.width;
         if !page.is_revealed(item) {
             let (columns, height) = cards::open_question(question, width);
-            return self.card_slides(page, item, (SlideCard::Question(item, columns), height), layout);
+            let earlier = page.displaced_answer(item).filter(|_| self.presentation().is_on);
+            let pages = earlier.map(|answer| paginate(vec![answer], layout.band, 0.0)).unwrap_or_default();
+            let answer = pages.into_iter().map(|feedback| Slide { feedback, ..Slide::default() });
+            return answer
+                .chain(self.card_slides(page, item, (SlideCard::Question(item, columns), height), layout))
+                .collect();
         }
         let pages = paginate(
             page.feedback_blocks(item, question),
@@ -329,6 +339,22 @@ impl LessonPage {
             && prose.is_some()
             && !story.is_empty()
             && blocks(story.iter().copied()).len() == story.len()
+    }
+
+    /// Returns the answer to a question that is decided at the very stop at which the question `next` takes its place.
+    fn displaced_answer(&self, next: usize) -> Option<Block> {
+        let is_decided_here = |item| {
+            self.course
+                .run
+                .verdict(self.at().part, item)
+                .is_some_and(|verdict| verdict.events == self.at().events)
+        };
+        let item = (0..next).rfind(|&item| is_decided_here(item))?;
+        let Item::Ask(question) = &self.part().items[item] else { return None };
+        let solution = Inline::Strong(vec![Inline::Text(self.feedback(item, question).solution)]);
+        Some(Block::Paragraph(
+            [vec![solution, Inline::Text(" ".to_owned())], convert(&question.explanation)].concat(),
+        ))
     }
 
     /// Returns the text after an item that this stop reveals.
@@ -411,6 +437,22 @@ mod tests {
                 course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(super::super::prose);
             for block in blocks(course.lesson.intro.iter().chain(prose)) {
                 assert!(shown.contains(&words([&block])), "{slug}: {block:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn answer_is_shown_although_the_next_question_follows_at_once() {
+        let mut state = presented("#/lesson/bank/0");
+        let mut shown = String::new();
+        let course = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").course);
+        while state.address().contains("/bank/") {
+            shown += &words(&state.slide().feedback);
+            state.handle(Playback::Step);
+        }
+        for item in course.lesson.parts.iter().flat_map(|part| &part.items) {
+            if let Item::Ask(question) = item {
+                assert!(shown.contains(&words([&Block::Paragraph(convert(&question.explanation))])));
             }
         }
     }

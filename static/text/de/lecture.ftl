@@ -16,6 +16,7 @@ lecture-loading = Wird geladen…
 lecture-overview = Übersicht
 lecture-previous = Vorige Folie
 lecture-next = Nächste Folie
+lecture-sandbox-empty = Sende Nachrichten mit den Knöpfen an den Karten, und stelle sie zu oder verwirf sie. Die Bild-ab-Taste setzt die Vorlesung fort.
 lecture-end = Ende der Vorlesung
 lecture-plan = Geplant: Minute { $start } bis { $end } von { $total }
 

@@ -16,6 +16,7 @@ lecture-loading = Loading…
 lecture-overview = Overview
 lecture-previous = Previous slide
 lecture-next = Next slide
+lecture-sandbox-empty = Send messages with the buttons on the cards, and then deliver or drop them. Page Down continues the lecture.
 lecture-end = End of the lecture
 lecture-plan = Planned: minute { $start } to { $end } of { $total }
 

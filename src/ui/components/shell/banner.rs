@@ -10,7 +10,7 @@ use crate::share::{Route, write_route};
 use crate::text::Label as _;
 use crate::text::{languages, say, spoken};
 use crate::ui::components::common::icons::{icon, logo};
-use crate::ui::components::common::words::{flag, icon_button, leaf, localized, localized_attr};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
 use crate::ui::pages::lectures::slide_controls;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
@@ -108,7 +108,8 @@ pub fn Banner(props: &BannerProps) -> Html {
                         onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
                 }
                 if can_add_to_lecture {
-                    { icon_button(localized_attr("lecture-add"), icon("add"), false, send(dispatch, LectureAction::Toggle(LectureDialog::Add))) }
+                    <button type="button" class={classes!("icon", has_run.then_some("add-run"))} aria-label={localized_attr("lecture-add")} title={localized_attr("lecture-add")}
+                        onclick={send(dispatch, LectureAction::Toggle(LectureDialog::Add))}>{ icon("add") }</button>
                 }
                 if has_run || page == "note" {
                     <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}

@@ -1,6 +1,7 @@
 //! The share dialog: a link with its QR code, run files, pictures and traces.
 
 use super::problem::problem_html;
+use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{AuthorAction, ExportFormat, Problem, Request, Session, ToolsAction, Transfer};
 use crate::picture::{Form, Motif, Theme, Wanted};
 use crate::scene::{GridKind, Stretch};
@@ -31,6 +32,7 @@ pub struct ShareProps {
     pub preparing: Option<String>,
     /// The current error, if any.
     pub problem: Option<Problem>,
+    pub can_add_to_lecture: bool,
 }
 
 impl PartialEq for ShareProps {
@@ -125,6 +127,9 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                     { export_button("share-save", ExportFormat::Run) }
                     if props.session.history.world().setup().script().is_none() {
                         { button("line", localized("share-record"), send(&dispatch, Request::Author(AuthorAction::Record(Rc::clone(&title))))) }
+                    }
+                    if props.can_add_to_lecture {
+                        { button("line", localized("lecture-add"), send(&dispatch, LectureAction::Toggle(LectureDialog::Add))) }
                     }
                     <label class="button line">{ localized("share-open") }
                         <input type="file" class="visually-hidden" accept=".json,.itf,.md,.rhai,application/json,text/markdown" onchange={open_file(dispatch.clone())} />

@@ -28,7 +28,7 @@ pub fn Dialog(StateProps { state }: &StateProps) -> Html {
     let query = use_state(String::new);
     let status = use_state(String::new);
     let target = use_state(|| 0);
-    use_effect_with((), |()| {
+    use_effect_with(state.lectures().dialog, |_| {
         dom::reset_selects(".lecture-dialog select");
         dom::focus_first(".lecture-dialog :is(input, .tile, [aria-current])");
     });
@@ -80,13 +80,14 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
     };
     let saved = state.saved_lectures().id_of(&lecture.source).map(LectureKey::Saved);
     let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
+    let share = action(dispatch, "line", "nav-share", LectureAction::Toggle(LectureDialog::Share).into());
     let outline =
         link("button line", &LectureRoute::Outline(saved.unwrap_or_else(|| lecture.key.clone())), label);
     Html::from_iter(vec![
         leaf(
             "p",
             "actions",
-            Html::from_iter(vec![outline, link("button line", &LectureRoute::List, "lecture-all")]),
+            Html::from_iter(vec![outline, share, link("button line", &LectureRoute::List, "lecture-all")]),
         ),
         leaf("ol", "item-rows overview-rows", (0..lecture.items.len()).map(row).collect::<Html>()),
     ])

@@ -19,6 +19,7 @@ const JOURNEYS: &[&str] = &[
     "lessons::raft::comparison_steps_both_protocols_and_takes_a_students_move",
     "views::presentation::remote_steps_through_a_presentation",
     "views::class::class_votes_twice_through_reloads_and_a_restart_in_chromium",
+    "views::lectures::keyboard_reorders_and_removes_and_a_reload_keeps_it",
     "sharing::share::link_and_qr_code_restore_the_run",
     "checker::check::shortest_counterexample_is_found_and_played",
     "checker::lab::typed_mistake_is_found_shown_and_saved",

@@ -171,3 +171,12 @@ async fn single_file_opens_its_licences_from_the_help_dialog() -> Result<()> {
     );
     Ok(())
 }
+
+#[tokio::test]
+async fn single_file_has_the_lectures() -> Result<()> {
+    let page = SingleFile::start().await?;
+    page.open("#/lesson/duel/2").await?;
+    page.session.goto_route("#/lecture/raft").await?;
+    page.session.click("button", "Next slide").await?;
+    page.session.wait_until("location.hash === '#/lecture/raft/1/0'").await
+}

@@ -72,7 +72,7 @@ async fn no_step_puts_another_action_under_the_pointer_in_chromium() -> Result<(
 }
 
 /// Makes the clicks of a story, which are separated by semicolons. A node's name alone stands for its card.
-async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
+pub async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
     page.resize(PROJECTOR).await?;
     ensure!(story.split(';').count() <= clicks_max, "the story takes too many clicks");
     for click in story.split(';').map(str::trim) {

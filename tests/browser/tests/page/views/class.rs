@@ -17,7 +17,7 @@ struct Arguments {
     options: Options,
 }
 
-fn relay(flags: &[&str]) -> Result<Server> {
+pub fn relay(flags: &[&str]) -> Result<Server> {
     let options =
         Arguments::parse_from([&["serve", "--class", "--host=127.0.0.1", "--port=0"], flags].concat())
             .options;
@@ -33,18 +33,18 @@ fn relay(flags: &[&str]) -> Result<Server> {
 }
 
 /// Runs a new relay, which knows no room, for as long as `work` takes.
-async fn while_serving(server: &Server, work: impl Future<Output = Result<()>>) -> Result<()> {
+pub async fn while_serving(server: &Server, work: impl Future<Output = Result<()>>) -> Result<()> {
     tokio::select! {
         result = server.serve() => result,
         result = work => result,
     }
 }
 
-async fn shows(page: &Session, selector: &str, text: &str) -> Result<()> {
+pub async fn shows(page: &Session, selector: &str, text: &str) -> Result<()> {
     page.wait_until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')")).await
 }
 
-async fn choose(phone: &Session, option: usize) -> Result<()> {
+pub async fn choose(phone: &Session, option: usize) -> Result<()> {
     phone.wait_for(&format!("#options [aria-disabled=false]:nth-child({option})")).await?.click().await?;
     shows(phone, "#status", "change it").await
 }
@@ -103,7 +103,7 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
 }
 
 /// Joins the room whose code the screen shows, and returns that code.
-async fn join(phone: &Session, screen: &Session, site: &str) -> Result<String> {
+pub async fn join(phone: &Session, screen: &Session, site: &str) -> Result<String> {
     let code = screen.wait_for(".class-code").await?.text().await?;
     phone.open(&format!("{site}join?room={}", code.replace(' ', ""))).await?;
     Ok(code)

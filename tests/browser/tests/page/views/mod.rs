@@ -2,6 +2,7 @@
 
 pub mod class;
 mod motion;
+mod lectures;
 pub mod overview;
 pub mod presentation;
 pub mod projector;

@@ -1,6 +1,7 @@
 //! Presents the lessons on a small projector, and looks for text that is covered, cut off or small.
 
 use anyhow::{Context, Result, ensure};
+use paxoscope::app::lecture::READY_LECTURES;
 use paxoscope::lesson::index;
 use paxoscope_browser::Viewport;
 use serde_json::Value;
@@ -73,6 +74,35 @@ async fn english_slides_read_from_the_back_row() -> Result<()> {
 #[tokio::test]
 async fn german_slides_read_from_the_back_row() -> Result<()> {
     check_lessons("de", 2).await
+}
+
+#[tokio::test]
+async fn lectures_have_no_covered_or_cut_text_in_chromium() -> Result<()> {
+    const IS_AT_END: &str = "/^(\\d+) . \\1$/.test(document.querySelector('.hall-place').textContent) && !document.querySelector('.hall-more')";
+    let versions = ["en", "de"].into_iter().flat_map(|language| READY_LECTURES.map(|name| (name, language)));
+    first_visit("#/", async |page| {
+        for (name, language) in sweep(versions, 0) {
+            page.client.goto("about:blank").await?;
+            present(page, &format!("#/lecture/{name}?lang={language}")).await?;
+            for presses in 0.. {
+                ensure!(presses <= 150, "{name}.{language} takes too many presses");
+                if page.holds("document.querySelector('.hall')").await? {
+                    let faults = Faults::of(page).await?;
+                    ensure!(
+                        !faults.has("covered") && !faults.has("cut"),
+                        "{name}.{language}, press {presses}: {}",
+                        faults.0
+                    );
+                }
+                if page.holds(IS_AT_END).await? {
+                    break;
+                }
+                page.key("PageDown").await?;
+            }
+        }
+        Ok(())
+    })
+    .await
 }
 
 #[tokio::test]
