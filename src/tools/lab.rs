@@ -17,7 +17,8 @@ impl LabJob {
     }
 
     pub fn advance(&mut self, states: u32) -> bool {
-        !self.check.advance(states)
+        // The starter page checks no code, and so need not compile these searches.
+        !cfg!(starter) && !self.check.advance(states)
     }
 
     pub fn report(&self) -> String {

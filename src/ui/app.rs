@@ -8,6 +8,7 @@ use crate::app::{
 };
 use crate::sim::Restrictions;
 use crate::text::spoken;
+use crate::ui::components::common::words::{leaf, localized};
 use crate::ui::components::shell::announcement::LiveRegion;
 use crate::ui::components::shell::banner::{Banner, BannerProps};
 use crate::ui::components::shell::class;
@@ -173,11 +174,15 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         Page::Home => html! { <SectionPage state={state.clone()} /> },
         Page::Ladder => html! { <LadderPage /> },
         Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },
+        // `static/reload.js` looks for this class.
+        _ if cfg!(starter) && state.lab_stage().is_some() => {
+            leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
+        }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) if state.shows_article() => html! { <NotePage state={state.clone()} /> },
-        Page::Sandbox(_) if state.lab_stage().is_some() => {
+        Page::Sandbox(_) if !cfg!(starter) && state.lab_stage().is_some() => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) | Page::Sandbox(_) => {

@@ -87,7 +87,7 @@ fn violations(file: &File) -> Vec<String> {
         for word in IMPURE.iter().filter(|word| has_word(line, word)) {
             report(&format!("{word} is not allowed in the core"));
         }
-        if has_word(line, "rand_chacha") && inside != "sim/schedule/random.rs" {
+        if has_word(line, "chacha20") && inside != "sim/schedule/random.rs" {
             report("randomness must come from sim/schedule/random.rs");
         }
     }
@@ -308,7 +308,7 @@ fn scanner_detects_violations() {
         ("src/lesson/run.rs", "println!(\"{x}\");"),
         ("src/lesson/run.rs", "log::info!(\"\");"),
         ("src/app/mod.rs", "std::thread::sleep(d);"),
-        ("src/app/mod.rs", "use rand_chacha::ChaCha8Rng;"),
+        ("src/app/mod.rs", "use chacha20::ChaCha8Rng;"),
         ("src/lib.rs", "use yew::Html;"),
         ("src/other/mod.rs", ""),
         ("src/sim/world.rs", "let c = '\"'; use crate::ui::App; let d = '\"';"),
@@ -332,7 +332,7 @@ fn scanner_accepts_allowed_code() {
         ("src/main.rs", "wasm_bindgen::f();"),
         ("src/app/state.rs", "let catalogue = 1; let yewish = 2; let dialog = 3;"),
         ("src/text/catalogue.rs", "thread_local! { static A: u8 = 0; }"),
-        ("src/sim/schedule/random.rs", "use rand_chacha::ChaCha8Rng;"),
+        ("src/sim/schedule/random.rs", "use chacha20::ChaCha8Rng;"),
     ] {
         assert_eq!(check(path, text), 0, "{path}: {text}");
     }

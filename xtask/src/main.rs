@@ -1,14 +1,14 @@
 //! The launcher behind `cargo xtask`. It compiles in seconds, and then builds only the program that the task needs.
 
 use anyhow::{Context, Result};
-use paxoscope_compile::Profile;
+use paxoscope_compile::{Profile, TARGET};
 use std::ffi::OsString;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Command, ExitCode};
 use std::{env, thread};
 use xtask::compile;
 use xtask::process::{self, Priority};
-use xtask::serve_options::ServeOptions;
+use xtask::serve_options::{Builds, HAS_STARTER, ServeOptions};
 use xtask::workspace::Workspace;
 
 /// Inlines small functions. wasm-bindgen then runs as fast as with `opt-level = 1`, and compiles sooner.
@@ -52,15 +52,17 @@ impl Program {
         command
     }
 
-    /// Builds the program if necessary, and lets it take over.
-    fn run(self, workspace: &Workspace, arguments: &[OsString]) -> Result<ExitCode> {
+    /// Returns the command that builds the program if necessary, and runs it.
+    fn command(self, workspace: &Workspace, arguments: &[OsString]) -> Command {
         if !self.is_built(workspace) {
             eprintln!(
                 "Building the task runner. That takes up to two minutes on two cores, the first time only."
             );
         }
+        let mut command = self.cargo(workspace, "run");
         // Paths among the arguments are relative to the caller's folder.
-        process::hand_over(self.cargo(workspace, "run").current_dir(".").arg("--").args(arguments))
+        command.current_dir(".").arg("--").args(arguments);
+        command
     }
 }
 
@@ -74,19 +76,27 @@ fn launch(arguments: &[OsString]) -> Result<ExitCode> {
     match arguments {
         [task, flags @ ..] if task == "serve" => serve(&workspace, flags),
         _ if arguments == ["help", "serve"] => serve(&workspace, &["--help".into()]),
-        _ => Program::OtherTasks.run(&workspace, arguments),
+        _ => process::hand_over(&mut Program::OtherTasks.command(&workspace, arguments)),
     }
 }
 
 fn serve(workspace: &Workspace, flags: &[OsString]) -> Result<ExitCode> {
     let options = ServeOptions::parse_or_exit(flags);
     let server = if options.class { Program::ClassServer } else { Program::Server };
+    let mut profile = options.builds.first_profile();
     // With an address to validate, the server starts first and then compiles the page.
     if !server.is_built(workspace) && !options.has_address() {
         ensure_port_is_free(options.port)?;
-        build_page_and_server(workspace, server, options.builds.first_profile())?;
+        // The tests may have compiled the whole page already.
+        if options.builds == Builds::QuickThenOptimized
+            && !workspace.target.join(TARGET).join("quick").exists()
+        {
+            profile = Profile::Starter;
+        }
+        build_page_and_server(workspace, server, profile)?;
     }
-    server.run(workspace, flags)
+    let starter = (profile == Profile::Starter).then_some((HAS_STARTER, "1"));
+    process::hand_over(server.command(workspace, flags).envs(starter))
 }
 
 fn ensure_port_is_free(port: u16) -> Result<()> {

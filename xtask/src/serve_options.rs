@@ -24,6 +24,9 @@ Options:
       --quick             Build only the unoptimized page; checks stay slow
   -h, --help              Print help";
 
+/// The launcher sets this variable if it has compiled the starter page.
+pub const HAS_STARTER: &str = "PAXOSCOPE_HAS_STARTER";
+
 const DEFAULT_PORT: u16 = 8080;
 /// The exit code for a mistaken command, as in the other tasks.
 const USAGE_ERROR: i32 = 2;

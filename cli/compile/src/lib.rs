@@ -23,6 +23,9 @@ pub enum Profile {
     Web,
     /// Unoptimized, for development.
     Quick,
+    /// Like `Quick`, but without the lab, whose interpreter is slow to compile.
+    #[doc(hidden)]
+    Starter,
 }
 
 /// A Cargo command that has yet to run, and the module that it will write.
@@ -43,7 +46,7 @@ impl Compilation {
         );
         let profile_name = match profile {
             Profile::Web => "web",
-            Profile::Quick => "quick",
+            Profile::Quick | Profile::Starter => "quick",
         };
         // Panic messages contain source paths, which must not reveal the builder's folders.
         let cargo_home =
@@ -55,11 +58,12 @@ impl Compilation {
         let mut cargo = cargo(root);
         // Compiled as a program, the library exports nothing, so the compiler skips whatever the page does not call.
         cargo
-            .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin", "--features=full"])
+            .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin"])
+            .arg(if profile == Profile::Starter { "--features=starter" } else { "--features=full" })
             .args(["--target", TARGET, "--profile", profile_name, "--target-dir"])
             .arg(target)
             .env("CARGO_INCREMENTAL", "0");
-        if profile == Profile::Quick {
+        if profile != Profile::Web {
             cargo.args(["--", QUICK_PASSES]).arg(incremental_after_first_build(&module)?);
         }
         cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));

@@ -21,7 +21,25 @@ impl Site {
     /// workers on its module, and new visits get all of it.
     #[doc(hidden)]
     pub fn with_optimized_build(self, optimized: OptimizedBuild<Site>) -> Result<Self> {
-        let mut site = self.with_live_reload()?;
+        self.with_live_reload()?.awaiting(optimized)
+    }
+
+    /// Like [`Site::with_optimized_build`], for the page without the lab. `static/reload.js` knows it by its name.
+    #[doc(hidden)]
+    pub fn into_starter(self) -> Result<Self> {
+        self.reloading_after("starter")?.awaiting(OptimizedBuild::Pending)
+    }
+
+    /// Adds the files that only an earlier page has. Its open tabs need them to start a worker.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn succeeding(self, mut earlier: Site) -> Self {
+        earlier.0.extend(self.0);
+        earlier
+    }
+
+    fn awaiting(self, optimized: OptimizedBuild<Site>) -> Result<Self> {
+        let mut site = self;
         site.insert("optimized-build.js", SCRIPT);
         site.link_script("optimized-build.js")?;
         let report = match optimized {

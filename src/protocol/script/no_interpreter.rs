@@ -1,4 +1,5 @@
-//! Replaces `interpreter/` without the feature `full`, so that the library does not depend on Rhai. No script compiles.
+//! Replaces `interpreter/` without the feature `full` and in the starter page, so that neither depends on Rhai.
+//! No script compiles.
 
 use super::call::{Call, Reaction};
 use super::{Cause, LostChange, Misspelling, ScriptError, Stage};

@@ -5,8 +5,8 @@
 use super::spontaneous;
 use crate::protocol::{Link, NodeId};
 use crate::sim::{Event, MsgId, Packet, World};
-use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{Rng, SeedableRng};
+use chacha20::ChaCha8Rng;
+use chacha20::rand_core::{Rng, SeedableRng};
 use std::rc::Rc;
 
 /// The distribution of message delays, between the minimum and maximum of a [`RandomSchedule`].

@@ -1,19 +1,22 @@
 //! Keeps the served page up to date. The quick build is served at once, and the optimized one follows in the background.
+//!
+//! In a fresh clone, a starter page without the lab comes before both.
 
 use anyhow::Result;
-use paxoscope_site::OptimizedBuild;
 use paxoscope_site::build::{Module, Profile};
 use paxoscope_site::serve::Server;
+use paxoscope_site::{OptimizedBuild, Site};
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender};
-use std::{iter, mem, thread};
+use std::{env, iter, mem, thread};
 use xtask::compile;
 use xtask::process::Priority;
-use xtask::serve_options::Builds;
+use xtask::serve_options::{Builds, HAS_STARTER};
 use xtask::workspace::Workspace;
 
 enum Event {
     SourcesChanged,
+    StarterShown,
     /// The background build has ended.
     Optimized(Result<Module>),
 }
@@ -33,6 +36,8 @@ pub struct Preview {
     events: Sender<Event>,
     /// The module that is served first.
     module: Module,
+    /// The starter page's files, or none.
+    starter: Site,
     optimized: OptimizedBuild<Module>,
     background: BackgroundBuild,
 }
@@ -41,7 +46,9 @@ impl Preview {
     /// Builds and shows the page. Returns the function to call when a source file changes.
     pub fn start(workspace: Workspace, server: Arc<Server>, builds: Builds) -> Result<impl Fn()> {
         println!("Preparing the page. That takes seconds, or a few minutes if much of it must be compiled.");
-        let module = first_module(&workspace, builds)?;
+        let has_starter = env::var_os(HAS_STARTER).is_some();
+        let profile = if has_starter { Profile::Starter } else { builds.first_profile() };
+        let module = build_module(&workspace, profile, Priority::Foreground)?;
         let (events, inbox) = mpsc::channel();
         let mut preview = Preview {
             workspace,
@@ -49,11 +56,18 @@ impl Preview {
             builds,
             events: events.clone(),
             module,
+            starter: Site::default(),
             optimized: initial_status(builds),
             background: BackgroundBuild::Idle,
         };
-        preview.show()?;
-        preview.optimize_if_needed();
+        if has_starter {
+            preview.starter = preview.module.site(&preview.workspace.root)?;
+            preview.server.show(preview.starter.clone().into_starter()?)?;
+            events.send(Event::StarterShown).ok();
+        } else {
+            preview.show()?;
+            preview.optimize_if_needed();
+        }
         thread::spawn(move || preview.run(&inbox));
         Ok(move || drop(events.send(Event::SourcesChanged)))
     }
@@ -72,6 +86,7 @@ impl Preview {
     fn handle(&mut self, event: Event) {
         let result = match event {
             Event::SourcesChanged => self.rebuild(),
+            Event::StarterShown => self.add_lab(),
             Event::Optimized(result) => self.finish_optimizing(result),
         };
         match result {
@@ -80,11 +95,21 @@ impl Preview {
         }
     }
 
+    fn add_lab(&mut self) -> Result<()> {
+        println!(
+            "Adding the lab in the background, which takes two or three minutes. Everything else works."
+        );
+        self.module = build_module(&self.workspace, Profile::Quick, Priority::Background)?;
+        self.show()?;
+        println!("The lab is ready.");
+        Ok(())
+    }
+
     fn rebuild(&mut self) -> Result<()> {
         if self.background == BackgroundBuild::Running {
             self.background = BackgroundBuild::Outdated;
         }
-        let module = first_module(&self.workspace, self.builds)?;
+        let module = build_module(&self.workspace, self.builds.first_profile(), Priority::Foreground)?;
         // Editing a style sheet or a script leaves both modules valid.
         if module != self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
             self.module = module;
@@ -141,12 +166,8 @@ impl Preview {
             OptimizedBuild::Ready(module) => OptimizedBuild::Ready(module.site(root)?),
             OptimizedBuild::Unavailable => OptimizedBuild::Unavailable,
         };
-        self.server.show(page.with_optimized_build(optimized)?)
+        self.server.show(page.with_optimized_build(optimized)?.succeeding(self.starter.clone()))
     }
-}
-
-fn first_module(workspace: &Workspace, builds: Builds) -> Result<Module> {
-    build_module(workspace, builds.first_profile(), Priority::Foreground)
 }
 
 fn initial_status(builds: Builds) -> OptimizedBuild<Module> {

@@ -70,9 +70,14 @@ pub const STAGES: &[Stage] = &[
         .stage("firefox", "the page in Firefox; a smoke set without --full", browser::firefox)
         .opening("page")
         .using(&[system::FIREFOX]),
-    Tier::Full.stage("lint-core", "clippy, for the library without features", |suite| {
-        clippy(suite, &[LIBRARY, "--no-default-features"])
-    }),
+    Tier::Full.stage(
+        "lint-core",
+        "clippy, for the library without features and for the starter page",
+        |suite| {
+            clippy(suite, &[LIBRARY, "--features=starter", "--target=wasm32-unknown-unknown"])?;
+            clippy(suite, &[LIBRARY, "--no-default-features"])
+        },
+    ),
     Tier::Full.stage("released", "a program that uses the library without `full`", released),
     Tier::Full.stage("baseline", "state counts, compared with Stateright", stateright),
     Tier::Full.stage("planted", "bugs that the standard check must find", planted::check),
