@@ -85,7 +85,8 @@ fn incremental_after_first_build(module: &Path) -> Result<String> {
     let flags = if module.exists() {
         format!("-Ccodegen-units=256\n-Cincremental={}", folder.display())
     } else {
-        "-Ccodegen-units=1\n--cap-lints=allow".to_owned()
+        // A few units keep every core busy. More would repeat too much generic code.
+        "-Ccodegen-units=8\n--cap-lints=allow".to_owned()
     };
     let file = folder.join("flags.txt");
     fs::create_dir_all(&folder)
