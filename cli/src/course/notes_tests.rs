@@ -243,7 +243,7 @@ fn pages_that_jekyll_holds_back_are_left_out_and_named() {
 fn lecture_is_checked_and_published_beside_the_lessons() {
     let lecture = |lesson: &str| {
         format!(
-            "---\npaxoscope-lecture: 1\ntitle: Week 6\nroom: SECRET\n---\n## A\n```show\nlesson: {lesson}\n```\n\
+            "---\npaxoscope-lecture: 1\ntitle: Week 6\nauthor: SECRET\n---\n## A\n```show\nlesson: {lesson}\n```\n\
              ![map](map.svg) %% SECRET %%\n\n```reword title of part 1\nMine <!-- SECRET -->\n```\n"
         )
     };

@@ -20,6 +20,7 @@ fn read(folder: &std::path::Path) -> CourseFolder {
 
 const HIDDEN_TEXT: &[&str] = &[
     "%% answer^[SECRET] %%",
+    "[//]: # (Ballot (8,A)\nSECRET)\n\n[//]: # (SECRET\n\nSECRET)",
     "[//]: # (Exam (a):\nSECRET)\n\n[comment]: <> (\nSECRET\n)\n\n[//]: # \"a\nSECRET\"\n\n[//]: #\n  'SECRET'",
     "<details>\n    <summary>a</summary>\n\n    <!-- SECRET -->\n    b\n</details>",
     "---\nexclude: true\n\nSECRET\n\n--\n\nSECRET\n\n---",

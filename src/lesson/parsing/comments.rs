@@ -50,23 +50,41 @@ impl Syntax {
     }
 }
 
-/// The length of a link definition. Its title may start on the next line, and may run on to the end of the paragraph.
+/// The length of a link definition, whose title may start on the next line and may span several. A title that is never
+/// closed ends with its first line.
 fn definition_length(text: &str) -> usize {
-    let line_end = |from: usize| text[from..].find('\n').map_or(text.len(), |length| from + length);
-    let paragraph = text.split("\n\n").next().unwrap_or_default();
-    let title_end = || {
-        let destination = paragraph.split_once(": ")?.1.trim_start();
-        let title = destination.trim_start_matches(|c: char| !c.is_whitespace() && c != '(').trim_start();
-        let closer = match title.chars().next()? {
-            '(' => ')',
-            quote @ ('"' | '\'') => quote,
-            _ => return None,
-        };
-        let start = paragraph.len() - title.len() + 1;
-        let mut ends = title[1..].match_indices(closer).map(|(at, _)| start + at + 1);
-        ends.find(|&end| text[end..].trim_start_matches([' ', '\t']).chars().next().is_none_or(|c| c == '\n'))
-    };
-    line_end(title_end().unwrap_or(0))
+    /// Keeps a file of unclosed titles from taking quadratic time.
+    const LINES_MAX: usize = 200;
+    let first_line = text.find('\n').unwrap_or(text.len());
+    let destination = text[..first_line].split_once(": ").map_or("", |(_, rest)| rest.trim_start());
+    let after_destination = destination.trim_start_matches(|c: char| !c.is_whitespace() && c != '(');
+    let rest = text[first_line - after_destination.len()..].trim_start_matches(' ');
+    let title = rest.strip_prefix('\n').unwrap_or(rest).trim_start_matches([' ', '\t']);
+    let Some(opener) = title.chars().next().filter(|c| "(\"'".contains(*c)) else { return first_line };
+    let closer = if opener == '(' { ')' } else { opener };
+    let mut end = text.len() - title.len();
+    let mut opening_marks = 0;
+    let mut closing_marks = 0;
+    // The first line that ends with the closer, in case the parentheses never balance.
+    let mut fallback = None;
+    for line in title
+        .split('\n')
+        .take(LINES_MAX)
+        .take_while(|line| !has_lesson_block(line) && !line.starts_with("## "))
+    {
+        end += line.len();
+        opening_marks += line.matches(opener).count();
+        closing_marks += line.matches(closer).count();
+        let ends_with_closer = line.trim_end().ends_with(closer);
+        if (opener == '(' && closing_marks >= opening_marks)
+            || (opener != '(' && closing_marks >= 2 && ends_with_closer)
+        {
+            return end;
+        }
+        fallback = fallback.or(ends_with_closer.then_some(end));
+        end += 1;
+    }
+    fallback.unwrap_or(first_line)
 }
 
 pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
