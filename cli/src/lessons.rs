@@ -64,8 +64,10 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
             sources.push((path.display().to_string(), crate::files::read(path)?));
         }
     }
+    let has_only_lectures = !sources.is_empty() && sources.iter().all(|(_, source)| is_lecture(source));
     let mut faulty_lectures = 0;
     for (name, source) in sources.extract_if(.., |(_, source)| is_lecture(source)) {
+        notes.extend(warnings(&name, &source));
         match LectureChecker::new(None).check(&source) {
             Ok(length) => notes.push(format!("{name}: {length}\n")),
             Err(errors) => {
@@ -86,7 +88,7 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
         _ => format!("\nThe course folder has {errors} other errors."),
     };
     Ok(report::LessonReport {
-        text: notes.concat() + &report.text + &verdict,
+        text: notes.concat() + if has_only_lectures { "" } else { &report.text } + &verdict,
         holds: report.holds && errors == 0 && faulty_lectures == 0,
     })
 }

@@ -9,7 +9,7 @@ use crate::app::{AppState, Backdrop, GridPlace, LessonPage, PresenterReport, Sli
 use crate::lesson::{Item, prose};
 use crate::picture::inline::InlineSvg;
 use crate::picture::{Subject, decimal, whole_grid};
-use crate::scene::{Lanes, Size, View};
+use crate::scene::{Lanes, Size, View, safety, unsafe_rules};
 use crate::text::{Terms, say};
 
 /// The pixels of a drawing for each em of the slide, at which its labels are about as large as the text.
@@ -46,7 +46,8 @@ fn page(state: &AppState, slide: &Slide) -> Option<Element> {
     let PresenterReport { mut trail, step, .. } = PresenterReport::of(state)?;
     let header = element("header")
         .child(element("h2").children(prose.title(&trail.pop()?)))
-        .child(element("p").class("quiet").children(trail.pop()));
+        .child(element("p").class("quiet").children(trail.pop()))
+        .children(warning(state));
     let step = if state.session().is_some() { slide.step.clone() } else { step };
     let words = element("div")
         .class("printed-words")
@@ -65,16 +66,26 @@ fn page(state: &AppState, slide: &Slide) -> Option<Element> {
     Some(page)
 }
 
+/// Says which rule is switched off and which property is violated, so that a counterexample does not pass for the protocol.
+fn warning(state: &AppState) -> Option<Element> {
+    let view = state.view().filter(|_| state.shows_cluster())?;
+    let violated = safety(&view).properties.into_iter().find(|property| !property.holds);
+    let violation = violated.map(|property| format!("{} {}. ", say("property-broken", &[]), property.label));
+    let text = violation.unwrap_or_default() + &unsafe_rules(view.setup());
+    (!text.is_empty()).then(|| element("p").class("printed-warning").child(text))
+}
+
 fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
     let SlideCard::Question(item, columns) = card else {
         let place = page.task()?;
         let task = page.course.task(place)?;
-        let text = if page.stop == place.end { &task.explanation } else { &task.text };
+        let (label, text) = if page.stop == place.end {
+            ("task-shown", &task.explanation)
+        } else {
+            ("task-label", &task.text)
+        };
         return Some(
-            element("p")
-                .child(element("b").child(say("task-label", &[])))
-                .child(" ")
-                .children(prose.inlines(text)),
+            element("p").child(element("b").child(say(label, &[]))).child(" ").children(prose.inlines(text)),
         );
     };
     let Item::Ask(question) = &page.part().items[item] else { return None };

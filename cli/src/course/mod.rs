@@ -129,14 +129,7 @@ impl CourseFolder {
             if !errors.is_empty() {
                 failed.push(slug.clone());
             }
-            for (severity, found) in
-                [(Severity::Warning, lesson::warnings(source)), (Severity::Error, errors)]
-            {
-                let diagnostic = |it: lesson::LessonError| {
-                    Diagnostic::new(severity, name, it.message).at(it.line, it.column)
-                };
-                self.diagnostics.extend(found.into_iter().map(diagnostic));
-            }
+            self.diagnostics.extend(diagnostics_of(name, source, errors));
         }
         self.check_lectures();
         failed
@@ -147,15 +140,14 @@ impl CourseFolder {
         let mut checker = None;
         let mut lines = Vec::new();
         for file in self.files.iter().filter(|file| file.manuscript.is_lecture) {
-            match checker
-                .get_or_insert_with(|| LectureChecker::new(Some(self.syllabus())))
-                .check(&file.source)
-            {
-                Ok(length) => lines.push(format!("{}: {length}\n", file.name)),
-                Err(errors) => self.diagnostics.extend(errors.into_iter().map(|error| {
-                    Diagnostic::new(Severity::Error, &file.name, error.message).at(error.line, error.column)
-                })),
-            }
+            let checker = checker.get_or_insert_with(|| LectureChecker::new(Some(self.syllabus())));
+            let result = checker.check(&file.source);
+            lines.extend(result.iter().map(|length| format!("{}: {length}\n", file.name)));
+            self.diagnostics.extend(diagnostics_of(
+                &file.name,
+                &file.source,
+                result.err().unwrap_or_default(),
+            ));
         }
         lines
     }
@@ -185,6 +177,17 @@ impl CourseFolder {
         let pictures = self.pictures.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice()));
         page.with_course(&serde_json::to_value(self.syllabus())?, pictures)
     }
+}
+
+/// Returns a file's warnings, and then these errors.
+fn diagnostics_of(name: &str, source: &str, errors: Vec<lesson::LessonError>) -> Vec<Diagnostic> {
+    let with = |severity| {
+        move |found: lesson::LessonError| {
+            Diagnostic::new(severity, name, found.message).at(found.line, found.column)
+        }
+    };
+    let warnings = lesson::warnings(source).into_iter().map(with(Severity::Warning));
+    warnings.chain(errors.into_iter().map(with(Severity::Error))).collect()
 }
 
 #[cfg(test)]

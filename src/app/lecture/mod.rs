@@ -30,6 +30,7 @@ use super::{
     AppState, Download, ExportFormat, Jump, Location, Navigation, Playback, PlayedLesson, PresentationAction,
     Request, Section,
 };
+use crate::lesson::Item;
 use crate::lesson::lecture::Lecture;
 use crate::protocol::Map;
 use crate::share::OWN;
@@ -137,6 +138,13 @@ impl PlayedLesson {
         self.lesson.slug.starts_with(SLUG_PREFIX)
     }
 
+    /// Whether a part of an item is a question that the lecturer has added. Those bear the item's title.
+    pub(crate) fn is_own_question(&self, part: usize) -> bool {
+        self.lesson.parts.get(part).is_some_and(|part| {
+            part.title == self.lesson.title && matches!(part.items.first(), Some(Item::Ask(_)))
+        })
+    }
+
     /// Whether another browser finds this lesson by its slug.
     pub(crate) fn is_in_catalogue(&self) -> bool {
         self.lesson.slug != OWN && !self.is_excerpt()
@@ -202,7 +210,8 @@ impl AppState {
 
     pub(super) fn act_in_lecture(&mut self, action: LectureAction) {
         match action {
-            LectureAction::Turn(direction) => self.change_item(direction),
+            // `resolve_page_key` has replaced it.
+            LectureAction::Turn(_) => {}
             LectureAction::Go(place) => self.show_bookmark(place),
             LectureAction::Present(route) => {
                 self.navigate(route.into());

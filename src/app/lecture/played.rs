@@ -95,7 +95,7 @@ impl PlayedLecture {
     }
 }
 
-pub(super) fn describe(error: &LessonError) -> String {
+pub(crate) fn describe(error: &LessonError) -> String {
     say(
         "lecture-error",
         &[("line", error.line.to_string().into()), ("message", error.message.as_str().into())],

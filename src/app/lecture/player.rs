@@ -160,7 +160,7 @@ impl AppState {
                 *place
             }
             // A slide's links to runs, and the class's own moves in a comparison, are detours.
-            Navigation::Go(Location::Route(crate::share::Route::Run(_)))
+            Navigation::Go(Location::Route(crate::share::Route::Run(_)) | Location::WhatIf(..))
             | Navigation::Arrive(_)
             | Navigation::Explore => return false,
             Navigation::Go(Location::Section(section)) if section.has_steps() => return false,
@@ -206,8 +206,8 @@ impl AppState {
             (Page::Lesson(page), Direction::Back) => {
                 page.session.history.cursor() == page.course.moment(0) && page.stop == 0 && !page.is_told
             }
-            // Some remotes send the arrow keys.
-            (Page::Sandbox(_), _) => self.presentation().is_seen(),
+            // A live sandbox is one slide. It is stepped by hand, or with Play.
+            (Page::Sandbox(_), _) => true,
             (_, Direction::Forward) => {
                 let ends_script =
                     self.section().is_some_and(|section| section.at_step(usize::MAX) == *section);
@@ -242,7 +242,7 @@ impl AppState {
         true
     }
 
-    pub(super) fn change_item(&mut self, direction: Direction) {
+    fn change_item(&mut self, direction: Direction) {
         let Some(player) = self.player() else { return };
         let next = player.place.item + 1;
         let place = match direction {
@@ -262,10 +262,12 @@ impl AppState {
             .session()
             .is_some_and(|session| session.history.position() + 1 < session.history.line().len());
         let is_live_sandbox = self.shown_lecture().is_some() && self.page.shown_lesson().is_none();
-        if !self.is_improvising() || self.awaits_prediction() || self.presentation().is_blank {
+        if !self.is_improvising()
+            || is_live_sandbox
+            || self.awaits_prediction()
+            || self.presentation().is_blank
+        {
             direction.step()
-        } else if is_live_sandbox {
-            if self.is_at_edge(direction) { direction.step() } else { request }
         } else if direction == Direction::Forward && has_steps_ahead {
             Playback::Step.into()
         } else {

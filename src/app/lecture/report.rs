@@ -31,13 +31,29 @@ impl AppState {
         if self.session().is_none() && self.is_at_edge(Direction::Forward) {
             report.next.clear();
         }
+        if let Some(page) = self.page.shown_lesson()
+            && let [_, next_part] = &mut report.next[..]
+            && page.course.is_own_question(page.at().part + 1)
+        {
+            *next_part = say("lecture-kind-question", &[]);
+        }
         report.next.extend(lecture.items.get(player.place.item + 1).map(|item| item.title.clone()));
         report.next.dedup();
         report
     }
 
-    /// Describes the next step, if it leaves the item.
+    /// Describes the next step, if it leads to the lecturer's question or leaves the item.
     pub(in crate::app) fn describe_next_item(&self) -> Option<String> {
+        if let Some(page) = self
+            .page
+            .shown_lesson()
+            .filter(|page| page.course.is_excerpt() && page.is_on_path() && !page.waits_for_answer())
+            && let Some(stop) =
+                page.course.run.stops.get(page.stop + 1).filter(|stop| stop.part != page.at().part)
+            && page.course.is_own_question(stop.part)
+        {
+            return Some(say("lecture-kind-question", &[]));
+        }
         let player = self.player().filter(|_| self.is_at_edge(Direction::Forward))?;
         let next = player.lecture.items.get(player.place.item + 1);
         Some(next.map_or_else(|| say("lecture-end", &[]), |item| item.title.clone()))

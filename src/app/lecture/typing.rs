@@ -2,8 +2,8 @@
 
 use super::item::Material;
 use super::played::PlayedLecture;
-use crate::lesson::Passage;
 use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, Rewording};
+use crate::lesson::{Passage, code_ranges};
 
 /// A text field of the outline. The numbers are indices within the selected item.
 #[doc(hidden)]
@@ -130,27 +130,41 @@ fn without_open_comments(text: &str) -> String {
 
 /// Changes a text as little as possible, so that it [stays within its item](is_contained).
 fn contained(text: &str) -> String {
-    let with_subheadings = |line: &str| match line.trim() {
-        heading if heading == "##" || heading.starts_with("## ") => format!("#{heading}"),
-        rule if !rule.is_empty() && rule.chars().all(|c| c == '-') => format!("\n{rule}"),
-        _ => line.to_owned(),
-    };
-    let without_blocks = |line: &str| match line.trim() {
+    let repairs = [with_subheadings, without_open_comments, without_blocks, without_markup];
+    let mut text = text.to_owned();
+    for repair in repairs {
+        if !is_contained(&text) {
+            repair(&text).trim().clone_into(&mut text);
+        }
+    }
+    text
+}
+
+/// Lowers the headings that would start an item. A rule gets a blank line, so that it underlines nothing.
+fn with_subheadings(text: &str) -> String {
+    let code = code_ranges(text);
+    let mut result = String::new();
+    let mut offset = 0;
+    for line in text.split_inclusive('\n') {
+        match line.trim() {
+            _ if code.iter().any(|range| range.contains(&offset)) => result.push_str(line),
+            heading if heading == "##" || heading.starts_with("## ") => {
+                result.extend(["#", line.trim_start()]);
+            }
+            rule if !rule.is_empty() && rule.chars().all(|c| c == '-') => result.extend(["\n", line]),
+            _ => result.push_str(line),
+        }
+        offset += line.len();
+    }
+    result
+}
+
+fn without_blocks(text: &str) -> String {
+    let escape = |line: &str| match line.trim_start() {
         opening if opening.starts_with(['`', '~', '<', '$', '#']) => format!("\\{opening}"),
         _ => line.to_owned(),
     };
-    let each_line =
-        |text: &str, repair: fn(&str) -> String| text.lines().map(repair).collect::<Vec<_>>().join("\n");
-    let repairs: [&dyn Fn(&str) -> String; 4] = [
-        &|text| each_line(text, with_subheadings),
-        &without_open_comments,
-        &|text| each_line(text, without_blocks),
-        &without_markup,
-    ];
-    let repair_if_needed = |text: String, repair: &dyn Fn(&str) -> String| {
-        if is_contained(&text) { text } else { repair(&text).trim().to_owned() }
-    };
-    repairs.into_iter().fold(text.to_owned(), repair_if_needed)
+    text.split_inclusive('\n').map(escape).collect()
 }
 
 fn without_markup(text: &str) -> String {

@@ -160,7 +160,7 @@ impl LessonPage {
     fn idle_nodes(&self) -> NodeSet {
         let (course, setup) = (&self.course, &self.course.lesson.setup);
         // A lecture's own question keeps the stage of the steps before it.
-        let is_added = course.is_excerpt() && self.part().title == course.lesson.title;
+        let is_added = course.is_excerpt() && course.is_own_question(self.at().part);
         let start = course.moment(self.first_stop(self.at().part.saturating_sub(is_added.into())));
         let end = self.part_end();
         if start == end || self.part().items.iter().any(|item| item.task().is_some()) {

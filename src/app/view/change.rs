@@ -1,6 +1,6 @@
 //! Handles selection, dialogs and the other changes to what is shown.
 
-use crate::app::{AppState, ViewChange};
+use crate::app::{AppState, Navigation, ViewChange};
 use crate::scene::Target;
 
 impl AppState {
@@ -46,6 +46,8 @@ impl AppState {
             self.guess = None;
         } else if self.session().is_some_and(|session| session.selection.is_some()) {
             self.with_session(|session| session.selection = None);
+        } else if self.player().is_some() && self.shown_lecture().is_none() {
+            self.navigate(Navigation::Return);
         } else if !self.close_in_presentation() {
             self.set_search_query(String::new());
             self.close_panel();

@@ -5,6 +5,7 @@
 //! resolves the references and plays them.
 
 mod content;
+pub(super) mod lint;
 mod passages;
 mod read;
 mod show;

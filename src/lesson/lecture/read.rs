@@ -22,7 +22,9 @@ pub fn is_lecture(source: &str) -> bool {
 }
 
 fn has_key(line: &str, key: &str) -> bool {
-    line.split_once(':').is_some_and(|(own, _)| own.trim().eq_ignore_ascii_case(key))
+    line.split_once(':').is_some_and(|(own, _)| {
+        own.trim_matches([' ', '"', '\'']).replace(['_', ' '], "-").eq_ignore_ascii_case(key)
+    })
 }
 
 impl Lecture {
@@ -150,7 +152,7 @@ fn is_fence(line: &str) -> bool {
 }
 
 /// The words after an opening fence. Any other line has none.
-fn fence_words(line: &str) -> Vec<&str> {
+pub(super) fn fence_words(line: &str) -> Vec<&str> {
     line.trim_start_matches([' ', '`', '~']).split_whitespace().filter(|_| is_fence(line)).collect()
 }
 
@@ -177,7 +179,7 @@ pub(super) fn heading_text(block: &[&str]) -> String {
 }
 
 /// Reads a heading such as `## The duel (7 min)`.
-fn title_and_minutes(block: &[&str]) -> (String, Option<u32>) {
+pub(super) fn title_and_minutes(block: &[&str]) -> (String, Option<u32>) {
     let heading = heading_text(block);
     let timed = || {
         let (title, time) = heading.strip_suffix(')')?.rsplit_once('(')?;

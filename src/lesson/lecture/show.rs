@@ -2,6 +2,7 @@
 
 use super::Located;
 use crate::lesson::LessonError;
+use crate::lesson::source::Span;
 use strum::VariantNames as _;
 
 /// The key whose value is the item's address.
@@ -29,7 +30,8 @@ pub(crate) enum Setting {
 pub(crate) struct Show(pub(super) Vec<Located>);
 
 fn key_and_value(entry: &Located) -> (Located, Located) {
-    let (key, value) = entry.text.split_once(':').unwrap_or((&entry.text, ""));
+    let line = Span::within(&entry.text, 0..entry.text.len()).without_comment().text;
+    let (key, value) = line.split_once(':').unwrap_or((line, ""));
     let piece =
         |text: &str| Located { text: text.trim().trim_matches(['"', '\'']).to_owned(), line: entry.line };
     (piece(&key.to_lowercase()), piece(value))
@@ -45,9 +47,9 @@ impl Show {
         let known = [Subject::VARIANTS, Setting::VARIANTS].concat();
         let mut subject = None;
         let mut seen = Vec::new();
-        for (key, value) in self.0.iter().map(key_and_value) {
+        for (key, value) in self.0.iter().map(key_and_value).filter(|(key, _)| !key.text.is_empty()) {
             if !known.contains(&key.text.as_str()) {
-                return Err(key.unknown("lecture-unknown-key", &known));
+                return Err(key.error("lecture-unknown-key"));
             }
             if let Ok(kind) = key.text.parse()
                 && subject.replace((kind, value)).is_some()

@@ -9,7 +9,7 @@ use crate::lesson::script::earlier::{is_election_claim, readings as earlier_read
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, prose, run_stored};
+use crate::lesson::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, lecture, prose, run_stored};
 use crate::protocol::Setup;
 use crate::text::Label as _;
 use crate::text::Notation;
@@ -39,6 +39,7 @@ pub fn warnings(source: &str) -> Vec<LessonError> {
     if let Ok(lesson) = read_stored("", source, Catalogue::default(), &mut warnings) {
         warnings.extend(run::warnings(&lesson));
     }
+    warnings.extend(lecture::lint::warnings(source));
     warnings.sort_by_key(|warning| warning.line);
     warnings.truncate(WARNINGS_MAX);
     warnings

@@ -38,9 +38,9 @@ const SYNOD_KEYS: [&str; 4] = ["proposers", "acceptors", "learners", "quorums"];
 /// The keys that describe a cluster.
 const CLUSTER_KEYS: [&str; 3] = ["protocol", "proposers", "acceptors"];
 
-/// Keys of Jekyll, Hugo, Obsidian and Pandoc, which a note may have without a warning.
+/// Keys of Jekyll, Hugo, Obsidian and Pandoc, and a lecture's marker, which a note may have without a warning.
 const FOREIGN_KEYS: &str = "alias aliases author authors categories category comments created cssclass cssclasses date draft \
-    excerpt grand-parent has-children keywords lang layout math mathjax modified nav-exclude nav-order order parent permalink \
+    excerpt grand-parent has-children keywords lang layout math mathjax modified nav-exclude nav-order order parent paxoscope-lecture permalink \
     publish published slug subtitle tag tags toc updated weight";
 
 /// The values of `beside`.

@@ -1,4 +1,4 @@
-//! Handles keyboard input. All keys go through the command table, except those that scroll a diagram.
+//! Handles keyboard input. All keys go through the command table, except those that scroll.
 
 use super::focus::focused_target;
 use crate::app::{
@@ -33,7 +33,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
         if (event.alt_key() && !is_typed) || event.is_composing() || belongs_to_element(event, &press) {
             return;
         }
-        if scrolls_diagram(event, &press) {
+        if scrolls_diagram(event, &press) || scrolls_long_text(&press) {
             event.prevent_default();
             return;
         }
@@ -119,6 +119,23 @@ fn scrolls_diagram(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let Some(window) = window.filter(|_| press.shift && !press.ctrl) else { return false };
     window.set_scroll_left(window.scroll_left() + pages * window.client_width() / 2);
     true
+}
+
+/// Scrolls a slide of text that is longer than the window, so that Page Down skips none of it. Returns whether it did.
+fn scrolls_long_text(press: &KeyPress) -> bool {
+    const LINE_PIXELS: i32 = 40;
+    let Some(text) = dom::find(".without-stage").filter(|_| dom::find("dialog[open]").is_none()) else {
+        return false;
+    };
+    let distance = match press.key.as_str() {
+        "PageDown" => text.client_height() - LINE_PIXELS,
+        "ArrowDown" => LINE_PIXELS,
+        "ArrowUp" => -LINE_PIXELS,
+        _ => return false,
+    };
+    let before = text.scroll_top();
+    text.set_scroll_top(before + distance);
+    text.scroll_top() != before
 }
 
 /// Highlights the hovered or focused target in every view, until the listeners are dropped.

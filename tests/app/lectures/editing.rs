@@ -118,6 +118,14 @@ fn typed_text_never_changes_another_item() {
 }
 
 #[test]
+fn typed_heading_becomes_a_subheading_but_code_stays() {
+    let mut state = outlined(&lecture("## A"));
+    state.handle(LectureAction::Select(1));
+    type_in(&mut state, Field::Text, "## Sub\n```python\n## comment\n```");
+    assert!(source(&state).ends_with("## A\n\n### Sub\n```python\n## comment\n```\n"));
+}
+
+#[test]
 fn any_lesson_can_be_shown_and_reworded() {
     let mut checker = LectureChecker::new(None);
     for entry in seeds::cases(paxoscope::lesson::index()) {

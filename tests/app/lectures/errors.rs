@@ -11,10 +11,10 @@ fn error_names_its_line_and_the_rest_still_presents() {
             "lesson: duel\nfrom: Safety & livenes",
             "8:1: The lesson has no part “Safety & livenes”. Did you mean “Safety and liveness”?",
         ),
-        ("lesson: duel\n\nto: 11", "9:1: The lesson has no part “11”. Did you mean “10”?"),
+        ("lesson: duel\n# to: 3\nto: 11 # the end", "9:1: The lesson has no part “11”. Did you mean “10”?"),
         ("lesson: duel\nfrom: 0", "8:1: The lesson has no part “0”. Did you mean “1”?"),
         ("lesson: duel\nfrom: 3\nto: 2", "9:1: The range ends"),
-        ("lesson: duel\nform: 3", "8:1: Unknown key “form”. Did you mean “from”?"),
+        ("lesson: duel\nform: 3", "8:1: Unknown key “form”. The keys are"),
         ("lesson: duel\nlesson: quorums", "8:1: An item shows exactly one"),
         ("lesson: duel\npace: fast", "8:1: There is no pace"),
         ("lesson: duel\n```\n```reword text 9 of part 1\nx", "9:1: This item has no passage"),
@@ -29,6 +29,26 @@ fn error_names_its_line_and_the_rest_still_presents() {
         let errors = LectureChecker::new(None).check(&file).expect_err(settings);
         assert!(errors.len() == 1 && errors[0].to_string().starts_with(expected), "{errors:?}");
         assert_eq!(titles(&walk(&mut presented(&outlined(&file), "0"), "PageDown")), ["A", "B"]);
+    }
+}
+
+#[test]
+fn likely_mistakes_get_a_warning() {
+    use paxoscope::lesson::warnings;
+    assert_eq!(warnings(WEEK), []);
+    for (file, line, expected) in [
+        (lecture("## A\n```notes\nWait.\n\n## B\n```show\nlesson: duel\n```"), 6, "not closed"),
+        (lecture("## A\n```shwo\nlesson: duel\n```"), 6, "show"),
+        (lecture("## A\n```note\nWait.\n```"), 6, "notes"),
+        (lecture("## A (1.5 min)"), 5, "whole number"),
+        (lecture("# A"), 5, "##"),
+        ("## A\n```show\nlesson: duel\n```".to_owned(), 2, "paxoscope-lecture: 1"),
+    ] {
+        let found = warnings(&file);
+        assert!(
+            found.iter().any(|warning| warning.line == line && warning.message.contains(expected)),
+            "{found:?} in {file}"
+        );
     }
 }
 

@@ -18,8 +18,9 @@ use yew::prelude::*;
 #[component]
 pub fn Narration(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
-    use_effect_with(state.step_and_last(), |_| {
-        for column in dom::all(".narration > *") {
+    let item = state.player().map(|player| player.place.item);
+    use_effect_with((item, state.step_and_last()), |_| {
+        for column in dom::all(".narration > *, .without-stage") {
             column.set_scroll_top(0);
         }
     });

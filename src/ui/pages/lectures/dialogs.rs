@@ -57,7 +57,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
         let mut parts = Vec::new();
         if let Venue::Lesson(played) = &lecture.items[index].venue {
             for (number, part) in played.lesson.parts.iter().enumerate().skip(1) {
-                let title = if part.title == played.lesson.title {
+                let title = if played.is_own_question(number) {
                     localized("lecture-kind-question")
                 } else {
                     prose::title(&part.title)

@@ -1,11 +1,11 @@
 //! A lecture's outline. For a lecture in this browser, it is also the editor.
 
 use super::{action, item_form, link, rows};
-use crate::app::lecture::played::PlayedLecture;
+use crate::app::lecture::played::{PlayedLecture, describe};
 use crate::app::lecture::{Field, LectureAction, LectureDialog, LectureEdit, LectureKey, NewItem};
 use crate::app::{AppState, Playback, Request};
-use crate::lesson::Item;
 use crate::lesson::lecture::SourceLine;
+use crate::lesson::{Item, warnings};
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
@@ -18,6 +18,9 @@ use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// More would crowd out the items.
+const WARNINGS_MAX: usize = 3;
+
 #[component]
 pub fn Outline(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
@@ -27,6 +30,13 @@ pub fn Outline(StateProps { state }: &StateProps) -> Html {
     });
     use_effect(|| dom::reset_selects(".item-form select"));
     use_effect_with(state.selected_item(), |_| rows::follow_selection());
+    let remarks = use_memo(
+        state.open_lecture().map(|lecture| (Rc::clone(&lecture.source), lecture.language)),
+        |open| {
+            let found = open.iter().flat_map(|(source, _)| warnings(source)).take(WARNINGS_MAX);
+            found.map(|warning| leaf("p", "", describe(&warning))).collect::<Html>()
+        },
+    );
     let Some(lecture) = state.open_lecture() else { return nothing() };
     let is_own = matches!(lecture.key, LectureKey::Saved(_));
     let shows_source = *wants_source || lecture.items[0].error().is_some();
@@ -39,6 +49,7 @@ pub fn Outline(StateProps { state }: &StateProps) -> Html {
             <div class="outline-items">
                 { rows::outline(dispatch, lecture, is_own.then_some(selected)) }
                 if is_own {
+                    { leaf("div", "outline-warnings", Html::clone(&remarks)) }
                     { add_buttons(dispatch) }
                     <p class="actions outline-more">
                         <button type="button" class="small" aria-pressed={flag(shows_source)} onclick={toggle_source}>{ localized("lecture-source") }</button>

@@ -1,0 +1,54 @@
+//! Warnings about a lecture that presents, but probably not as its author meant.
+
+use super::read::{fence_content, fence_words, title_and_minutes};
+use super::{Located, SourceLine, is_lecture};
+use crate::lesson::editing::blocks;
+use crate::lesson::parsing::front;
+use crate::lesson::parsing::structure::{BlockKind, Extent};
+use crate::lesson::{LENGTH_MAX, LessonError};
+
+/// For any other file, it warns only if the lecture's marker seems to be missing.
+pub(in crate::lesson) fn warnings(source: &str) -> Vec<LessonError> {
+    let is_marked = is_lecture(source);
+    if source.len() > LENGTH_MAX || !is_marked && !source.contains("```show") {
+        return Vec::new();
+    }
+    let source = front::normalize(source);
+    let lines: Vec<&str> = source.lines().collect();
+    let (_, extents) = blocks(&source);
+    let has_items = extents.iter().any(|extent| extent.kind == BlockKind::Heading);
+    let check = |extent: &Extent| {
+        let line = SourceLine(*extent.lines.start());
+        let block = lines.get(line.0 - 1..*extent.lines.end())?;
+        let language = fence_words(block[0]).first().copied().unwrap_or_default();
+        let meant = ["show", "reword"]
+            .into_iter()
+            .find(|name| strsim::osa_distance(name, &language.to_lowercase()) == 1);
+        let key = match extent.kind {
+            _ if !is_marked => (language == "show").then_some("lecture-unmarked")?,
+            _ if let Some(name) = meant => {
+                return Some(
+                    Located { text: language.to_owned(), line }.unknown("lesson-unknown-fence", &[name]),
+                );
+            }
+            _ if !language.is_empty() && is_unclosed(block) => "lecture-unclosed",
+            BlockKind::Heading if has_unread_time(block) => "lecture-bad-minutes",
+            BlockKind::Prose if !has_items && block[0].starts_with('#') => "lecture-no-items",
+            _ => return None,
+        };
+        Some(line.error(key, &[]))
+    };
+    extents.iter().filter_map(check).collect()
+}
+
+/// Whether a fenced block runs to the end of the file, or has taken another block's closing fence.
+fn is_unclosed(block: &[&str]) -> bool {
+    let fence: String = block[0].trim_start().chars().take_while(|c| "`~".contains(*c)).collect();
+    let content = fence_content(block);
+    content.len() + 1 == block.len() || content.iter().any(|line| line.starts_with(&fence))
+}
+
+fn has_unread_time(heading: &[&str]) -> bool {
+    let (title, minutes) = title_and_minutes(heading);
+    minutes.is_none() && ["min)", "minutes)"].iter().any(|end| title.ends_with(end))
+}
