@@ -14,12 +14,16 @@ const RECORD_STARTS: &str = "window.starts = [];
         post.call(this, message);
     };";
 
+fn built_site() -> Result<Site> {
+    let built = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask ci`")?;
+    Site::read(&built)?.without_offline_cache()
+}
+
 /// Visits a page whose optimized build is pending. `act` gets the function that finishes the build.
 async fn visit_quick_page(
     act: impl AsyncFnOnce(&Visit, &dyn Fn() -> Result<()>) -> Result<()>,
 ) -> Result<()> {
-    let built = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask ci`")?;
-    let site = Site::read(&built)?.without_offline_cache()?;
+    let site = built_site()?;
     let folder = tempfile::tempdir()?;
     let publish = |optimized| site.clone().with_optimized_build(optimized)?.write(folder.path());
     publish(OptimizedBuild::Pending)?;
@@ -64,6 +68,29 @@ async fn idle_worker_is_replaced() -> Result<()> {
         page.click("button", "Check from the start").await?;
         page.wait_until("window.starts.join() === 'own,optimized'").await?;
         wait_for_verdict(page, "Stopped at the step limit").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn starter_page_reloads_only_for_the_lab() -> Result<()> {
+    /// Counts the page's requests for the current build's name. A reload removes the counter.
+    const COUNT_POLLS: &str = "window.polls = 0;
+        const { fetch } = window;
+        window.fetch = (address) => {
+            if (address === 'build.txt') window.polls += 1;
+            return fetch(address);
+        };";
+    let site = built_site()?;
+    let folder = tempfile::tempdir()?;
+    site.clone().into_starter()?.write(folder.path())?;
+    visit_folder(folder.path(), ENDLESS, async |page| {
+        site.clone().with_optimized_build(OptimizedBuild::Pending)?.write(folder.path())?;
+        page.client.execute(COUNT_POLLS, Vec::new()).await?;
+        page.wait_until("window.polls >= 3").await?;
+        // The tested module has the lab, so this stands in for the starter's notice.
+        page.client.execute("document.body.classList.add('awaits-lab')", Vec::new()).await?;
+        page.wait_until("window.polls === undefined && document.querySelector('.stage') !== null").await
     })
     .await
 }
