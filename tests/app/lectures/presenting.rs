@@ -30,7 +30,7 @@ fn page_keys_pass_every_slide_in_both_modes() {
         assert_eq!(titles(&forward), TITLES);
         let mut numbers: Vec<usize> = forward.iter().map(|state| report(state).at).collect();
         numbers.dedup();
-        assert_eq!(numbers, Vec::from_iter(0..=report(&state).last));
+        assert_eq!(numbers, (0..=report(&state).last).collect::<Vec<_>>());
         assert!(titles(&walk(&mut state, "PageUp")).iter().rev().eq(TITLES));
         assert_eq!(report(&state).at, 0);
         assert!(state.progress.lessons.is_empty(), "an item is not a lesson that has been read");
