@@ -59,7 +59,7 @@ async fn language_persists_across_reloads_and_links() -> Result<()> {
         page.wait_for_hash("#/?lang=de").await?;
         // Following an internal link keeps the language and adds one history entry.
         let entries = page.evaluate("history.length").await?;
-        page.evaluate("document.querySelector('.starts a').click()").await?;
+        page.evaluate("document.querySelector('.starts a[href*=course]').click()").await?;
         page.wait_for_hash("#/lesson/course-problem/0?lang=de").await?;
         ensure!(
             page.evaluate("history.length").await?

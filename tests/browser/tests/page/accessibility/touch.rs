@@ -112,7 +112,8 @@ async fn key_hints_are_hidden_on_touch_screens_in_chromium() -> Result<()> {
 }
 
 /// The button label for each command whose button is not named after the command.
-const BUTTON_LABELS: [(&str, &str); 18] = [
+const BUTTON_LABELS: [(&str, &str); 19] = [
+    ("lessons", "Lessons"),
     ("skip", "Skip it"),
     ("previous-part", "A prepares ballot (8,A)"),
     ("next-part", "The acceptors promise"),

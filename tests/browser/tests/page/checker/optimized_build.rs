@@ -90,7 +90,7 @@ async fn starter_page_reloads_only_for_the_lab() -> Result<()> {
         page.wait_until("window.polls >= 3").await?;
         // The tested module has the lab, so this stands in for the starter's notice.
         page.client.execute("document.body.classList.add('awaits-lab')", Vec::new()).await?;
-        page.wait_until("window.polls === undefined && document.querySelector('.stage') !== null").await
+        page.wait_until("window.polls === undefined && document.querySelector('.card')").await
     })
     .await
 }

@@ -26,7 +26,7 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
 async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()> {
     first_visit("#/", async |page| {
         page.resize(PHONE).await?;
-        press(page, ".hero .starts .solid").await?;
+        press(page, ".hero .starts a[href*=course]").await?;
         page.wait_for(".narration").await?;
         for _ in 0..900 {
             ensure!(page.holds("document.documentElement.scrollWidth <= innerWidth").await?);
