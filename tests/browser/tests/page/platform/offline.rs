@@ -123,6 +123,9 @@ async fn page_works_offline_after_a_second_visit() -> Result<()> {
     session.press("l").await?;
     session.wait_until("document.querySelector('.share-body svg path')").await?;
     session.press("Escape").await?;
+    // So does a lecture, which the page fetches only when it is opened.
+    session.goto_route("#/lectures/raft").await?;
+    session.wait_for(".item-row").await?;
     session.press("?").await?;
     session.wait_until("document.querySelector('.about').innerText.includes('Available offline.')").await
 }
