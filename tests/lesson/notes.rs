@@ -40,6 +40,12 @@ fn comments_are_neither_shown_nor_published() {
         "# open <!-- SECRET -->\n\na <!-- b\n\nSECRET -->",
         "```ask\nopen? %%SECRET%%\n+ a\n- b\n= c\n```",
         "[//]: # (SECRET)\n{%- comment -%}SECRET{%- endcomment -%}{::comment}SECRET{:/}open",
+        "[//]: # (a :)\nSECRET)\nopen (b)",
+        "[comment]: # (Answers\na) SECRET\nb) SECRET\n)\n\nopen :)",
+        "[comment]:<>(SECRET)\n\n[later]: # (a (b) SECRET)\n[note]: <> \"SECRET\"\nopen",
+        "> open\n> [Comment]: <> \"a \"b\"\n> SECRET\"",
+        "[//]: # (SECRET)\nopen (a\nb)",
+        "See a[1]: # (open)",
         "open %%SECRET\n\n## SECRET",
         "`%%` open `%%`\n\n```mermaid\n%% a\n```\n%%SECRET%%",
         "---\n# SECRET\nanswer: SECRET\ntitle: open\n---\n",
@@ -105,6 +111,15 @@ fn other_dialects_mean_the_same_as_ours() {
         assert_eq!(html(theirs), html(ours));
     }
     assert!(html("~~three~~ n<sub>p</sub>").contains("<del>three</del> n<sub>p</sub>"));
+}
+
+#[test]
+fn comment_with_several_possible_ends_gets_a_warning() {
+    for (source, count) in
+        [("[//]: # (a :( b)\n\nc :)", 1), ("[//]: # (a :)\nb)", 1), ("[//]: # (a\nb)\n[//]: # (c\nd)", 0)]
+    {
+        assert_eq!(warnings(source).len(), count, "{source}");
+    }
 }
 
 #[test]

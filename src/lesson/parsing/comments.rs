@@ -1,5 +1,6 @@
 //! Removes the author's comments from a lesson's body. The remaining text keeps its line numbers.
 
+use super::link_comment;
 use super::mask::{covers, has_lesson_block};
 use super::structure::code_ranges;
 use crate::lesson::LessonError;
@@ -19,15 +20,12 @@ enum Syntax {
 }
 
 impl Syntax {
-    /// The comment that a text starts with.
-    fn of(text: &str) -> Option<Self> {
-        let openings = [
-            ("<!--", Syntax::Html),
-            ("%%", Syntax::Obsidian),
-            ("{::comment}", Syntax::Kramdown),
-            ("[//]: ", Syntax::Definition),
-            ("[comment]: ", Syntax::Definition),
-        ];
+    /// The comment that `text` starts with.
+    fn of(before: &str, text: &str) -> Option<Self> {
+        if link_comment::starts(before, text) {
+            return Some(Syntax::Definition);
+        }
+        let openings = [("<!--", Syntax::Html), ("%%", Syntax::Obsidian), ("{::comment}", Syntax::Kramdown)];
         let liquid =
             text.strip_prefix("{%").filter(|tag| tag.trim_start_matches(['-', ' ']).starts_with("comment"));
         openings
@@ -45,46 +43,9 @@ impl Syntax {
             Syntax::Obsidian => past(2, "%%"),
             Syntax::Liquid => past(past(2, "endcomment")?, "%}"),
             Syntax::Kramdown => past(past(2, "{:/")?, "}"),
-            Syntax::Definition => Some(definition_length(text)),
+            Syntax::Definition => Some(link_comment::length(text)),
         }
     }
-}
-
-/// The length of a link definition, whose title may start on the next line and may span several. A title that is never
-/// closed ends with its first line.
-fn definition_length(text: &str) -> usize {
-    /// Keeps a file of unclosed titles from taking quadratic time.
-    const LINES_MAX: usize = 200;
-    let first_line = text.find('\n').unwrap_or(text.len());
-    let destination = text[..first_line].split_once(": ").map_or("", |(_, rest)| rest.trim_start());
-    let after_destination = destination.trim_start_matches(|c: char| !c.is_whitespace() && c != '(');
-    let rest = text[first_line - after_destination.len()..].trim_start_matches(' ');
-    let title = rest.strip_prefix('\n').unwrap_or(rest).trim_start_matches([' ', '\t']);
-    let Some(opener) = title.chars().next().filter(|c| "(\"'".contains(*c)) else { return first_line };
-    let closer = if opener == '(' { ')' } else { opener };
-    let mut end = text.len() - title.len();
-    let mut opening_marks = 0;
-    let mut closing_marks = 0;
-    // The first line that ends with the closer, in case the parentheses never balance.
-    let mut fallback = None;
-    for line in title
-        .split('\n')
-        .take(LINES_MAX)
-        .take_while(|line| !has_lesson_block(line) && !line.starts_with("## "))
-    {
-        end += line.len();
-        opening_marks += line.matches(opener).count();
-        closing_marks += line.matches(closer).count();
-        let ends_with_closer = line.trim_end().ends_with(closer);
-        if (opener == '(' && closing_marks >= opening_marks)
-            || (opener != '(' && closing_marks >= 2 && ends_with_closer)
-        {
-            return end;
-        }
-        fallback = fallback.or(ends_with_closer.then_some(end));
-        end += 1;
-    }
-    fallback.unwrap_or(first_line)
 }
 
 pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
@@ -94,7 +55,7 @@ pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>)
     let (mut code, mut code_start, mut parses) = (None, 0, 0);
     for (at, _) in source.match_indices(['<', '%', '{', '[']) {
         let (before, rest) = source.split_at(at);
-        let Some(syntax) = Syntax::of(rest).filter(|_| at >= end && !before.ends_with('\\')) else {
+        let Some(syntax) = Syntax::of(before, rest).filter(|_| at >= end && !before.ends_with('\\')) else {
             continue;
         };
         if parses < PARSES_MAX
@@ -110,6 +71,9 @@ pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>)
             if open == rest.len() { open } else { rest[..open].find("\n## ").unwrap_or(open - 1) }
         });
         let comment = &rest[..length];
+        if syntax == Syntax::Definition && link_comment::has_unclear_end(comment) {
+            warnings.push(body.part(rest).error("lesson-unclear-comment", &[]));
+        }
         text.push_str(&source[end..at]);
         if comment.contains('\n') {
             // A blank line would end a quotation, and with it a folded callout.

@@ -2,6 +2,7 @@
 
 pub(super) mod ask;
 pub(super) mod comments;
+mod link_comment;
 mod draft;
 pub(super) mod file;
 pub(super) mod front;

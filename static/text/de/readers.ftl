@@ -269,6 +269,7 @@ lesson-bad-structure = Die verschachtelten Schlüssel oder Listen unter „{ $ke
 lesson-nested-cluster = Die Schlüssel unter „{ $key }“ werden als Cluster gelesen, weil die Lektion keinen anderen hat. Verschiebe sie auf die oberste Ebene
 lesson-suspect-operation = „{ $text }“ wird als ein Befehl gelesen. Trenne Operationen mit „;“ und schreib sie wie Put k v, Get k, Append k v, Swap k alt neu, Deposit $50, Withdraw $20 oder Reconfigure 2
 lesson-server-ballot = Ein Server hat kein erstes Ballot, daher gehört „from“ in „{ $text }“ zum Wert. Nenne das Ballot im Skript, etwa „S1 prepares 8“
+lesson-unclear-comment = Dieser Kommentar könnte in mehreren Zeilen enden, daher ist alles bis zur letzten verborgen. Verwende stattdessen einen HTML-Kommentar
 lesson-open-comment = Dieser Kommentar wird nie geschlossen, daher ist der Text danach verborgen. Schließ ihn oder setz einen Backslash davor
 lesson-open-details = Dieses <details> wird nie geschlossen, daher ist der ganze Text danach eingeklappt. Ergänze </details>
 lesson-html = { $tag ->

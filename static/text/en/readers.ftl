@@ -268,6 +268,7 @@ lesson-bad-structure = The nested keys or lists under "{ $key }" have no meaning
 lesson-nested-cluster = The keys under "{ $key }" are read as the cluster, because the lesson has no other. Move them to the top level
 lesson-suspect-operation = "{ $text }" is read as one command. Separate operations with ";", and write them as in Put k v, Get k, Append k v, Swap k old new, Deposit $50, Withdraw $20 or Reconfigure 2
 lesson-server-ballot = A server has no first ballot, so "from" in "{ $text }" is read as part of its value. Give the ballot in the script, as in "S1 prepares 8"
+lesson-unclear-comment = This comment could end on several lines, so everything up to the last one is hidden. Use an HTML comment instead
 lesson-open-comment = This comment is never closed, so the text after it is hidden. Close it, or put a backslash before it
 lesson-open-details = This <details> is never closed, so all the text after it is folded. Add </details>
 lesson-html = { $tag ->
