@@ -45,6 +45,9 @@ fn comments_are_neither_shown_nor_published() {
         "[comment]:<>(SECRET)\n\n[later]: # (a (b) SECRET)\n[note]: <> \"SECRET\"\nopen",
         "> open\n> [Comment]: <> \"a \"b\"\n> SECRET\"",
         "[//]: # (SECRET)\nopen (a\nb)",
+        "open\n[note]: # \"SECRET\"",
+        "[note]: # 'SECRET don't'\n\n[note]: # \"a \"SECRET\"\nSECRET\"\n\nopen",
+        "[//]: # (a\n## SECRET\nSECRET)\n\nopen",
         "See a[1]: # (open)",
         "open %%SECRET\n\n## SECRET",
         "`%%` open `%%`\n\n```mermaid\n%% a\n```\n%%SECRET%%",
@@ -115,9 +118,14 @@ fn other_dialects_mean_the_same_as_ours() {
 
 #[test]
 fn comment_with_several_possible_ends_gets_a_warning() {
-    for (source, count) in
-        [("[//]: # (a :( b)\n\nc :)", 1), ("[//]: # (a :)\nb)", 1), ("[//]: # (a\nb)\n[//]: # (c\nd)", 0)]
-    {
+    for (source, count) in [
+        ("[//]: # (a :( b)\n\nc :)", 1),
+        ("[//]: # (a :)\nb)", 1),
+        ("[//]: # (a\nb)\n[//]: # (c\nd)", 0),
+        ("[//]: # (a\n\nb\n\nc (d)", 1),
+        ("[//]: # (a) b", 1),
+        ("[//]: # (a", 1),
+    ] {
         assert_eq!(warnings(source).len(), count, "{source}");
     }
 }

@@ -30,6 +30,10 @@ impl Markdown {
             LazyLock::new(|| regex(r"(?i)^[`~]{3,} *(?:ask|task|notes|reword)\b"));
         let untagged = TAG.replace_all(body, |found: &Captures<'_>| {
             let tag = found.get(0).expect("a match");
+            // A link definition may have its address in angle brackets.
+            if body[..tag.start()].trim_end().ends_with("]:") {
+                return tag.as_str().to_owned();
+            }
             // The end of a fold also ends its last paragraph. Any other tag becomes text without a meaning.
             let is_end_of_fold =
                 tag.as_str().eq_ignore_ascii_case("</details>") && body[tag.end()..].starts_with('\n');

@@ -29,6 +29,7 @@ const HIDDEN_TEXT: &[&str] = &[
     "<!-- The answer[^1] -->\n\n[^1]: SECRET[^2] ![](SECRET.svg)\n\n[^2]: SECRET[^1]",
     "`[^1]`\n\n[^1]: SECRET\n\n    SECRET",
     "<details>\n[^1]: SECRET\n</details>",
+    "[a]\n\n[a]: <https://example.org>\n[b]: https://example.org/SECRET",
     "%% ![a][key] %%\n\n[key]: SECRET.svg\n[_]: # (SECRET)\n[_]: # (SECRET)",
     "<div hidden>\n\n<div>a</div>\n\n```\n</div>\n```\n\nSECRET ![](SECRET.svg)\n\n</div>",
     "a <SPAN title='>' Style=\"color: red; DISPLAY : none !important\">SECRET</span> b",

@@ -19,7 +19,7 @@ pub(super) fn starts(before: &str, text: &str) -> bool {
     let Some((label, destination)) = split_label(text) else { return false };
     let has_usual_label = label == "//" || label.eq_ignore_ascii_case("comment");
     let is_footnote = label.starts_with('^');
-    let leads_nowhere = ["<>", "#(", "# ("].iter().any(|start| destination.starts_with(start));
+    let leads_nowhere = ["<>", "#(", "# (", "# \"", "# '"].iter().any(|start| destination.starts_with(start));
     let earlier_lines = before.trim_end_matches([' ', '\t', '>', '-', '*']);
     let starts_line = earlier_lines.is_empty() || earlier_lines.ends_with('\n');
     has_usual_label || (starts_line && leads_nowhere && !is_footnote)
@@ -44,11 +44,14 @@ fn title_length(title: &str) -> Option<usize> {
     let mut end = None;
     // The first line that ends with the closer, in case the parentheses never balance.
     let mut fallback = None;
+    let mut is_first_paragraph = true;
     for line in title.split('\n').take(LINES_MAX) {
         let ends_paragraph = line.starts_with("```") || line.trim_matches([' ', '\t', '>']).is_empty();
-        if has_lesson_block(line) || line.starts_with("## ") || (ends_paragraph && end.is_some()) {
+        let starts_part = line.starts_with("## ") && (!is_first_paragraph || end.is_some());
+        if has_lesson_block(line) || starts_part || (ends_paragraph && end.is_some()) {
             break;
         }
+        is_first_paragraph &= !ends_paragraph;
         position += line.len();
         opening_marks += line.matches(opener).count();
         closing_marks += line.matches(closer).count();
@@ -73,7 +76,14 @@ fn title_length(title: &str) -> Option<usize> {
     end.or(fallback)
 }
 
-/// Whether the author may have meant an earlier line to end the comment.
+/// Whether the author may have meant the comment to end elsewhere.
 pub(super) fn has_unclear_end(comment: &str) -> bool {
-    comment.lines().rev().skip(1).any(|line| line.trim_end().ends_with([')', '"', '\'']))
+    let closers = [')', '"', '\''];
+    let could_end_earlier = comment.lines().rev().skip(1).any(|line| line.trim_end().ends_with(closers));
+    // After a forgotten closer, the comment takes the following paragraphs up to one that happens to end with it.
+    let spans_paragraphs = comment.lines().any(|line| line.trim_matches([' ', '\t', '>']).is_empty());
+    let destination = split_label(comment).map_or("", |(_, rest)| rest);
+    let has_title = destination.trim_start_matches(['#', '<', '>', ' ']).starts_with(['(', '"', '\'']);
+    let is_open = has_title && !comment.trim_end().ends_with(closers);
+    could_end_earlier || spans_paragraphs || is_open
 }
