@@ -183,3 +183,22 @@ fn repeated_id_gets_a_warning() {
     assert_eq!(warnings(&[TWICE, NEW]), []);
     assert!(warnings(&[TWICE, TWICE])[0].message.contains("has the id \"twice\""));
 }
+
+#[test]
+fn questions_with_one_text_are_not_confused_when_their_options_are_reordered() {
+    const CHOSEN: &str = "ask\nIs a value chosen now?\n+ Yes\n- No";
+    const NOT_CHOSEN: &str = "ask\nIs a value chosen now?\n+ No\n- Yes";
+    let file = hand_in(&mut student(&[CHOSEN, NOT_CHOSEN]));
+    let reversed = ["ask\nIs a value chosen now?\n- No\n+ Yes", "ask\nIs a value chosen now?\n- Yes\n+ No"];
+    assert_eq!(grade(&file, &[("week1", &[CHOSEN, NOT_CHOSEN])]), "++");
+    assert_eq!(grade(&file, &[("week1", &reversed)]), "..??");
+    assert_eq!(grade(&file, &[("week1", &reversed[1..])]), ".??");
+}
+
+#[test]
+fn released_answer_is_reported_if_renamed_lessons_share_its_question() {
+    const CHOSEN: &str = "ask\nIs a value chosen now?\n+ Yes\n- No";
+    const NOT_CHOSEN: &str = "ask\nIs a value chosen now?\n- Yes\n+ No";
+    let file = released(hand_in(&mut student(&[CHOSEN])));
+    assert_eq!(grade(&file, &[("first", &[CHOSEN]), ("second", &[NOT_CHOSEN])]), "..?");
+}

@@ -101,7 +101,7 @@ pub enum Caveat {
     FailedReplay,
     /// The answer is right for the question that is now in its place, but the file cannot show that it is the same one.
     MatchedByPlace,
-    /// The lesson asks the same question more than once, and the file cannot show that their order is unchanged.
+    /// The course asks the same question more than once, and the file cannot show that their order is unchanged.
     MatchedByOrder,
 }
 
@@ -168,7 +168,9 @@ impl AnswerKey {
                     matches.iter().filter(is_here).partition(|found| found.is_rival_of(latest));
                 unmatched.extend(rivals.iter().map(|found| found.origin));
                 let first = own.first()?;
-                let mark = lesson.mark(item, first, latest);
+                let all_items = self.lessons.iter().flat_map(|lesson| &lesson.items);
+                let has_twin = all_items.filter(|other| other.wording == item.wording).count() > 1;
+                let mark = lesson.mark(item, first, latest, has_twin);
                 if mark.is_none() {
                     unmatched.push(latest.origin);
                 }
@@ -204,7 +206,13 @@ impl KeyLesson {
     }
 
     /// Returns `None` if it is unclear what the student has answered.
-    fn mark(&self, item: &KeyItem, first: &Match<'_>, latest: &Match<'_>) -> Option<ItemMark> {
+    fn mark(
+        &self,
+        item: &KeyItem,
+        first: &Match<'_>,
+        latest: &Match<'_>,
+        has_twin: bool,
+    ) -> Option<ItemMark> {
         let response = latest.origin.response;
         let first_answer = first.translate(item, &first.origin.response.first);
         let latest_answer = latest.translate(item, &response.latest)?;
@@ -223,10 +231,11 @@ impl KeyLesson {
         }
         let is_reworded = response.item.checksum != item.id.checksum;
         let lacks_fingerprint = response.fingerprint.is_none();
-        let has_twin = item.fingerprint.as_ref().is_some_and(|fingerprint| fingerprint.twin);
         let caveat = match latest_answer {
             Answer::Run(_) if !is_right => Some(Caveat::FailedReplay),
-            Answer::Choice(_) if lacks_fingerprint && is_reworded && latest.basis == Basis::Guess => {
+            Answer::Choice(_)
+                if lacks_fingerprint && (is_reworded || has_twin) && latest.basis == Basis::Guess =>
+            {
                 Some(Caveat::MatchedByPlace)
             }
             Answer::Choice(_) if is_reworded => Some(Caveat::Reworded),

@@ -147,8 +147,16 @@ impl<'a> OldLesson<'a> {
         match (candidates.len(), twins.len()) {
             (1, 1) => {
                 let had_twin = response.fingerprint.as_ref().is_some_and(|fingerprint| fingerprint.twin);
-                let is_unique = !had_twin && self.all_places().filter(has_wording).count() == 1;
-                Some((candidates[0], if is_unique && self.keeps_name { Basis::Same } else { Basis::Similar }))
+                // Reordering a question's options can give it the wording of another with the same text.
+                let is_alike =
+                    |place: &KeyPlace| has_wording(place) || self.item(*place).has_text_of(response);
+                let is_unique = !had_twin && self.all_places().filter(is_alike).count() == 1;
+                let basis = match (is_unique, self.keeps_name) {
+                    (true, true) => Basis::Same,
+                    (false, false) => Basis::Guess,
+                    _ => Basis::Similar,
+                };
+                Some((candidates[0], basis))
             }
             (0, 1) => {
                 // If the student has answered that question too, it is a twin and not this one after a move.
@@ -312,8 +320,12 @@ impl Match<'_> {
         let key =
             |found: &Match<'_>| found.origin.response.fingerprint.as_ref().map(|fingerprint| fingerprint.key);
         // Two lessons had a question with this wording, and the right answers differed.
-        let was_twin =
-            self.origin.slug != later.origin.slug && key(self).zip(key(later)).is_some_and(|(a, b)| a != b);
+        let keys_differ = match key(self).zip(key(later)) {
+            Some((earlier, later)) => earlier != later,
+            // A file without fingerprints has only the student's answers to go by.
+            None => self.origin.response.latest != later.origin.response.latest,
+        };
+        let was_twin = self.origin.slug != later.origin.slug && keys_differ;
         // Of two guesses for one item, at most one is true.
         !std::ptr::eq(self, later) && (was_twin || later.basis == Basis::Guess)
     }

@@ -181,7 +181,7 @@ impl PlayedLesson {
             text: checksum([&wording.text]),
             options: wording.options.iter().map(|option| checksum([option])).collect(),
             key: self.right_answer(place.part, place.item),
-            twin: self.graded().any(|other| other != place && self.wording(other) == wording),
+            twin: self.graded().any(|other| other != place && self.wording(other).text == wording.text),
         };
         Some((ItemId { position, checksum: Some(checksum([wording.joined()])) }, Some(fingerprint)))
     }
