@@ -11,6 +11,7 @@ mod command;
 mod course;
 #[doc(hidden)]
 pub mod homework;
+mod input_queue;
 mod lab;
 #[doc(hidden)]
 pub mod lecture;
@@ -55,6 +56,8 @@ pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
 pub use course::path::{CoursePart, PathLesson};
 pub use course::scores::{Score, Scores, Sitting};
+#[doc(hidden)]
+pub use input_queue::{InputQueue, QueueOutcome};
 pub use lab::record::LabRecord;
 pub use lab::view::{LabView, VerdictsView, stage_title};
 pub use lab::{LabAction, LabTab};

@@ -3,7 +3,19 @@
 use super::{Ballot, NodeId, NodeState, Proposal, Sequence, Value};
 
 /// The kind of a message. The interface uses only kinds, never a protocol's own message type.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    strum::IntoStaticStr,
+    serde::Serialize,
+    serde::Deserialize,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum MessageKind {
     /// Phase 1a: asks for a promise.

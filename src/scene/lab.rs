@@ -3,9 +3,9 @@
 use super::View;
 use crate::check::lab::{Diagnosis, Exhaustive, LabReport, Mistake, Requirement, diagnose};
 use crate::protocol::saturating_u32;
-use crate::protocol::script::LostChange;
-use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Value};
-use crate::sim::{Event, History, Step, World};
+use crate::protocol::script::{Config, LostChange};
+use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Setup, Value};
+use crate::sim::{Event, History, Schedule, Step, World};
 use crate::text::Label as _;
 use crate::text::{Arg, Notation, Terms, lost_change, say, script_error};
 
@@ -65,6 +65,14 @@ pub fn lines_run(before: &World, step: &Step) -> Vec<u32> {
     let lines =
         |me| Some(before.node(me).script()?.lines(Context { config: before.setup().script()?, me }, &input));
     step.place().and_then(lines).unwrap_or_default()
+}
+
+/// Returns the states of one ballot with one proposer and one acceptor.
+pub(crate) fn sample_ballot(config: &Config) -> Vec<World> {
+    const STEPS: usize = 5;
+    let start = Setup::of_script(config.resized(1, 1)).map(|setup| World::new(setup.into()));
+    let next = |world: &World| Some(world.step(&Schedule::InOrder.next(world)?).ok()?.0);
+    std::iter::successors(start, next).take(STEPS + 1).collect()
 }
 
 fn acceptor_count(notation: &Notation<'_>) -> u32 {

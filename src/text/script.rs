@@ -127,6 +127,7 @@ fn cause(cause: &Cause) -> String {
         Cause::WrongSender(kind) => about("script-acceptors-send", kind.key()),
         Cause::SendsAtStart => say("script-sends-at-start", &[]),
         Cause::Operations => limit("script-operations", limits::OPERATIONS as usize),
+        Cause::Stopped => say("script-stopped", &[]),
         Cause::Recursion => limit("script-recursion", limits::CALL_DEPTH),
         Cause::Size => say("script-size", &[]),
         Cause::Messages => limit("script-messages", limits::MESSAGES),

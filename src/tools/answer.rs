@@ -83,6 +83,7 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         Task::Sound(source) => play_lesson(&drafts::without_errors(source)),
         Task::OwnLink(source) => drafts::link(source),
         Task::OwnSource(code) => drafts::source(code),
+        Task::Calls(calls) => super::lab::answer_calls(calls),
         // Checks run as jobs, which `begin` starts.
         Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) => Err(say("problem-tools-other", &[])),
         Task::Open(text) => match read_run(text) {

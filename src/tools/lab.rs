@@ -1,9 +1,18 @@
-//! Checks a student's code in slices and reports the verdicts so far.
+//! Runs a student's code: the calls for steps on the stage, and whole checks in slices.
 
 use super::message::{Reply, write_reply};
 use crate::check::lab::{CodeCheck, LabReport};
-use crate::share::{LinkError, Run, parse_packed, write_packed};
+use crate::protocol::script::remote::Missing;
+use crate::share::{LinkError, Run, parse_link, parse_packed, write_packed};
 use crate::text::{Terms, say};
+
+/// Makes the calls that the page lacks, and encodes their results.
+pub(super) fn answer_calls(calls: &str) -> Result<String, String> {
+    let missing: Missing = serde_json::from_str(calls).map_err(|_| say("problem-tools-other", &[]))?;
+    // The page reports a run that does not replay.
+    let results = missing.answer(|run| drop(parse_link(run).or_else(|_| parse_packed(run))));
+    Ok(serde_json::to_string(&results).expect("results are plain data"))
+}
 
 pub(super) struct LabJob {
     id: u32,

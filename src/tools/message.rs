@@ -37,6 +37,8 @@ pub(crate) enum Task<'a> {
     CodeCheck(&'a str),
     /// Draws the log grid or the ballot table at this step.
     DrawGrid(Picture<'a>, usize),
+    /// Makes calls of the student's code for the stage.
+    Calls(&'a str),
 }
 
 /// The parameters of an exhaustive search.
@@ -110,6 +112,7 @@ enum RequestKind {
     StandardCheck,
     CodeCheck,
     DrawGrid(Wanted, usize),
+    Calls,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -132,6 +135,7 @@ impl<'a> Task<'a> {
         let (kind, texts): (_, &[&str]) = match *self {
             Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
             Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
+            Task::Calls(calls) => (RequestKind::Calls, &[calls]),
             Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
             Task::Code(text) => (RequestKind::Code, &[text]),
             Task::Open(text) => (RequestKind::Open, &[text]),
@@ -155,6 +159,7 @@ impl<'a> Task<'a> {
         let task = match (kind, &texts[..]) {
             (RequestKind::StandardCheck, [run]) => Task::StandardCheck(run),
             (RequestKind::CodeCheck, [run]) => Task::CodeCheck(run),
+            (RequestKind::Calls, [calls]) => Task::Calls(calls),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }

@@ -1,5 +1,6 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
+use super::dispatch::use_store;
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
 use crate::app::{
@@ -49,8 +50,19 @@ use yew::prelude::*;
 /// The root component.
 #[component]
 pub fn App() -> Html {
-    let store = use_reducer(initial_state);
-    let dispatch = Dispatch(store.dispatcher());
+    let (store, dispatch) = use_store(initial_state);
+    html! { if let Some(store) = store { <Shell {store} {dispatch} /> } }
+}
+
+#[derive(PartialEq, Properties)]
+struct ShellProps {
+    store: Store,
+    dispatch: Dispatch,
+}
+
+#[component]
+fn Shell(props: &ShellProps) -> Html {
+    let (store, dispatch) = (props.store.clone(), props.dispatch.clone());
     use_address(&store.0, history_entry(&store), &dispatch);
     use_lecture_files(&store, &dispatch);
     use_clock(&store.0, &dispatch);
@@ -128,7 +140,7 @@ fn printable(state: &Store) -> Html {
     }
 }
 
-fn initial_state() -> Store {
+fn initial_state() -> AppState {
     let mut state = AppState::new(saved::load_progress());
     state.set_catalogue(site_catalogue());
     state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
@@ -162,7 +174,7 @@ fn initial_state() -> Store {
     if let Some(start) = class_start() {
         state.handle(start);
     }
-    Store(Rc::new(state))
+    state
 }
 
 #[component]

@@ -6,6 +6,7 @@
 
 mod app;
 mod components;
+mod dispatch;
 mod hooks;
 mod pages;
 mod platform;

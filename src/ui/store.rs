@@ -1,5 +1,7 @@
 //! Holds the application state in Yew and lets components dispatch to the reducer.
 
+pub use super::dispatch::Dispatch;
+
 use crate::app::{AppState, Request, Session};
 use crate::scene::{Target, View};
 use crate::sim::MsgId;
@@ -22,16 +24,6 @@ impl Deref for Store {
 
     fn deref(&self) -> &AppState {
         &self.0
-    }
-}
-
-impl Reducible for Store {
-    type Action = Request;
-
-    fn reduce(self: Rc<Self>, request: Request) -> Rc<Self> {
-        let mut next = AppState::clone(&self.0);
-        next.handle_input(request);
-        Rc::new(Self(Rc::new(next)))
     }
 }
 
@@ -68,16 +60,6 @@ pub struct OpenRunProps {
 #[derive(PartialEq, Properties)]
 pub struct StateProps {
     pub state: Store,
-}
-
-/// Sends requests to the store.
-#[derive(Clone, PartialEq)]
-pub struct Dispatch(pub UseReducerDispatcher<Store>);
-
-impl Dispatch {
-    pub fn dispatch(&self, request: impl Into<Request>) {
-        self.0.dispatch(request.into());
-    }
 }
 
 #[hook]

@@ -28,6 +28,7 @@ mod syllabus;
 mod tab;
 mod verdicts;
 mod lab;
+mod lab_worker;
 mod lectures;
 mod layout;
 mod location;

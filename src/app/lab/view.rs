@@ -4,7 +4,7 @@ use super::{HINTS, LabTab};
 use crate::app::AppState;
 use crate::check::lab::{Grade, Requirement, Status, first_error};
 use crate::protocol::script::Stage;
-use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
+use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text, sample_ballot};
 use crate::text::Label as _;
 use crate::text::{say, script_error, script_warnings};
 use std::rc::Rc;
@@ -92,6 +92,13 @@ impl AppState {
         let editor = self.lab_editor()?;
         let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != Stage::Whole);
         Some([say("lab-title", &[])].into_iter().chain(stage.map(stage_title)).collect())
+    }
+
+    /// Makes the calls from which the stage gets the size of its cards, so that rendering finds them in the cache.
+    pub(in crate::app) fn measure_lab_cards(&self) {
+        if let Some(config) = self.page.script() {
+            sample_ballot(config);
+        }
     }
 
     /// The lab's left pane, if the lab is open.

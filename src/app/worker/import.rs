@@ -5,21 +5,20 @@ use crate::app::{AppState, Problem, Session};
 use crate::scene::erratum_notice;
 use crate::share::{Unpacker, ignored_settings};
 use crate::text::say;
-use std::cell::RefCell;
 use std::rc::Rc;
 
 const EVENTS_PER_SLICE: usize = 5_000;
 
-/// A run that is being replayed. Copies of the application state share it.
+/// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub(super) struct Import {
     source: Rc<str>,
-    unpacker: Rc<RefCell<Unpacker>>,
+    unpacker: Rc<Unpacker>,
 }
 
 impl Import {
     pub(super) fn status(&self) -> String {
-        let (done, total) = self.unpacker.borrow().progress();
+        let (done, total) = self.unpacker.progress();
         // Round to multiples of ten, because screen readers announce every change.
         say("tools-replay", &[("percent", (done * 10 / total * 10).to_string().into())])
     }
@@ -28,7 +27,7 @@ impl Import {
 impl AppState {
     /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
-        self.requests().import.as_ref().map(|import| import.unpacker.borrow().progress().0)
+        self.requests().import.as_ref().map(|import| import.unpacker.progress().0)
     }
 
     pub(super) fn begin_import(&mut self, source: Rc<str>, packed: &str) {
@@ -36,17 +35,17 @@ impl AppState {
             self.problem = Some(Problem::OtherTools);
             return;
         };
-        self.requests_mut().import = Some(Import { source, unpacker: Rc::new(unpacker.into()) });
+        self.requests_mut().import = Some(Import { source, unpacker: Rc::new(unpacker) });
         self.continue_import();
     }
 
     pub(in crate::app) fn continue_import(&mut self) {
-        let Some(import) = self.requests_mut().import.take() else { return };
-        let has_more = import.unpacker.borrow_mut().advance(EVENTS_PER_SLICE);
+        let Some(mut import) = self.requests_mut().import.take() else { return };
+        let has_more = Rc::make_mut(&mut import.unpacker).advance(EVENTS_PER_SLICE);
         if has_more == Ok(true) {
             self.requests_mut().import = Some(import);
         } else if let Ok((run, history)) =
-            has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).into_inner().finish())
+            has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).finish())
         {
             self.show_run(Session::of_replayed(&run, history));
             let mut warnings = ignored_settings(&import.source, &run);

@@ -20,7 +20,7 @@ pub struct Config {
 }
 
 /// The number of nodes in each role. Proposers have the lower ids.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
 pub(super) struct Size {
     pub proposers: u8,
     pub acceptors: u8,

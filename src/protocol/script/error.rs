@@ -4,7 +4,7 @@ use super::Handler;
 use crate::protocol::MessageKind;
 
 /// An error in a student's code.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 pub struct ScriptError {
     /// The line in the student's code, from 1.
@@ -39,8 +39,11 @@ impl ScriptError {
     }
 }
 
+/// An alias keeps Serde from borrowing the operator from its input.
+type Operator = &'static str;
+
 /// The cause of a [`ScriptError`].
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Cause {
@@ -79,7 +82,12 @@ pub enum Cause {
     /// No function has this name and these argument types. `usage` is the signature of a similar one.
     UnknownFunction { call: String, usage: Option<String> },
     /// Two values that have no order are compared.
-    Comparison { left: String, operator: &'static str, right: String },
+    Comparison {
+        left: String,
+        #[serde(deserialize_with = "super::wire::ordering")]
+        operator: Operator,
+        right: String,
+    },
     /// A value has the wrong type.
     Type { expected: String, found: String },
     /// A helper uses `this`, but was not called as a method.
@@ -114,6 +122,9 @@ pub enum Cause {
     Size,
     /// A step sends too many messages.
     Messages,
+    /// The worker that ran the step did not answer, and was ended.
+    #[doc(hidden)]
+    Stopped,
     /// A syntax error that comes from Python.
     #[doc(hidden)]
     PythonSyntax(PythonHabit),
@@ -126,7 +137,9 @@ pub enum Cause {
 
 /// A construct of Python that Rhai writes differently. Its name is a key in the text catalogue.
 #[doc(hidden)]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr, serde::Serialize, serde::Deserialize,
+)]
 #[strum(serialize_all = "kebab-case")]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "each is named after the construct")]

@@ -9,7 +9,7 @@ use std::rc::Rc;
 pub struct Message(Rc<(synod::Message, Payload)>);
 
 /// A message as the script built it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
 pub(super) enum Payload {
     Prepare { ballot: u32 },
     Promise { ballot: u32, voted: Data, value: Data },

@@ -14,8 +14,10 @@ mod interpreter;
 mod message;
 mod node;
 mod program;
+pub(crate) mod remote;
 mod rule;
 mod stage;
+mod wire;
 
 pub use cluster::Config;
 pub use data::Data;

@@ -3,7 +3,7 @@
 use super::call::{Call, Reaction, State, fingerprint};
 use super::interpreter::Script;
 use super::node::DISK;
-use super::{Cause, Data, LostChange, Misspelling, ScriptError, Stage, limits};
+use super::{Cause, Data, LostChange, Misspelling, ScriptError, Stage, limits, remote};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -127,8 +127,12 @@ impl Program {
         if let Some((_, reaction)) = cache.reactions.get(&key).filter(|(known, _)| *known == call) {
             return Rc::clone(reaction);
         }
-        let mut reaction =
-            self.script().map_or_else(|error| Reaction::failure(error.clone()), |it| it.run(&call));
+        let reaction = match self.script() {
+            Ok(script) => remote::reaction(self, &call, || script.run(&call)),
+            Err(error) => Some(Reaction::failure(error.clone())),
+        };
+        // The attempt will be discarded, so its stand-in for the result must not be cached.
+        let Some(mut reaction) = reaction else { return Rc::new(remote::stopped()) };
         let mut size = CALL_COST + reaction.effects.len();
         if let Ok(state) = &mut reaction.state {
             if !self.forgotten.is_empty() {

@@ -24,6 +24,7 @@ pub(crate) mod qr;
 use super::migration::read_unmarked;
 use super::run::WorkLimit;
 use super::{Run, RunError};
+use crate::protocol::script::remote;
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::{MomentId, World};
 use base64::{Signs, decode, encode};
@@ -124,10 +125,11 @@ pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     }
     let (head, bytes) = opened?;
     let read = |setup| BitReader::resume(&bytes, &mut position.clone(), |bits| read_run(bits, &head, setup));
-    match head.rules {
+    let decode = || match head.rules {
         Rules::Unmarked => read_unmarked(&head.setup, read),
         Rules::Corrected => read(head.setup.clone()),
-    }
+    };
+    remote::replaying(|| [PREFIX, payload].concat(), decode)
 }
 
 /// Encodes bits as text: the version, then the checksum and the bits in base64url.

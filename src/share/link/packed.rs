@@ -17,6 +17,7 @@ use super::cluster::{Head, Rules, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
 use super::{seal, unseal};
 use crate::protocol::Setup;
+use crate::protocol::script::remote;
 use crate::share::migration::read_unmarked;
 use crate::share::run::HistoryBuilder;
 use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
@@ -85,7 +86,8 @@ impl Unpacker {
         let (bytes, mut position) = (unseal(text)?, 0);
         let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
         if head.rules == Rules::Corrected || head.setup.as_released().is_none() {
-            return Self::at(bytes, position, &head, head.setup.clone());
+            let start = || Self::at(bytes, position, &head, head.setup.clone());
+            return remote::replaying(|| text.to_owned(), start);
         }
         let read = |setup| Ok(Self::at(bytes.clone(), position, &head, setup)?.finish()?.0);
         let migrated: Result<Run, LinkError> = read_unmarked(&head.setup, read);

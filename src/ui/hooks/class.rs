@@ -119,7 +119,7 @@ fn use_relay(state: &AppState, dispatch: &Dispatch) {
                         reply.map_or_else(ClassAction::Failure, |text| ClassAction::Reply(text.into()));
                     // Every action renders the page.
                     if last_reply.replace(Some(action.clone())).as_ref() != Some(&action) {
-                        dispatch.0.dispatch(action.into());
+                        dispatch.dispatch(action);
                     }
                 });
             };

@@ -162,10 +162,10 @@ pub fn target_of(element: &Element) -> Option<Target> {
 }
 
 #[hook]
-pub fn use_keys(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
-    let latest = use_mut_ref(|| Rc::new((**store).clone()));
+pub fn use_keys(store: &Store, dispatch: &Dispatch) {
+    let latest = use_mut_ref(|| Rc::new(store.clone()));
     // The listener is installed once and reads the most recently rendered state.
-    *latest.borrow_mut() = Rc::new((**store).clone());
+    *latest.borrow_mut() = Rc::new(store.clone());
     use_last_good(Rc::clone(&latest.borrow()));
     let dispatch = dispatch.clone();
     let latest: Rc<RefCell<Rc<Store>>> = latest;

@@ -92,9 +92,9 @@ fn first_address() -> String {
 
 /// Sends subscribers a report on the current moment, and handles their commands.
 #[hook]
-pub fn use_remote(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
-    let latest = use_mut_ref(|| Rc::new((**store).clone()));
-    *latest.borrow_mut() = Rc::new((**store).clone());
+pub fn use_remote(store: &Store, dispatch: &Dispatch) {
+    let latest = use_mut_ref(|| Rc::new(store.clone()));
+    *latest.borrow_mut() = Rc::new(store.clone());
     let subscribers =
         use_mut_ref(|| Subscribers { supplied: vec![first_address()], ..Subscribers::default() });
     use_effect_with((), {

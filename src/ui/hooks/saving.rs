@@ -22,9 +22,9 @@ const SAVE_AFTER_MS: u32 = 400;
 /// Saves the run shortly after it changes, and when the page is hidden or left, because some browsers discard a hidden
 /// page without notice. During playback, only hiding or leaving the page saves it. A storage failure is reported once.
 #[hook]
-pub fn use_saving(store: &UseReducerHandle<Store>, dispatch: &Dispatch) {
-    let latest = use_mut_ref(|| Rc::new((**store).clone()));
-    *latest.borrow_mut() = Rc::new((**store).clone());
+pub fn use_saving(store: &Store, dispatch: &Dispatch) {
+    let latest = use_mut_ref(|| Rc::new(store.clone()));
+    *latest.borrow_mut() = Rc::new(store.clone());
     let has_refused = use_mut_ref(|| false);
     let save = {
         let (latest, dispatch) = (latest.clone(), dispatch.clone());

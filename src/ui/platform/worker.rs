@@ -45,14 +45,14 @@ pub fn use_worker<F>(requests: Requests, on_event: F)
 where
     F: Fn(WorkerEvent<'_>) + 'static,
 {
-    let handle =
-        use_memo(requests.generation, |_| Handle { state: RefCell::default(), on_event: Box::new(on_event) });
+    let handle = use_memo(requests.generation, |_| WorkerHandle::new(on_event));
     use_effect_with((requests.pending.last().map(|(id, _)| *id), requests.generation), move |_| {
         handle.submit(requests);
     });
 }
 
-struct Handle {
+/// A worker that starts on first use.
+pub struct WorkerHandle {
     state: RefCell<State>,
     on_event: Box<dyn Fn(WorkerEvent<'_>)>,
 }
@@ -87,8 +87,18 @@ impl Drop for Backend {
     }
 }
 
-impl Handle {
-    fn submit(self: &Rc<Self>, requests: Requests) {
+impl WorkerHandle {
+    pub fn new(on_event: impl Fn(WorkerEvent<'_>) + 'static) -> Rc<Self> {
+        Rc::new(WorkerHandle { state: RefCell::default(), on_event: Box::new(on_event) })
+    }
+
+    /// Ends a worker that does not answer, as if it had crashed or could not start.
+    pub fn abandon(self: &Rc<Self>) {
+        self.fail();
+    }
+
+    /// Sends the requests that have not been sent yet.
+    pub fn submit(self: &Rc<Self>, requests: Requests) {
         let mut state = self.state.borrow_mut();
         let is_busy = requests.pending.iter().any(|(id, _)| *id <= state.last_id);
         if !is_busy && state.backend.as_ref().is_some_and(Backend::has_faster_successor) {

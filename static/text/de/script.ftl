@@ -54,6 +54,7 @@ script-proposers-send = Nur Proposer senden `{ $name }`. Acceptoren antworten mi
 script-acceptors-send = Nur Acceptoren senden `{ $name }`. Proposer senden `prepare` und `accept`.
 script-sends-at-start = Diese Funktion liefert nur den Anfangszustand. Sie kann weder senden noch entscheiden.
 script-operations = Dieser Schritt braucht mehr als { $limit } Operationen. Gibt es eine Endlosschleife?
+script-stopped = Dieser Schritt wurde nicht fertig und wurde abgebrochen. Suche nach sehr langen Schleifen, oder lade die Seite neu, falls der Rechner ausgelastet war.
 script-recursion = Aufrufe sind mehr als { $limit } Ebenen tief verschachtelt. Ruft sich eine Funktion endlos selbst auf?
 script-size = Ein Wert ist zu groß oder zu tief verschachtelt. Wächst er ohne Ende?
 script-messages = Dieser Schritt sendet mehr als { $limit } Nachrichten.

@@ -54,6 +54,7 @@ script-proposers-send = Only proposers send `{ $name }`. Acceptors reply with `p
 script-acceptors-send = Only acceptors send `{ $name }`. Proposers send `prepare` and `accept`.
 script-sends-at-start = This function only returns the initial state. It cannot send or decide.
 script-operations = This step takes more than { $limit } operations. Is there an endless loop?
+script-stopped = This step did not finish and was stopped. Look for very long loops, or reload the page if the computer was busy.
 script-recursion = Calls are nested more than { $limit } deep. Does a function call itself without end?
 script-size = A value has grown too large or too deeply nested. Does it grow without end?
 script-messages = This step sends more than { $limit } messages.

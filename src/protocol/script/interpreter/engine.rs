@@ -4,6 +4,7 @@ use super::convert::{describe, size};
 use super::host::{self, Fallible, Trace, Tracer};
 use super::library;
 use crate::protocol::script::message::Payload;
+use crate::protocol::script::wire::ORDERINGS;
 use crate::protocol::script::{Cause, limits};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Array, Dynamic, Engine, EvalContext, Expr, FnPtr, INT, ImmutableString, Map, Stmt};
@@ -73,7 +74,7 @@ fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
     for pair in
         types().flat_map(|left| types().map(move |right| [left, right])).filter(|pair| !has_order(pair))
     {
-        for operator in ["<", "<=", ">", ">="] {
+        for operator in ORDERINGS {
             let tracer = tracer.clone();
             engine.register_raw_fn(operator, pair, move |_, operands| -> Fallible<bool> {
                 Err(tracer.fail(Cause::Comparison {

@@ -1,8 +1,8 @@
 //! The part of Rhai's standard library that scripts get.
 //!
-//! The limit on operations does not reach into a built-in function, and the stage runs scripts on the page's own thread. So
-//! every function here must return quickly for any arguments within the size limits. Those that do not are replaced, and
-//! the test below tries them all.
+//! The limit on operations does not reach into a built-in function, and ending a worker or a process takes seconds and names no
+//! line. So every function here must return quickly for any arguments within the size limits. Those that do not are
+//! replaced, and the test below tries them all.
 
 use super::convert::{SIZE_MAX, size};
 use super::host::{Fallible, Tracer};

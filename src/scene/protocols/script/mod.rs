@@ -3,10 +3,10 @@
 use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
 use crate::protocol::saturating_u32;
 use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
-use crate::protocol::{self, Cluster, NodeId, Role, Setup, Value};
+use crate::protocol::{self, Cluster, NodeId, Role, Value};
+use crate::scene::lab::sample_ballot;
 use crate::scene::stage::card::{CardBuilder, Line};
 use crate::scene::stage::measure::text_width;
-use crate::sim::{Schedule, World};
 use crate::text::say;
 
 /// The most lines on a card. The inspector lists every field in full.
@@ -107,21 +107,10 @@ impl Depiction for Config {
 /// Returns a node whose fields determine the size of its role's cards. Handlers may add fields, so this is the node with the
 /// most during one ballot on the smallest cluster.
 fn sample(config: &Config, role: Role) -> Node {
-    const STEPS: usize = 5;
-    let mut world = World::new(Setup::Script(config.resized(1, 1)).into());
-    let node = |world: &World| world.node(NodeId((role == Role::Acceptor).into())).script().cloned();
-    let mut states = vec![node(&world)];
-    while states.len() <= STEPS
-        && Schedule::InOrder.next(&world).is_some_and(|event| world.apply(&event).is_ok())
-    {
-        states.push(node(&world));
-    }
-    states
-        .into_iter()
-        .rev()
-        .flatten()
-        .max_by_key(|node| node.variables(config).len())
-        .expect("the nodes run a script")
+    let node = NodeId((role == Role::Acceptor).into());
+    let worlds = sample_ballot(config);
+    let states = worlds.iter().rev().filter_map(|world| world.node(node).script());
+    states.max_by_key(|node| node.variables(config).len()).expect("the nodes run a script").clone()
 }
 
 fn headline(builder: &CardBuilder<'_>, node: &Node, role: Role) -> String {

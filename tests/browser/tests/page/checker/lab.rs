@@ -56,10 +56,30 @@ async fn worker_that_stops_reporting_is_terminated() -> Result<()> {
         workers.terminate = function () { window.hasTerminated = true; terminate.call(this); };
     })()";
     first_visit("#/lab/accept", async |page| {
+        page.wait_for(".card").await?;
         page.evaluate(SILENCE).await?;
         page.click("button", "Check my code").await?;
         page.wait_for_alert("too much work").await?;
         page.wait_until("window.hasTerminated && !document.querySelector('.lab-progress')").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn step_that_never_returns_is_stopped() -> Result<()> {
+    // The worker is cut off from its requests, as if the code hung. Its time limit passes at once.
+    const SILENCE: &str = "(() => {
+        const later = window.setTimeout.bind(window), workers = window.Worker.prototype, { terminate } = workers;
+        window.setTimeout = (call, ms) => later(call, ms >= 10000 ? 0 : ms);
+        workers.postMessage = () => {};
+        workers.terminate = function () { window.hasTerminated = true; terminate.call(this); };
+    })()";
+    first_visit("#/sandbox?protocol=script", async |page| {
+        page.wait_for(".card").await?;
+        page.evaluate(SILENCE).await?;
+        page.press("1").await?;
+        wait_for_text(page, ".lab-error", "did not finish and was stopped").await?;
+        page.wait_until("window.hasTerminated").await
     })
     .await
 }
