@@ -27,6 +27,8 @@ pub enum Command {
         after_help = "Exit status: 0 if nothing is found, 3 if something is, 4 if a limit stops the search."
     )]
     Explore(Box<Explore>),
+    /// Play many timed runs, and report how long a decision or an election takes
+    Simulate(Box<Simulate>),
     /// Decide whether Paxos can leave the acceptors with these last votes
     #[command(after_help = "The last line is `reachable` or `unreachable`; both exit with 0.")]
     Reach(Reach),
@@ -40,6 +42,55 @@ pub enum Command {
         after_help = "Exit status: 0 if every file was graded, 1 if one has a problem: it is broken, foreign or a duplicate, or needs your decision."
     )]
     Grade(Grade),
+}
+
+#[derive(Args)]
+pub struct Simulate {
+    /// An example (duel, election), a protocol, a lesson file, a run file, a link, lesson:SLUG or sandbox:QUERY
+    #[arg(value_name = "SOURCE")]
+    pub source: String,
+    /// The number of runs of each setting
+    #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..=100_000_000))]
+    pub runs: u32,
+    /// The first run's seed; each further run takes the next (default: the source's, or 1)
+    #[arg(long, allow_hyphen_values = true)]
+    pub seed: Option<String>,
+    /// One-way delays in ms, such as "10; S2-S3 40; S4-S5 5..15"
+    #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
+    pub delays: Option<String>,
+    /// Election and retry timeouts in ms, such as "150..300; S2 160"
+    #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
+    pub timeouts: Option<String>,
+    /// The heartbeat interval in ms
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
+    pub heartbeat: Option<String>,
+    /// The share of messages that are lost, such as 5%
+    #[arg(long, value_name = "PERCENT", allow_hyphen_values = true)]
+    pub loss: Option<String>,
+    /// fixed, random or exponential
+    #[arg(long, value_name = "POLICY")]
+    pub retry: Option<String>,
+    /// The longest random wait in ms that is added after a first attempt
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
+    pub backoff: Option<String>,
+    /// When proposers and clients begin, such as "0; B 15"
+    #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
+    pub starts: Option<String>,
+    /// When nodes crash, such as "S1 0..75"; times then count from the last crash
+    #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
+    pub crashes: Option<String>,
+    /// One of up to four settings to compare, such as "retry: random, backoff: 80"
+    #[arg(long, value_name = "SETTINGS")]
+    pub compare: Vec<String>,
+    /// The time after which a run counts as unfinished (default: 30 timeouts)
+    #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
+    pub limit: Option<String>,
+    /// Write a line for each run; - is standard output
+    #[arg(long, value_name = "FILE")]
+    pub csv: Option<PathBuf>,
+    /// Draw the curves; - is standard output
+    #[arg(long, value_name = "FILE")]
+    pub svg: Option<PathBuf>,
 }
 
 #[derive(Args)]

@@ -13,6 +13,7 @@ mod lessons;
 mod page;
 mod reach;
 mod sandbox;
+mod simulate;
 
 use anstream::eprintln;
 use arguments::Command;
@@ -27,6 +28,7 @@ fn main() -> ExitCode {
         Command::Lessons(options) => lessons::run(&options),
         Command::Export(options) => export::run(&options).map(done),
         Command::Reach(options) => reach::run(&options).map(done),
+        Command::Simulate(options) => simulate::run(&options).map(done),
         Command::Check(options) => check::run(&options),
         Command::Grade(options) => grade::run(&options),
         Command::Explore(options) => explore::run(&options),

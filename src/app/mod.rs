@@ -17,6 +17,7 @@ mod lab;
 pub mod lecture;
 mod lesson;
 mod location;
+mod measurement;
 mod navigation;
 mod playback;
 mod presentation;
@@ -103,6 +104,11 @@ pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use what_if::{ComparedProtocol, WhatIfAction, WhatIfView};
 pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
+#[doc(hidden)]
+pub use {
+    measurement::{MeasurementAction, MeasurementPage},
+    playback::timed::ClockAction,
+};
 #[cfg(feature = "ui")]
 pub(crate) use {sandbox::restrictions::describe_restrictions, view::announcement::task_feedback};
 

@@ -15,6 +15,7 @@ impl AppState {
         self.follow_what_if();
         self.follow_lecture();
         self.follow_class();
+        self.follow_measurement();
     }
 
     fn apply_request(&mut self, request: Request) {
@@ -42,7 +43,7 @@ impl AppState {
         if request.dismisses_error() || request == ViewChange::Close.into() {
             self.extension_mut().notice = None;
         }
-        if self.unblank_screen(&request) || self.step_lecture(&request) {
+        if self.unblank_screen(&request) || self.step_lecture(&request) || self.step_measurement(&request) {
             return;
         }
         #[cfg(feature = "full")]
@@ -77,6 +78,8 @@ impl AppState {
             Request::Editor(action) => self.handle_caret_action(action),
             Request::Lecture(action) => self.act_in_lecture(action),
             Request::Lab(action) => self.act_in_lab(action),
+            Request::Clock(action) => self.act_on_clock(action),
+            Request::Measurement(action) => self.act_on_measurement(action),
             Request::Presentation(action) => self.present(action),
             Request::WhatIf(action) => return self.act_in_what_if(action),
             Request::Class(action) => return self.act_in_class(action),

@@ -64,6 +64,12 @@ pub enum Request {
     /// Show or edit a lecture.
     #[doc(hidden)]
     Lecture(LectureAction),
+    /// An action on the clock of a timed run.
+    #[doc(hidden)]
+    Clock(super::ClockAction),
+    /// An action on the page with a thousand timed runs.
+    #[doc(hidden)]
+    Measurement(super::MeasurementAction),
 }
 
 /// A request to open another page.
@@ -294,6 +300,7 @@ impl Request {
             | Request::Quiz(_)
             | Request::Task(_)
             | Request::WhatIf(_)
+            | Request::Clock(_)
             | Request::StandardCheck
             | Request::Editor(_)
             | Request::Author(_) => true,
@@ -321,6 +328,7 @@ impl Request {
             | Request::Tools(_)
             | Request::Check(_)
             | Request::Class(_)
+            | Request::Measurement(_)
             | Request::Presentation(_) => false,
         }
     }

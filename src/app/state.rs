@@ -9,8 +9,10 @@ use super::lab::Lab;
 use super::lecture::Lectures;
 use super::lesson::caret::Editor;
 use super::lesson::task::Attempt;
+use super::measurement::Measuring;
 use super::playback::advance::Advance;
 use super::playback::round_bar::RoundBar;
+use super::playback::timed::Playhead;
 use super::presentation::slides::Slides;
 use super::sandbox::reconfigure::Reconfiguration;
 use super::what_if::WhatIf;
@@ -111,6 +113,10 @@ pub(super) struct Extension {
     pub consequence_end: Option<MomentId>,
     /// The class that votes from its phones, if this tab has a lecturer's key.
     pub class: Option<Rc<Class>>,
+    pub playhead: Option<Playhead>,
+    /// Whether the panel of the stage's clock is open.
+    pub is_clock_open: bool,
+    pub measuring: Measuring,
 }
 
 /// A page of the application.

@@ -9,7 +9,9 @@ use crate::app::{AppState, Backdrop, GridPlace, LessonPage, PresenterReport, Sli
 use crate::lesson::{Item, prose};
 use crate::picture::inline::InlineSvg;
 use crate::picture::{Subject, decimal, whole_grid};
+use crate::scene::measurement::Chart;
 use crate::scene::{Lanes, Size, View, safety, unsafe_rules};
+use crate::sim::{Distribution, Measurement};
 use crate::text::{Terms, say};
 
 /// The pixels of a drawing for each em of the slide, at which its labels are about as large as the text.
@@ -107,7 +109,7 @@ fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
 
 fn pictures(state: &AppState, backdrop: Backdrop) -> Vec<Element> {
     let Some((session, layout)) = state.session().zip(state.slide_layout()) else {
-        return compared_logs(state);
+        return section_pictures(state);
     };
     let own = state
         .page
@@ -150,7 +152,7 @@ fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
     intro.chain(news).collect()
 }
 
-fn compared_logs(state: &AppState) -> Vec<Element> {
+fn section_pictures(state: &AppState) -> Vec<Element> {
     match state.section() {
         #[cfg(feature = "full")]
         Some(crate::app::Section::Compare(script)) => {
@@ -170,6 +172,15 @@ fn compared_logs(state: &AppState) -> Vec<Element> {
             };
             vec![side(0), side(1)]
         }
+        Some(crate::app::Section::Measurement(page)) => {
+            // Printing cannot wait for the worker.
+            let mut results = vec![Distribution::default(); page.measurement.timings.len()];
+            for _ in (0..Measurement::RUNS).filter(|_| page.is_run) {
+                page.measurement.add_runs(&mut results);
+            }
+            let chart = Chart::new(&page.measurement, &results, Size { width: 960.0, height: 400.0 });
+            vec![element("figure").child(InlineSvg::chart(&chart))]
+        }
         _ => Vec::new(),
     }
 }
@@ -181,7 +192,7 @@ pub(crate) fn thumbnail(item: &PlayedItem) -> Option<InlineSvg> {
             (&played.history, played.run.stops[played.last_stop() / 2].events)
         }
         Venue::Sandbox(sandbox) => (&sandbox.session.history, sandbox.session.history.position()),
-        Venue::Lesson(_) | Venue::Comparison(_) => return None,
+        Venue::Lesson(_) | Venue::Section(_) => return None,
     };
     let lanes = Lanes::default();
     Some(InlineSvg::stage(

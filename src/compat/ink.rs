@@ -14,6 +14,8 @@ impl StageLayout {
 impl From<ExportInk> for Ink {
     fn from(ink: ExportInk) -> Self {
         match ink {
+            ExportInk::Curve(_) => Ink::Lane,
+            ExportInk::CurveText(_) | ExportInk::AxisText => Ink::Scale,
             ExportInk::Shared(ink) => ink,
             ExportInk::TokenFill(owner) => owner.map_or(Ink::Head(MessageKind::Request), Ink::Badge),
             ExportInk::TokenOutline(None) => Ink::Pill(MessageKind::Request),

@@ -63,7 +63,11 @@ fn released(task: Task<'_>) -> Option<WorkerRequest<'_>> {
         Task::Sound(source) => WorkerRequest::Sound(source),
         Task::OwnLink(source) => WorkerRequest::OwnLink(source),
         Task::OwnSource(code) => WorkerRequest::OwnSource(code),
-        Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Calls(_) | Task::DrawGrid(..) => return None,
+        Task::StandardCheck(_)
+        | Task::CodeCheck(_)
+        | Task::Calls(_)
+        | Task::Measure(_)
+        | Task::DrawGrid(..) => return None,
     })
 }
 

@@ -1,7 +1,7 @@
 //! Pictures for articles, as `svg` elements that follow the page's theme.
 
 use super::{Motif, Subject, svg, title};
-use crate::scene::{Illustration, Owners, Size, Stretch, figure};
+use crate::scene::{Illustration, Owners, Size, Stretch};
 
 /// An `svg` element in which all text is escaped.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +25,11 @@ impl InlineSvg {
     pub fn diagram(subject: Subject<'_>, stretch: Stretch) -> Self {
         let diagram = super::whole_diagram(subject, stretch);
         let owners = Owners::new(subject.history, &diagram);
-        Self(svg::inline(&figure(&diagram).convert(), &owners, &title(subject, Motif::Diagram(stretch))))
+        Self(svg::inline(
+            &super::diagram_drawing(subject, &diagram),
+            &owners,
+            &title(subject, Motif::Diagram(stretch)),
+        ))
     }
 
     pub fn illustration(figure: &Illustration) -> Self {
@@ -46,6 +50,10 @@ impl InlineSvg {
             &Owners::default(),
             &crate::text::say("region-network", &[]),
         ))
+    }
+
+    pub fn chart(chart: &crate::scene::measurement::Chart<'_>) -> Self {
+        Self(svg::inline(&chart.drawing(), &Owners::default(), &chart.title()))
     }
 
     pub fn grid(grid: &crate::scene::Grid) -> Self {

@@ -23,11 +23,12 @@ pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
+use crate::scene::measurement::{Chart, question};
 use crate::scene::{
     Anchor, Diagram, Drawing, ExportInk, Grid, GridWindow, Ink, Lanes, Medium, Owners, Part, Point, Shape,
-    Size, StageLayout, StepGroup, Stretch, View, diagram, figure, grid, safety,
+    Size, StageLayout, StepGroup, Stretch, TimeAxis, View, diagram, figure, grid, safety,
 };
-use crate::sim::History;
+use crate::sim::{Distribution, History, Measurement};
 use crate::text::{Arg, Notation, Terms, say};
 
 /// The run to export, with its display settings.
@@ -105,7 +106,7 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         (Motif::Diagram(stretch), _) => {
             let diagram = whole_diagram(subject, stretch);
             owners = Owners::new(subject.history, &diagram);
-            figure(&diagram).convert()
+            diagram_drawing(subject, &diagram)
         }
     };
     render(&drawing, &owners, wanted, &title(subject, wanted.motif))
@@ -191,4 +192,17 @@ fn title(subject: Subject<'_>, motif: Motif) -> String {
             say("picture-diagram", &[("run", name.into()), ("from", number(from)), ("to", number(to))])
         }
     }
+}
+
+/// Lays out a diagram in milliseconds if the run is timed, and otherwise in steps.
+fn diagram_drawing(subject: Subject<'_>, diagram: &Diagram) -> Drawing<ExportInk> {
+    let axis = TimeAxis::of_picture(subject.history, diagram);
+    axis.map_or_else(|| figure(diagram), |axis| axis.figure(diagram)).convert()
+}
+
+/// Draws the curves of a measurement as an SVG file.
+#[doc(hidden)]
+pub fn export_chart(measurement: &Measurement, results: &[Distribution], theme: Theme) -> String {
+    let drawing = Chart::new(measurement, results, STAGE_SIZE).drawing();
+    svg::svg_with_owners(&drawing, &Owners::default(), Palette::new(theme), &question(measurement))
 }

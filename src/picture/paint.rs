@@ -39,6 +39,9 @@ const VALUES: [&str; 6] = ["val-0", "val-1", "val-2", "val-3", "val-4", "val-5"]
 /// A grid has more colours, so that Raft's terms differ.
 const FURTHER_TERMS: [&str; 6] = ["val-6", "val-7", "val-8", "val-9", "val-10", "val-11"];
 
+/// Curves differ in more than their colour.
+const CURVE_DASHES: [&[f32]; 4] = [&[], &[9.0, 5.0], &[2.0, 5.0], &[12.0, 5.0, 2.0, 5.0]];
+
 /// The colour tokens that this module uses, for tests.
 #[cfg(test)]
 pub(super) const TOKENS_USED: [&str; 21] = [
@@ -112,6 +115,11 @@ pub(super) fn paint(part: &Part<ExportInk>, owners: &Owners, palette: Palette) -
         ExportInk::TokenFaded => faded(),
         ExportInk::Trail => stroked("muted", 1.2),
         ExportInk::TokenText { is_filled } => prose(if is_filled { "panel" } else { "ink" }, 13.0, true),
+        ExportInk::Curve(index) => {
+            Paint { dash: CURVE_DASHES[index % 4].to_vec(), ..stroked(owner(index), 2.5) }
+        }
+        ExportInk::CurveText(index) => prose(owner(index), 15.0, true),
+        ExportInk::AxisText => prose("muted", 14.0, false),
     }
 }
 

@@ -135,6 +135,7 @@ impl Pen<'_> {
         let name = match &part.shape {
             Shape::Line(..) => "line",
             Shape::Bend(_) => "polyline",
+            Shape::Polygon(_) if matches!(part.ink, ExportInk::Curve(_)) => "polyline",
             Shape::Polygon(_) => "polygon",
             Shape::Rect(..) if self.asymmetric_path(part).is_some() => "path",
             Shape::Rect(..) => "rect",

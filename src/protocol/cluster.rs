@@ -72,6 +72,11 @@ pub trait Cluster {
     fn duration(&self, _timer: Timer) -> Option<RangeInclusive<u32>> {
         None
     }
+    /// Whether the protocol's timers have a meaning in milliseconds, so that its runs can be timed.
+    #[doc(hidden)]
+    fn can_be_timed(&self) -> bool {
+        false
+    }
     /// The values that nodes are configured to propose, in palette order.
     fn values(&self) -> Vec<&Value> {
         Vec::new()

@@ -44,6 +44,11 @@ impl Setup {
         matches!(self, Setup::Ladder(config) if config.promise_carries)
     }
 
+    /// Whether this cluster's runs can be timed. That needs the feature `full`.
+    pub(crate) fn can_be_timed(&self) -> bool {
+        cfg!(feature = "full") && self.cluster().can_be_timed()
+    }
+
     /// This protocol's key.
     pub fn key(&self) -> &'static str {
         self.cluster().key()

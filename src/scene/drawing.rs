@@ -212,6 +212,12 @@ pub(crate) enum ExportInk {
     Trail,
     /// The text on a token.
     TokenText { is_filled: bool },
+    /// The curve with this index in a chart. As a polygon, it is not closed.
+    Curve(usize),
+    /// That curve's name.
+    CurveText(usize),
+    /// The text on a chart's axes.
+    AxisText,
 }
 
 /// Returns the distance between two points. Unlike `hypot`, it gives the same result on every platform, which keeps

@@ -9,6 +9,8 @@ mod fields;
 mod illustration;
 mod labels;
 pub mod lab;
+#[doc(hidden)]
+pub mod measurement;
 mod motion;
 mod log_reach;
 mod narration;
@@ -30,15 +32,18 @@ pub use controls::rounds::{Round, has_routine_steps, rounds};
 #[doc(hidden)]
 pub use controls::timeline::arrival_owner;
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
-pub(crate) use diagram::Owners;
+#[cfg(feature = "ui")]
+pub(crate) use controls::timing::Slider;
 pub use diagram::{
     Band, Diagram, End, Flight, Happening, Lane, Lanes, Metrics, Paired, Piece, Span, SpanKind, Stretch,
     diagram, figure, paired, pieces, sketch,
 };
+pub(crate) use diagram::{Owners, TimeAxis};
 pub(crate) use drawing::ExportInk;
 pub use drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
 pub use fields::FieldRow;
 pub use illustration::{Illustration, failures, majorities, roles};
+pub(crate) use motion::flow::{FRAME_MS, Flow, Micros, pace};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};

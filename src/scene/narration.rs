@@ -4,8 +4,8 @@ use super::View;
 use super::choices::choices_of;
 use crate::protocol::saturating_u32;
 use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
-use crate::sim::{Choice, Event, MsgId, Notice, Packet, World};
-use crate::text::{Arg, Notation, Terms, has, say};
+use crate::sim::{Choice, ClockEvent, Event, MsgId, Notice, Packet, Time, World};
+use crate::text::{Arg, Notation, Terms, has, milliseconds, say};
 
 /// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
 /// use the same key for different purposes.
@@ -64,6 +64,14 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         Event::Restart(id) => say("event-restart", &[("node", node(*id))]),
         #[cfg(feature = "full")]
         Event::Wipe(id) => say("event-wipe", &[("node", node(*id))]),
+        #[cfg(feature = "full")]
+        Event::Clock(event) => match event {
+            ClockEvent::Set(_) => say("event-clock-set", &[]),
+            ClockEvent::Stop => say("event-clock-stop", &[]),
+            ClockEvent::Wait(duration) => {
+                say("event-clock-wait", &[("time", milliseconds(duration.0).into())])
+            }
+        },
         Event::Cut(link) => say("event-cut", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Mend(link) => say("event-mend", &[("a", node(link.low)), ("b", node(link.high))]),
         Event::Partition(groups) => {
@@ -186,6 +194,16 @@ pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
     let node = |id| Arg::Text(notation.node(id));
     let args: Vec<(&str, Arg)> = match &step.event {
         event if let Some(id) = event.node() => vec![("node", node(id))],
+        event if let Some(event) = event.as_clock() => {
+            let time = view.world.time().unwrap_or_default();
+            let change = match event {
+                ClockEvent::Set(_) if time == Time::ZERO => "start",
+                ClockEvent::Set(_) => "set",
+                ClockEvent::Stop => "stop",
+                ClockEvent::Wait(_) => "wait",
+            };
+            vec![("change", change.into()), ("time", milliseconds(time.0).into())]
+        }
         Event::Cut(link) | Event::Mend(link) => vec![("a", node(link.low)), ("b", node(link.high))],
         Event::Partition(groups) => vec![("groups", groups_text(&notation, groups).into())],
         event => {
@@ -213,5 +231,7 @@ pub(super) fn notice_key(notice: Notice) -> &'static str {
         Notice::Healed => "notice-healed",
         #[cfg(feature = "full")]
         Notice::Wiped => "notice-wiped",
+        #[cfg(feature = "full")]
+        Notice::Clock => "notice-clock",
     }
 }

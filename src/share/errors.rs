@@ -19,6 +19,12 @@ pub fn shortened(text: &str) -> String {
     }
 }
 
+/// The localized message for an invalid timing.
+#[doc(hidden)]
+pub fn timing_error_words(error: &crate::sim::TimingError) -> String {
+    say(error.key(), &[("text", error.text.as_str().into())])
+}
+
 impl RouteError {
     /// The localized error message.
     pub fn words(&self) -> String {

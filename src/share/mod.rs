@@ -7,6 +7,7 @@ mod errors;
 mod file;
 mod keys;
 mod link;
+mod measurement;
 mod migration;
 mod route;
 mod run;
@@ -47,6 +48,11 @@ pub(crate) use trace::itf::write::itf_states_exceed;
 pub use trace::itf::write::{can_reopen_itf, itf_warning, stream_itf, write_itf};
 pub use trace::itf::{STATES_MAX, TraceError, parse_itf};
 pub use trace::{write_events, write_shiviz, write_shiviz_file};
+#[doc(hidden)]
+pub use {
+    errors::timing_error_words,
+    measurement::{parse_measurement, write_measurement},
+};
 
 /// The maximum length of an imported node name, in characters.
 pub const NAME_MAX: usize = 24;

@@ -4,6 +4,7 @@
 //! Steps that a lecture separates are separate events. For example, a proposer with a quorum of promises can crash, or
 //! receive another promise, before it sends its accept requests. Eager mode takes such steps at once.
 
+use super::ClockEvent;
 use crate::protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
 
 /// A message's id within its run, counted from 0 in send order. A duplicate gets a new id.
@@ -46,6 +47,10 @@ pub enum Event {
     /// A crashed node loses its stable storage. This is outside the fault model of Paxos, so no scheduler or search does it.
     #[cfg(feature = "full")]
     Wipe(NodeId),
+    /// Time is turned on or off, its settings change, or it passes.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Clock(ClockEvent),
 }
 
 impl Event {
@@ -56,6 +61,28 @@ impl Event {
         return Some(Event::Wipe(node));
         #[cfg(not(feature = "full"))]
         None
+    }
+
+    /// Returns an event for the clock. It exists only with the feature `full`.
+    #[allow(
+        clippy::unnecessary_wraps,
+        clippy::needless_pass_by_value,
+        unused_variables,
+        reason = "depends on the feature"
+    )]
+    pub(crate) fn clock(event: ClockEvent) -> Option<Event> {
+        #[cfg(feature = "full")]
+        return Some(Event::Clock(event));
+        #[cfg(not(feature = "full"))]
+        None
+    }
+
+    pub(crate) fn as_clock(&self) -> Option<&ClockEvent> {
+        match self {
+            #[cfg(feature = "full")]
+            Event::Clock(event) => Some(event),
+            _ => None,
+        }
     }
 
     /// Returns the message that the event applies to, if any.

@@ -7,9 +7,13 @@ mod analysis;
 mod event;
 mod history;
 mod ledger;
+#[doc(hidden)]
+mod measurement;
 mod restrictions;
 mod schedule;
 mod step;
+#[doc(hidden)]
+mod timing;
 mod world;
 
 pub use analysis::causality::Causality;
@@ -29,18 +33,27 @@ pub use history::{History, Moment, MomentId};
 pub use ledger::issued::{Issued, NumberBreach};
 pub use ledger::slots::{SlotBook, SlotBreach, SlotPage};
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
+#[doc(hidden)]
+pub use measurement::{Distribution, Finish, Measurement, Outcome, Sample};
 pub use restrictions::Restrictions;
 pub(crate) use restrictions::{Ban, MoveKind};
 pub use schedule::Schedule;
 pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
 pub(crate) use schedule::routine::{completion, is_client_waiting, routine_steps};
+#[doc(hidden)]
+pub use schedule::timed::TIMED_STEPS_MAX;
+pub(crate) use schedule::timed::WaitError;
 pub use step::{Notice, Step};
+#[doc(hidden)]
+pub use timing::{ClockEvent, NetworkPreset, Time, Timing, TimingError, TimingKey};
+pub(crate) use timing::{RetryPolicy, TimeRange};
 pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
     world_fingerprint,
 };
+pub(crate) use world::timetable::Timetable;
 pub use world::{Packet, Parts, PendingTimer, World};
 
 #[expect(deprecated, reason = "released names")]

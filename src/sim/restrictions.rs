@@ -1,6 +1,6 @@
 //! The moves that a task or a challenge forbids.
 
-use super::Event;
+use super::{ClockEvent, Event};
 use crate::protocol::{Act, NodeId, Timer};
 
 /// A kind of move that can be forbidden. Its name is the script's keyword for it.
@@ -22,6 +22,8 @@ pub(crate) enum MoveKind {
     Prepare,
     /// Starting a ballot, check, transaction or client request by hand.
     Start,
+    /// Changing the timing.
+    Set,
 }
 
 impl MoveKind {
@@ -45,12 +47,13 @@ impl MoveKind {
                 Event::Act(_, Act::Prepare { .. }) | Event::Fire(_, Timer::Retry | Timer::Detector)
             ),
             MoveKind::Start => matches!(event, Event::Act(_, act) if act.starts_proposal()),
+            MoveKind::Set => matches!(event.as_clock(), Some(ClockEvent::Set(_) | ClockEvent::Stop)),
         }
     }
 
     /// Whether moves of this kind happen at a node.
     pub fn has_node(self) -> bool {
-        !matches!(self, MoveKind::Drop | MoveKind::Duplicate | MoveKind::Cut | MoveKind::Heal)
+        !matches!(self, MoveKind::Drop | MoveKind::Duplicate | MoveKind::Cut | MoveKind::Heal | MoveKind::Set)
     }
 }
 

@@ -78,4 +78,8 @@ pub enum Notice {
     /// A node lost its stable storage.
     #[cfg(feature = "full")]
     Wiped,
+    /// The clock changed.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Clock,
 }

@@ -110,3 +110,13 @@ pub fn grouped(number: u64) -> String {
 pub fn tenths(number: u64) -> String {
     [&grouped(number / 10), &*say("number-point", &[]), &(number % 10).to_string()].concat()
 }
+
+/// Formats a time, given in tenths of a millisecond, without its unit: 75 becomes 7.5, and 100 becomes 10.
+pub(crate) fn time_number(ticks: u64) -> String {
+    if ticks.is_multiple_of(10) { grouped(ticks / 10) } else { tenths(ticks) }
+}
+
+/// Like [`time_number`], with the unit.
+pub(crate) fn milliseconds(ticks: u64) -> String {
+    say("time-ms", &[("number", time_number(ticks).into())])
+}

@@ -20,7 +20,7 @@ pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
 pub(crate) use label::{Label, labels, plural_role};
 pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
-pub(crate) use language::{SOURCES, in_language, phrase};
+pub(crate) use language::{SOURCES, in_language, milliseconds, phrase, time_number};
 pub use notation::{Notation, Terms, node_label, state_word};
 pub(crate) use script::lost_change;
 #[doc(hidden)]

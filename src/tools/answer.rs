@@ -2,6 +2,7 @@
 
 use super::check::SearchJob;
 use super::lab::LabJob;
+use super::measure::MeasurementJob;
 use super::{Job, Picture, Reply, Task, Writing, apply_locale, drafts, read_run, write_reply};
 use crate::lesson;
 use crate::picture::{Subject, Wanted, export, export_grid};
@@ -33,6 +34,7 @@ pub fn begin(request: &str) -> Begun {
             (id, SearchJob::begin_standard(id, run).map(Job::search))
         }
         Some((id, Some(Task::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
+        Some((id, Some(Task::Measure(code)))) => (id, MeasurementJob::begin(id, code).map(Job::measurement)),
         Some((id, Some(Task::Check(check)))) => (id, SearchJob::begin(id, &check).map(Job::search)),
         _ => return Begun::Answered(answer(request)),
     };
@@ -85,7 +87,9 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         Task::OwnSource(code) => drafts::source(code),
         Task::Calls(calls) => super::lab::answer_calls(calls),
         // Checks run as jobs, which `begin` starts.
-        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) => Err(say("problem-tools-other", &[])),
+        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) => {
+            Err(say("problem-tools-other", &[]))
+        }
         Task::Open(text) => match read_run(text) {
             Ok(run) => Ok(write_packed(&run)),
             Err(error) => Err(error.words()),

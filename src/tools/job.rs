@@ -2,6 +2,7 @@
 
 use super::check::SearchJob;
 use super::lab::LabJob;
+use super::measure::MeasurementJob;
 
 /// A long-running request, processed in slices.
 pub struct Job(Work);
@@ -9,6 +10,7 @@ pub struct Job(Work);
 enum Work {
     Search(Box<SearchJob>),
     Lab(Box<LabJob>),
+    Measurement(Box<MeasurementJob>),
 }
 
 impl Job {
@@ -20,11 +22,16 @@ impl Job {
         Job(Work::Lab(job.into()))
     }
 
+    pub(super) fn measurement(job: MeasurementJob) -> Self {
+        Job(Work::Measurement(job.into()))
+    }
+
     /// Expands about this many states. Returns whether there is more work to do.
     pub fn advance(&mut self, states: u32) -> bool {
         match &mut self.0 {
             Work::Search(job) => job.advance(states),
             Work::Lab(job) => job.advance(states),
+            Work::Measurement(job) => job.advance(),
         }
     }
 
@@ -33,6 +40,7 @@ impl Job {
         match &mut self.0 {
             Work::Search(job) => job.report(ms),
             Work::Lab(job) => job.report(),
+            Work::Measurement(job) => job.report(),
         }
     }
 }

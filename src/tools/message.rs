@@ -39,6 +39,8 @@ pub(crate) enum Task<'a> {
     DrawGrid(Picture<'a>, usize),
     /// Makes calls of the student's code for the stage.
     Calls(&'a str),
+    /// Plays the runs of the measurement with this code.
+    Measure(&'a str),
 }
 
 /// The parameters of an exhaustive search.
@@ -113,6 +115,7 @@ enum RequestKind {
     CodeCheck,
     DrawGrid(Wanted, usize),
     Calls,
+    Measure,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -136,6 +139,7 @@ impl<'a> Task<'a> {
             Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
             Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
             Task::Calls(calls) => (RequestKind::Calls, &[calls]),
+            Task::Measure(code) => (RequestKind::Measure, &[code]),
             Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
             Task::Code(text) => (RequestKind::Code, &[text]),
             Task::Open(text) => (RequestKind::Open, &[text]),
@@ -160,6 +164,7 @@ impl<'a> Task<'a> {
             (RequestKind::StandardCheck, [run]) => Task::StandardCheck(run),
             (RequestKind::CodeCheck, [run]) => Task::CodeCheck(run),
             (RequestKind::Calls, [calls]) => Task::Calls(calls),
+            (RequestKind::Measure, [code]) => Task::Measure(code),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }

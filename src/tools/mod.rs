@@ -9,6 +9,7 @@ pub(crate) mod drafts;
 mod frame;
 mod job;
 pub(crate) mod lab;
+mod measure;
 mod message;
 mod reading;
 mod report;

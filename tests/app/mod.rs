@@ -23,6 +23,7 @@ mod reducer;
 mod run_to;
 mod saved;
 mod slides;
+mod time;
 mod tour;
 mod syllabus;
 mod tab;

@@ -44,7 +44,8 @@ fn assert_exactly(prefix: &str, names: impl IntoIterator<Item = &'static str>) {
 }
 
 /// The notices for network events, crashes and manual actions.
-const NOTICES: [&str; 13] = [
+const NOTICES: [&str; 14] = [
+    "notice-clock",
     "notice-lost-at-crashed-node",
     "notice-dropped",
     "notice-duplicated",
@@ -185,7 +186,7 @@ fn patterns_are_matched() {
 
 /// Returns the keys that strum derives from the variants of the enums in `source`.
 fn derived_keys(source: &str) -> Vec<String> {
-    let enums = source.split("#[strum(serialize_all = \"kebab-case\")]").skip(1);
+    let enums = source.split("#[strum(serialize_all = \"kebab-case\"").skip(1);
     let lines = enums.flat_map(|rest| rest.lines().take_while(|line| *line != "}"));
     let names =
         lines.filter_map(|line| line.strip_prefix("    ")?.split(|c: char| !c.is_alphanumeric()).next());

@@ -9,6 +9,7 @@ mod files;
 mod grade;
 mod gradebook;
 mod publishing;
+mod simulate;
 
 use std::process::{Command, Output};
 

@@ -1,7 +1,7 @@
 //! The pages under the home page, and their addresses. All of them are [`Page::Home`].
 
 use crate::app::lecture::LectureRoute;
-use crate::app::{AppState, Page};
+use crate::app::{AppState, MeasurementPage, Page};
 use crate::lesson::{Deck, PracticeRole, decks};
 use crate::share::{Route, escaped, repaired, unescaped};
 use crate::text::say;
@@ -41,6 +41,9 @@ pub enum Section {
     /// The list of lectures, an outline, or a lecture that has yet to arrive.
     #[doc(hidden)]
     Lectures(LectureRoute),
+    /// A thousand timed runs.
+    #[doc(hidden)]
+    Measurement(MeasurementPage),
     /// "Can these Raft logs occur?", with each server's log as typed.
     #[doc(hidden)]
     #[cfg(feature = "full")]
@@ -83,6 +86,7 @@ impl Section {
             ["learn", "test"] => Section::Test(1),
             ["learn", "test", seed] => Section::Test(seed.parse().ok()?),
             ["hand-in"] => Section::HandIn,
+            ["simulate", ref rest @ ..] => Section::Measurement(MeasurementPage::parse(rest)?),
             ["deck", "none"] => Section::Deck(None),
             ["deck", key] => Section::Deck(Some(decks().iter().find(|deck| deck.key == key)?)),
             ["scenarios"] => Section::Scenarios,
@@ -124,6 +128,7 @@ impl Section {
             Section::Test(seed) => format!("#/learn/test/{seed}"),
             Section::Deck(deck) => format!("#/deck/{}", deck.map_or("none", |deck| deck.key)),
             Section::Lectures(route) => route.to_string(),
+            Section::Measurement(page) => page.address(),
             Section::HandIn => "#/hand-in".to_owned(),
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
@@ -151,6 +156,7 @@ impl Section {
         match self {
             #[cfg(feature = "full")]
             Section::Compare(script) => Some(script.position),
+            Section::Measurement(page) => Some(page.is_run.into()),
             _ => None,
         }
     }
@@ -160,6 +166,7 @@ impl Section {
         match (self, step) {
             #[cfg(feature = "full")]
             (Section::Compare(script), _) => Section::Compare(script.at(step)),
+            (Section::Measurement(page), _) => Section::Measurement(page.at(step)),
             _ => self.clone(),
         }
     }
@@ -170,6 +177,7 @@ impl Section {
         match self {
             #[cfg(feature = "full")]
             Section::Compare(_) => "#/compare".to_owned(),
+            Section::Measurement(_) => "#/simulate".to_owned(),
             _ => self.address(),
         }
     }
@@ -184,6 +192,7 @@ impl Section {
             Section::Deck(Some(deck)) => return deck.title.to_owned(),
             Section::Deck(None) => "deck-none",
             Section::Lectures(_) => "lectures-title",
+            Section::Measurement(page) => return crate::scene::measurement::question(&page.measurement),
             Section::HandIn => "hand-in-title",
             Section::Scenarios => "scenarios-title",
             Section::Challenges => "challenges-title",

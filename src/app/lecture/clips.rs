@@ -16,6 +16,7 @@ pub enum Clip {
     Run,
     Sandbox,
     Comparison,
+    Measurement,
 }
 
 impl AppState {
@@ -32,7 +33,11 @@ impl AppState {
             clips.push(Clip::Run);
         }
         clips.extend((self.shows_cluster() && self.lab_stage().is_none()).then_some(Clip::Sandbox));
-        clips.extend(self.section().is_some_and(Section::has_steps).then_some(Clip::Comparison));
+        match self.section() {
+            Some(Section::Measurement(_)) => clips.push(Clip::Measurement),
+            Some(section) if section.has_steps() => clips.push(Clip::Comparison),
+            _ => {}
+        }
         clips
     }
 
@@ -60,7 +65,8 @@ impl AppState {
             }
             (_, _, None) => {
                 let section = self.extension().section.at_step(0);
-                Ok(item(&section.title(), Subject::Compare, &section.address()))
+                let subject = if clip == Clip::Measurement { Subject::Simulate } else { Subject::Compare };
+                Ok(item(&section.title(), subject, &section.address()))
             }
         }
     }

@@ -18,7 +18,8 @@ use std::rc::Rc;
 pub(crate) enum Venue {
     Lesson(Rc<PlayedLesson>),
     Sandbox(Box<Sandbox>),
-    Comparison(Section),
+    /// A comparison or a measurement.
+    Section(Section),
 }
 
 /// What an item is made from.
@@ -31,6 +32,7 @@ pub(crate) enum Material {
     /// The steps that are shown, and the number that there are.
     Run(RangeInclusive<usize>, usize),
     Comparison(RangeInclusive<usize>, usize),
+    Measurement,
     Sandbox,
     /// The item cannot be shown, so its one slide states the error.
     Missing,
@@ -85,6 +87,7 @@ impl PlayedItem {
             Material::Question => say("lecture-kind-question", &[]),
             Material::Sandbox => say("lecture-kind-sandbox", &[]),
             Material::Comparison(..) => say("compare-title", &[]),
+            Material::Measurement => say("lecture-kind-measurement", &[]),
             Material::Run(steps, _) => {
                 say("lecture-kind-run", &[number("count", steps.end() - steps.start())])
             }
@@ -152,11 +155,21 @@ impl AppState {
                 let title = title_or(&item.title, &say("picture-untitled", &[]));
                 (Excerpt::of_steps(&title, &session, &steps, pace), Material::Run(steps, count))
             }
-            (Subject::Sandbox | Subject::Compare, _) if !text.is_empty() || !questions.is_empty() => {
+            (Subject::Sandbox | Subject::Compare | Subject::Simulate, _)
+                if !text.is_empty() || !questions.is_empty() =>
+            {
                 return Err(item.line.error("lecture-no-room", &[]));
             }
             (Subject::Sandbox, Location::Route(route)) => return self.live_sandbox(item, &route, &address),
-            (Subject::Compare, Location::Section(section)) => return comparison(item, section, &address),
+            (Subject::Simulate, Location::Section(section @ Section::Measurement(_))) => {
+                return Ok(PlayedItem {
+                    material: Material::Measurement,
+                    ..stepped_section(item, section, &address)?
+                });
+            }
+            (Subject::Compare, Location::Section(section)) => {
+                return stepped_section(item, section, &address);
+            }
             _ => return Err(address.error("lecture-wrong-address")),
         };
         excerpt.introduce(text);
@@ -213,14 +226,18 @@ fn own_slides(title: &str, mut text: Vec<Item>, questions: Vec<Vec<Item>>) -> Pl
     PlayedItem::of_excerpt(excerpt, material, Pace::Normal)
 }
 
-fn comparison(item: &LectureItem, section: Section, address: &Located) -> Result<PlayedItem, LessonError> {
+fn stepped_section(
+    item: &LectureItem,
+    section: Section,
+    address: &Located,
+) -> Result<PlayedItem, LessonError> {
     let count = section.at_step(usize::MAX).step().ok_or_else(|| address.error("lecture-wrong-address"))?;
     let moves = step_range(&item.show, count)?;
     Ok(PlayedItem {
         title: title_or(&item.title, &section.title()),
         cues: moves.clone().map(|step| Cue { step, is_answered: false }).collect(),
         material: Material::Comparison(moves, count),
-        venue: Venue::Comparison(section),
+        venue: Venue::Section(section),
         errors: Vec::new(),
         pace: Pace::Normal,
     })

@@ -45,7 +45,7 @@ impl Player {
     fn page(&self) -> Page {
         let kept = self.pages[self.place.item].as_deref().cloned();
         match &self.item().venue {
-            Venue::Comparison(_) => Page::Home,
+            Venue::Section(_) => Page::Home,
             Venue::Sandbox(sandbox) => kept.unwrap_or_else(|| Page::Sandbox((**sandbox).clone())),
             Venue::Lesson(played) => {
                 let mut played = PlayedLesson::clone(played);
@@ -81,7 +81,7 @@ impl AppState {
         self.player().filter(|player| match (&player.item().venue, &self.page) {
             (Venue::Lesson(_), Page::Lesson(page)) => page.course.is_excerpt(),
             (Venue::Sandbox(_), Page::Sandbox(_)) => !self.is_in_what_if(),
-            (Venue::Comparison(_), _) => self.section().is_some_and(Section::has_steps),
+            (Venue::Section(_), _) => self.section().is_some_and(Section::has_steps),
             _ => false,
         })
     }
@@ -104,7 +104,7 @@ impl AppState {
         let page = player.page();
         self.save_open_run();
         let left = std::mem::replace(&mut self.page, page);
-        if let Venue::Comparison(section) = &item.venue {
+        if let Venue::Section(section) = &item.venue {
             self.extension_mut().section = section.at_step(place.cue.step);
         }
         self.pause();
@@ -260,6 +260,8 @@ impl AppState {
         let Request::Lecture(LectureAction::Turn(direction)) = request else { return request };
         let has_steps_ahead = self
             .session()
+            // A timed run has hundreds of steps, and is played instead.
+            .filter(|session| session.history.world().time().is_none())
             .is_some_and(|session| session.history.position() + 1 < session.history.line().len());
         let is_live_sandbox = self.shown_lecture().is_some() && self.page.shown_lesson().is_none();
         if !self.is_improvising()

@@ -32,6 +32,7 @@ pub(super) fn locate(subject: Subject, address: &Located) -> Result<Location, Le
         (None, Subject::Sandbox) if address.text.is_empty() => "#/sandbox".to_owned(),
         (None, Subject::Sandbox | Subject::Run) => format!("#/start/{}", address.text),
         (None, Subject::Compare) => format!("#/compare/{}", address.text),
+        (None, Subject::Simulate) => format!("#/simulate/{}", address.text),
         (None, Subject::Lesson) => {
             let slug = address.text.trim_end_matches(".md").to_owned();
             return Ok(Location::Route(Route::Lesson { slug, stop: 0 }));

@@ -29,6 +29,7 @@ impl Request {
             self,
             Request::Playback(Playback::Step | Playback::Tick | Playback::Redo)
                 | Request::Simulation(_)
+                | Request::Clock(_)
                 | Request::Task(TaskAction::Show)
         )
     }
@@ -36,7 +37,7 @@ impl Request {
     /// Who makes the request's moves, for the purpose of crediting a task.
     pub(in crate::app) fn mover(&self) -> Mover {
         match self {
-            Request::Simulation(_) => Mover::User,
+            Request::Simulation(_) | Request::Clock(_) => Mover::User,
             Request::Playback(
                 Playback::Step | Playback::Tick | Playback::RunTo(_) | Playback::RunToTyped(_),
             )

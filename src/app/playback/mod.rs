@@ -8,5 +8,6 @@ pub(crate) mod round_bar;
 pub(crate) mod rounds;
 pub(crate) mod run_to;
 pub(crate) mod session;
+pub(crate) mod timed;
 mod transport;
 pub(crate) mod undo;

@@ -25,6 +25,9 @@ impl AppState {
 
     /// The time for which playback stays at the current moment, in milliseconds.
     pub fn dwell_ms(&self) -> u32 {
+        if let Some(frame) = self.flow() {
+            return frame.ms;
+        }
         let Some(group) = self.step_group() else { return self.step_ms() };
         let (has_stepped, words) = match &self.page {
             Page::Lesson(page) if page.is_on_path() => {

@@ -7,7 +7,10 @@ impl AppState {
     pub(in crate::app) fn control_playback(&mut self, playback: Playback) {
         match playback {
             Playback::Step => self.with_undo(|state| state.step(false)),
-            Playback::Tick => self.step(true),
+            Playback::Tick => match self.flow() {
+                Some(frame) => self.play_frame(frame),
+                None => self.step(true),
+            },
             Playback::Play => self.play(),
             Playback::Faster => self.speed = (self.speed + 1).min(Self::SPEED_MAX),
             Playback::Slower => self.speed = (self.speed - 1).max(Self::SPEED_MIN),

@@ -65,6 +65,9 @@ impl PresenterReport {
         if let Some(crate::app::Section::Compare(script)) = state.section() {
             return Some(script.report(state));
         }
+        if let Some(page) = state.measurement_page() {
+            return Some(page.report(state));
+        }
         let (at, last) = state.step_and_last()?;
         let mut next = vec![state.next_words()];
         let (mut trail, mut notes) = (Vec::new(), Vec::new());

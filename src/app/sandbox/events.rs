@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 impl AppState {
     pub(in crate::app) fn simulate(&mut self, simulation: Simulation) {
-        let origin = self.session().map(|session| session.history.cursor());
         let is_by_hand = !matches!(
             simulation,
             Simulation::Finish(_)
@@ -17,6 +16,10 @@ impl AppState {
                 | Simulation::Reconfigure(_)
                 | Simulation::Climb { .. }
         );
+        if is_by_hand {
+            self.catch_up_with_playhead();
+        }
+        let origin = self.session().map(|session| session.history.cursor());
         match simulation {
             Simulation::Do(event) => self.act(&event),
             Simulation::Submit(node, text) => {

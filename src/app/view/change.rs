@@ -42,6 +42,8 @@ impl AppState {
             self.set_tour(false);
         } else if self.problem.is_some() {
             self.problem = None;
+        } else if self.is_clock_open() {
+            self.extension_mut().is_clock_open = false;
         } else if self.guess.is_some() {
             self.guess = None;
         } else if self.session().is_some_and(|session| session.selection.is_some()) {

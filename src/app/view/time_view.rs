@@ -103,6 +103,12 @@ impl TimeView {
         (self.width_for_steps() / count(steps.max(1))).clamp(Self::COLUMNS[2], 2.5 * Self::COLUMNS[5])
     }
 
+    /// The zoom, as a multiple of the initial one.
+    #[cfg(feature = "ui")]
+    pub(crate) fn zoom_factor(&self) -> f32 {
+        Self::COLUMNS[self.zoom] / Self::COLUMNS[TimeView::default().zoom]
+    }
+
     /// The width of a presented diagram, without the lanes' names and the last message's label.
     fn width_for_steps(&self) -> f32 {
         const MARGINS: f32 = 300.0;

@@ -13,6 +13,7 @@ pub(crate) enum Subject {
     Run,
     Sandbox,
     Compare,
+    Simulate,
     /// It is recognized only to be refused.
     Lecture,
 }

@@ -186,6 +186,8 @@ fn read_parts(
     if parts.is_empty() {
         parts.push(untitled());
     }
+    #[cfg(feature = "full")]
+    super::timing::start_clock(&mut parts, &setup, &front.timing)?;
     let front::Front { deck, chapter, summary, terms, beside, .. } = front;
     let beside = beside.map(|view| view.to_string());
     Ok(Lesson { slug: slug.to_owned(), title, deck, chapter, summary, setup, terms, beside, intro, parts })

@@ -2,10 +2,11 @@
 
 use super::{comments, lint, structure, yaml};
 use crate::lesson::Beside;
-use crate::lesson::source::Span;
+use crate::lesson::source::{Place, Span};
 use crate::lesson::{Deck, Lesson, LessonError, decks};
 use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
 use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
+use crate::sim::TimingKey;
 use crate::text::Terms;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -27,6 +28,17 @@ pub(in crate::lesson) struct Front {
     pub is_note: bool,
     /// The entries that have a meaning here, as `key: value` lines.
     pub known: String,
+    /// The settings of the clock. There are none if time is off.
+    #[cfg_attr(not(feature = "full"), expect(dead_code, reason = "there is no clock"))]
+    pub timing: Vec<TimingEntry>,
+}
+
+/// A setting of the clock, as written. It names nodes, so it is read once the cluster is final.
+#[cfg_attr(not(feature = "full"), expect(dead_code, reason = "there is no clock"))]
+pub(in crate::lesson) struct TimingEntry {
+    pub key: TimingKey,
+    pub value: String,
+    pub place: Place,
 }
 
 /// The keys that are valid for every protocol.
@@ -89,7 +101,8 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     }
     let mut entries = Entries::new(start, &pairs)?;
     let default_setup = entries.protocol()?;
-    entries.drop_unknown(default_setup.as_ref(), warnings);
+    let timing_keys = entries.timing_keys(default_setup.as_ref(), is_note, warnings);
+    entries.drop_unknown(default_setup.as_ref(), &timing_keys, warnings);
     if let Some(pair) = pairs.iter().find(|pair| pair.value.is_none() && entries.get(&pair.key).is_some()) {
         return Err(pair.key_place.error("lesson-bad-structure", &[("key", pair.key.as_str().into())]));
     }
@@ -101,6 +114,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
         [key.text, ": ", &serde_json::json!(text).to_string(), "\n"].concat()
     };
     let known = entries.values.values().map(line).collect();
+    let timing = timing_keys.into_iter().filter_map(|key| entries.take_timing(key)).collect();
     let title = entries.get("title").map(|title| title.text.to_owned()).or_else(|| structure::title(&body));
     let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
     let setup = match default_setup {
@@ -115,6 +129,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
         title,
         is_note,
         known,
+        timing,
         deck: entries.deck()?,
         chapter: entries.get("chapter").map(|chapter| chapter.text.to_owned()),
         summary,
@@ -224,8 +239,42 @@ impl<'a> Entries<'a> {
         }
     }
 
-    fn drop_unknown(&mut self, setup: Option<&Setup>, warnings: &mut Vec<LessonError>) {
+    /// Returns the keys that describe the clock. If time is off or impossible, it drops them with a warning instead.
+    fn timing_keys(
+        &mut self,
+        setup: Option<&Setup>,
+        is_note: bool,
+        warnings: &mut Vec<LessonError>,
+    ) -> Vec<TimingKey> {
+        // Raft's `timeouts` may also be `random` or `equal`, which do not turn time on.
+        let is_option = |key: TimingKey, value: Span<'_>| {
+            let has_options = setup.is_some_and(|setup| !setup.cluster().options(key.name()).is_empty());
+            has_options && !value.text.contains(|c: char| c.is_ascii_digit())
+        };
+        let is_listed = |&key: &TimingKey| self.get(key.name()).is_some_and(|value| !is_option(key, value));
+        let keys: Vec<TimingKey> = TimingKey::all().filter(is_listed).filter(|_| !is_note).collect();
+        let is_on = keys.contains(&TimingKey::Delays) || keys.contains(&TimingKey::Timeouts);
+        let untimed = setup.filter(|setup| !setup.can_be_timed());
+        if is_on && untimed.is_none() && cfg!(feature = "full") {
+            return keys;
+        }
+        for (key, _) in keys.iter().filter_map(|key| self.values.remove(&key.name())) {
+            warnings.push(match untimed {
+                Some(setup) => key.error("timing-protocol", &[("text", setup.key().into())]),
+                None => key.quoting_error("lesson-timing-unused"),
+            });
+        }
+        Vec::new()
+    }
+
+    fn take_timing(&mut self, key: TimingKey) -> Option<TimingEntry> {
+        let (_, value) = self.values.remove(&key.name())?;
+        Some(TimingEntry { key, value: value.text.to_owned(), place: value.place })
+    }
+
+    fn drop_unknown(&mut self, setup: Option<&Setup>, timing: &[TimingKey], warnings: &mut Vec<LessonError>) {
         let mut known = COMMON.to_vec();
+        known.extend(timing.iter().map(|key| key.name()));
         match setup {
             Some(setup) => {
                 known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()));
@@ -235,7 +284,9 @@ impl<'a> Entries<'a> {
         let unknown: Vec<_> =
             self.values.values().map(|(key, _)| *key).filter(|key| !known.contains(&key.text)).collect();
         for key in unknown {
-            let distances = known.iter().map(|other| (strsim::osa_distance(key.text, other), *other));
+            let candidates = known.iter().copied().chain(TimingKey::all().map(TimingKey::name));
+            let distances = candidates.map(|other| (strsim::osa_distance(key.text, other), other));
+            let distances = distances.filter(|(distance, _)| *distance > 0);
             warnings.push(
                 match distances.min().filter(|(distance, _)| *distance <= key.text.len().div_ceil(3)) {
                     Some((_, nearest)) => key.error(

@@ -41,6 +41,10 @@ pub enum Command {
     /// Has no events, and starts a group of steps that a presentation takes with one press.
     #[cfg(feature = "full")]
     Together,
+    /// Lets time pass, or changes the timing.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Clock(super::clock::ClockCommand),
 }
 
 /// A kind of local step that applies to one of a node's requests.
@@ -155,6 +159,8 @@ impl Command {
             }
             #[cfg(feature = "full")]
             Command::Together => return Ok(Vec::new()),
+            #[cfg(feature = "full")]
+            Command::Clock(command) => return command.events(notation, world),
             Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
             Command::Given(_) => return Err(say("lesson-given-late", &[])),
             Command::Multicast(command, to) => {
@@ -195,7 +201,7 @@ impl Command {
             #[cfg(feature = "full")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
             #[cfg(feature = "full")]
-            Command::Together => unreachable!("this command has no event"),
+            Command::Together | Command::Clock(_) => unreachable!("these commands resolve to a list"),
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
                 unreachable!("these commands resolve to several events")
             }

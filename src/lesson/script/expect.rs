@@ -10,6 +10,8 @@ pub(in crate::lesson) mod refutation;
 mod takeovers;
 #[cfg(feature = "full")]
 mod theorems;
+#[cfg(feature = "full")]
+pub(super) mod time;
 
 #[cfg(feature = "full")]
 pub use claim::Claim;
@@ -148,6 +150,8 @@ impl Expectation {
                 .is_some_and(|page| page.chosen.iter().any(|it| is_unlisted(values, it))),
             #[cfg(feature = "full")]
             Wish::Claim(Claim::Messages(count)) => world.costs().messages > *count,
+            #[cfg(feature = "full")]
+            Wish::Claim(Claim::Clock(claim)) => claim.is_past(world),
             Wish::Property(property, true) => {
                 property.is_permanent() && judge(*property, world).is_violated()
             }

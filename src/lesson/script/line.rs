@@ -88,6 +88,10 @@ fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonErr
         _ if text.is("answer") => Order::Answer,
         #[cfg(feature = "full")]
         _ if text.is("together") => Order::Do(vec![Command::Together]),
+        #[cfg(feature = "full")]
+        (word, rest) if first_word(notation, word) == "wait" && rest.word().0.is("until") => {
+            Order::Do(vec![Command::Clock(expect::time::wait_until(notation, rest.word().1)?)])
+        }
         _ => Order::Do(syntax::commands(notation, text)?),
     };
     Ok(Line { place: text.place, order })

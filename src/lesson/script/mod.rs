@@ -1,5 +1,7 @@
 //! The language of `run` blocks: commands, message patterns, expectations and predicates.
 
+#[cfg(feature = "full")]
+pub(super) mod clock;
 pub(super) mod command;
 pub(super) mod expect;
 pub(super) mod given;

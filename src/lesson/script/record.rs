@@ -1,5 +1,7 @@
 //! Writes a lesson that replays a recorded run. Every generated line is checked with the parser.
 
+#[cfg(feature = "full")]
+use super::clock::wait_line;
 use super::command::Verb;
 use super::expect::{self, Evidence};
 use super::{pattern, syntax};
@@ -38,8 +40,9 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
     for part_end in (1..end).filter(|&at| heading(at).is_some()).chain([end]) {
         while at < part_end {
             let single = || Some((recorder.script_line(world(at), events[at])?, 1));
-            let (script_line, count) =
-                recorder.round_line(world(at), &events[at..part_end]).or_else(single).ok_or(at + 1)?;
+            let round = || recorder.round_line(world(at), &events[at..part_end]);
+            let wait = wait_line(world(at), &events[at..part_end]);
+            let (script_line, count) = wait.or_else(round).or_else(single).ok_or(at + 1)?;
             script_lines.push(script_line);
             at += count;
             // A log's chosen values are listed only at the end, because the list keeps growing.
@@ -57,6 +60,11 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
     script_lines.extend(recorder.outcomes(world(0), world(end)));
     write_part(&mut text, &part, &script_lines);
     Ok(text)
+}
+
+#[cfg(not(feature = "full"))]
+fn wait_line(_: &World, _: &[&Event]) -> Option<(String, usize)> {
+    None
 }
 
 fn write_part(text: &mut String, title: &str, script_lines: &[String]) {
@@ -138,6 +146,8 @@ impl Recorder<'_> {
             Event::Restart(node) => format!("restart {}", name(*node)),
             #[cfg(feature = "full")]
             Event::Wipe(node) => format!("wipe {}", name(*node)),
+            #[cfg(feature = "full")]
+            Event::Clock(event) => super::clock::script_line(world, event),
             Event::Cut(link) => format!("cut {} - {}", name(link.low), name(link.high)),
             Event::Mend(link) => format!("mend {} - {}", name(link.low), name(link.high)),
             Event::Heal => "heal".to_owned(),

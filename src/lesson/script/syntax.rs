@@ -23,6 +23,12 @@ pub(in crate::lesson) fn commands(
         let patterns = pattern::parse(notation, rest)?;
         return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
     }
+    #[cfg(feature = "full")]
+    if let Some(command) = super::clock::ClockCommand::parse(notation, &first, rest)
+        && notation.setup.node_named(&first).is_none()
+    {
+        return Ok(vec![Command::Clock(command?)]);
+    }
     // A node may be called `reboot` or `wipe`.
     let is_name = ["reboot", "wipe"].contains(&first.as_str()) && notation.setup.node_named(&first).is_some();
     if let Some(command) = fault(&first).filter(|_| !is_name) {

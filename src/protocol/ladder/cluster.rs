@@ -271,6 +271,10 @@ impl Cluster for Config {
         all.find(|(other, _)| *other == key).map_or(&[], |(_, options)| options)
     }
 
+    fn can_be_timed(&self) -> bool {
+        self.is_textbook()
+    }
+
     fn first_slot(&self) -> Option<u32> {
         Some(1)
     }

@@ -165,6 +165,10 @@ impl Cluster for Config {
         })
     }
 
+    fn can_be_timed(&self) -> bool {
+        true
+    }
+
     fn validate(&self) -> Result<Vec<ConfigWarning>, ConfigError> {
         Ok(Vec::new())
     }

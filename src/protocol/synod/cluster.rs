@@ -214,6 +214,10 @@ impl Cluster for Config {
         self.switches.accepting == Accepting::RaisesPromise
     }
 
+    fn can_be_timed(&self) -> bool {
+        true
+    }
+
     fn values(&self) -> Vec<&Value> {
         self.proposers.iter().filter_map(|proposer| proposer.wants.as_ref()).collect()
     }

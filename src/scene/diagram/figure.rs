@@ -10,7 +10,7 @@ use crate::scene::stage::place::{LabelRequest, ON_LINE, OR_NEAR, Point, Rect, pl
 /// The distance between lanes, in CSS pixels.
 const PITCH: f32 = 54.0;
 /// The minimum and maximum step width. Steps are as narrow as their labels allow, so text scales up on a slide.
-const COLUMN: (f32, f32) = (24.0, 60.0);
+pub(super) const COLUMN: (f32, f32) = (24.0, 60.0);
 /// The maximum step width for short runs, or when labels would otherwise overlap.
 const WIDE_COLUMN: f32 = 110.0;
 /// The minimum total width of all steps.
@@ -24,7 +24,7 @@ const EDGES: (f32, f32) = (12.0, 7.0);
 /// The space above the first lane.
 const TOP: f32 = 46.0;
 /// The space on either side of the steps, for the ends of arrows and markers.
-const EDGE: f32 = 18.0;
+pub(super) const EDGE: f32 = 18.0;
 /// The character widths of labels and names.
 const CHAR_WIDTHS: (f32, f32) = (7.3, 9.2);
 /// The height of a label.
@@ -174,11 +174,16 @@ fn is_covered(diagram: &Diagram, metrics: Metrics, placement: Placement) -> bool
     cores.iter().enumerate().any(|(at, one)| cores[..at].iter().any(|other| one.overlap(other) > 0.0))
 }
 
-fn with_column(diagram: &Diagram, column: f32) -> Metrics {
+/// The space to the left of the first step.
+pub(super) fn names_width(diagram: &Diagram) -> f32 {
     let longest = diagram.lanes.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0);
+    text_width(longest, CHAR_WIDTHS.1) + 24.0 + EDGE
+}
+
+pub(super) fn with_column(diagram: &Diagram, column: f32) -> Metrics {
     #[expect(clippy::cast_precision_loss, reason = "fewer than 2^24 steps")]
     let from = diagram.from as f32;
-    let left = text_width(longest, CHAR_WIDTHS.1) + 24.0 + EDGE - from * column;
+    let left = names_width(diagram) - from * column;
     Metrics { column, pitch: PITCH, left, top: TOP, unit: 1.0 }
 }
 

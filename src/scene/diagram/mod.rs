@@ -13,6 +13,7 @@ mod owners;
 mod pieces;
 mod sketch;
 mod spans;
+mod time_axis;
 
 pub use figure::figure;
 pub use flights::{End, Flight};
@@ -22,6 +23,7 @@ pub(crate) use owners::Owners;
 pub use pieces::{Piece, pieces};
 pub use sketch::sketch;
 pub use spans::{Band, Happening, Span, SpanKind};
+pub(crate) use time_axis::TimeAxis;
 
 use super::Knowledge;
 use crate::protocol::NodeId;

@@ -3,7 +3,7 @@
 mod arrows;
 
 use super::pieces::STEPS;
-use super::{Band, Diagram, Happening, Metrics, Span, SpanKind};
+use super::{Band, Diagram, Happening, Metrics, Span, SpanKind, TimeAxis};
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{Point, Rect};
 use crate::sim::MsgId;
@@ -40,6 +40,8 @@ struct Reason {
 pub(super) struct Pen<'a> {
     diagram: &'a Diagram,
     metrics: Metrics,
+    /// In a timed run, this replaces the steps' columns.
+    time_axis: Option<&'a TimeAxis>,
     /// Whether each message is labelled at the point where it was sent.
     pub(super) has_labels: bool,
     /// The parts drawn so far.
@@ -76,6 +78,7 @@ impl<'a> Pen<'a> {
         Pen {
             diagram,
             metrics,
+            time_axis: None,
             has_labels: false,
             parts: Vec::new(),
             lanes_until,
@@ -84,6 +87,15 @@ impl<'a> Pen<'a> {
             key: 0,
             rest: None,
             is_unknown: false,
+        }
+    }
+
+    pub(super) fn in_time(diagram: &'a Diagram, metrics: Metrics, axis: &'a TimeAxis) -> Self {
+        Pen {
+            time_axis: Some(axis),
+            has_labels: true,
+            lanes_until: axis.right(),
+            ..Pen::new(diagram, metrics)
         }
     }
 
@@ -153,7 +165,7 @@ impl<'a> Pen<'a> {
     }
 
     fn x(&self, step: usize) -> f32 {
-        self.metrics.x(step)
+        self.time_axis.map_or_else(|| self.metrics.x(step), |axis| axis.x(step))
     }
 
     fn y(&self, lane: usize) -> f32 {
@@ -180,8 +192,15 @@ impl<'a> Pen<'a> {
         }
     }
 
-    /// Draws the step axis, with a number every few steps.
+    /// Draws the axis, with a number every few steps or milliseconds.
     fn scale(&mut self) {
+        if let Some(axis) = self.time_axis {
+            for (index, (x, label)) in axis.labels(self.metrics.unit).enumerate() {
+                self.begin(2, index, None);
+                self.text(point(x, 12.0), Anchor::Middle, &label, Ink::Scale);
+            }
+            return;
+        }
         let stride = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000].into_iter();
         #[expect(clippy::cast_precision_loss, reason = "at most 1000")]
         let stride = stride.into_iter().find(|&n| n as f32 * self.metrics.column >= 56.0).unwrap_or(1000);

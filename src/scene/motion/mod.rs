@@ -2,9 +2,11 @@
 //!
 //! This module decides what is shown and for how long. The stage supplies the positions, and CSS moves the tokens.
 
+pub(crate) mod flow;
 pub(crate) mod group;
 
 use crate::sim::{Event, MsgId, Step};
+use flow::Flow;
 use group::StepGroup;
 
 /// The kind of a phase. A wave of steps passes through them in this order.
@@ -47,9 +49,15 @@ pub struct MotionPhase {
     pub end: usize,
     /// The messages that travel, arrive or leave.
     pub messages: Vec<MsgId>,
+    /// In a timed run, the time that passes while the state after these steps is shown.
+    pub(crate) flow: Option<Flow>,
 }
 
 impl MotionPhase {
+    pub(crate) fn duration_ms(&self) -> u32 {
+        self.flow.map_or(self.kind.duration_ms(), |flow| flow.ms)
+    }
+
     /// The position whose state the page shows during this phase.
     pub fn shown(&self) -> usize {
         if self.kind == PhaseKind::Travel { self.start } else { self.end }
@@ -67,12 +75,15 @@ pub struct Transition {
 impl Transition {
     /// Computes the transition across a group of steps.
     pub fn of(group: &StepGroup<'_>) -> Self {
+        if group.before().time().is_some() {
+            return Transition { phases: flow::phases(group) };
+        }
         Transition { phases: group.waves().iter().flat_map(phases).collect() }
     }
 
     /// The duration at normal speed, in milliseconds.
     pub fn duration_ms(&self) -> u32 {
-        self.phases.iter().map(|phase| phase.kind.duration_ms()).sum()
+        self.phases.iter().map(MotionPhase::duration_ms).sum()
     }
 }
 
@@ -81,7 +92,8 @@ fn phases(wave: &StepGroup<'_>) -> Vec<MotionPhase> {
     let sent: Vec<MsgId> =
         wave.steps().flat_map(|step| step.sent.iter().chain(&step.lost)).map(|packet| packet.id).collect();
     let has_cause = |step: &Step| step.consumed.is_some() || matches!(step.event, Event::Fire(..));
-    let phase = |kind, messages| MotionPhase { kind, start: wave.start(), end: wave.end(), messages };
+    let phase =
+        |kind, messages| MotionPhase { kind, start: wave.start(), end: wave.end(), messages, flow: None };
     let travel = wave.steps().any(has_cause).then(|| phase(PhaseKind::Travel, consumed.clone()));
     let reply = (!sent.is_empty()).then(|| phase(PhaseKind::Reply, sent));
     travel.into_iter().chain([phase(PhaseKind::Arrive, consumed)]).chain(reply).collect()

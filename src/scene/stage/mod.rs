@@ -20,9 +20,10 @@ pub(crate) mod refusals;
 pub(crate) mod reports;
 pub(crate) mod route;
 pub(crate) mod sketch;
+mod timed_tokens;
 pub(crate) mod tokens;
 
-use super::{StepGroup, Target, View};
+use super::{Flow, StepGroup, Target, View};
 use crate::protocol::script::shortened;
 use crate::protocol::{Link, Role};
 use crate::scene::protocols::depiction;
@@ -98,6 +99,13 @@ pub(crate) struct Recent<'a> {
     wave_length: usize,
     /// The proposals that the steps made chosen.
     choices: Vec<Choice>,
+    /// In a timed run, the time that passes after these steps.
+    flow: Flow,
+}
+
+/// Returns a clock that stands at the view's moment.
+fn paused(view: &View<'_>) -> Flow {
+    Flow::paused(view.world.time().unwrap_or_default().into())
 }
 
 impl<'a> Recent<'a> {
@@ -114,13 +122,24 @@ impl<'a> Recent<'a> {
 impl StageLayout {
     /// Lays out the stage after a group of steps that ends at the view's moment.
     pub fn new(view: &View<'_>, group: &StepGroup<'_>, size: Size, medium: Medium) -> Self {
+        Self::during(view, group, size, medium, paused(view))
+    }
+
+    /// Like [`StageLayout::new`], while time passes in a timed run.
+    pub(crate) fn during(
+        view: &View<'_>,
+        group: &StepGroup<'_>,
+        size: Size,
+        medium: Medium,
+        flow: Flow,
+    ) -> Self {
         let waves = group.waves();
         let wave_length = waves.last().map_or(0, |wave| wave.end() - wave.start());
         let view = View { before: view.before.map(|_| group.before()), ..*view };
         // The refusals and losses of a long group's earlier waves have been shown, and are cleared.
         let steps = waves[waves.len().saturating_sub(2)..].iter().flat_map(StepGroup::steps).collect();
         let choices = group.choices();
-        Self::after(&view, &Recent { group: Some(*group), steps, wave_length, choices }, size, medium)
+        Self::after(&view, &Recent { group: Some(*group), steps, wave_length, choices, flow }, size, medium)
     }
 
     /// Lays out the stage without a history, and therefore without reports and effects of a choice.
@@ -128,7 +147,7 @@ impl StageLayout {
         let steps: Vec<&Step> = view.step.into_iter().collect();
         Self::after(
             view,
-            &Recent { group: None, wave_length: steps.len(), steps, choices: Vec::new() },
+            &Recent { group: None, wave_length: steps.len(), steps, choices: Vec::new(), flow: paused(view) },
             size,
             medium,
         )

@@ -7,8 +7,8 @@ use super::frame::Frame;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
-use crate::protocol::{NodeId, Timer};
-use crate::scene::{CardButtons, View, value_slot};
+use crate::protocol::{NodeId, Timer, saturating_u32};
+use crate::scene::{CardButtons, Flow, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
 
@@ -32,7 +32,7 @@ pub struct NodeLayout {
     pub(crate) is_leader: bool,
 }
 
-/// The time left on a node's election timer, in percent of the longest timeout.
+/// The time left on a node's election or retry timer, in percent of the longest timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Countdown {
     pub now: u32,
@@ -91,7 +91,7 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),
-            countdown: countdown(view.world, node),
+            countdown: countdown(view.world, node, recent.flow),
             buttons: CardButtons::default(),
             is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
@@ -105,7 +105,15 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> 
     layouts
 }
 
-fn countdown(world: &World, node: NodeId) -> Option<Countdown> {
+fn countdown(world: &World, node: NodeId, flow: Flow) -> Option<Countdown> {
+    if let Some(timetable) = world.timetable() {
+        let deadline =
+            timetable.deadline(node, Timer::Detector).or_else(|| timetable.deadline(node, Timer::Retry))?;
+        let left = (deadline.due - flow.until.rounded_down()).0;
+        let full = timetable.timing.timeout(node).max.max(deadline.due - deadline.started).0;
+        let percent = saturating_u32(100 * left / full);
+        return Some(Countdown { now: percent, next: percent });
+    }
     let longest = *world.setup().cluster().duration(Timer::Detector)?.end();
     let left =
         world.time_left(*world.timers().iter().find(|it| (it.node, it.timer) == (node, Timer::Detector))?)?;

@@ -180,6 +180,19 @@ impl<'a> Placer<'a> {
         (spot.covered <= DOT_COVERS_MAX).then(|| self.token(draft, spot))
     }
 
+    /// Places a token at a given share of its route. It is a dot unless it should have a label and one fits there.
+    pub fn place_at(&mut self, draft: &Draft<'_>, share: f32, wants_label: bool) -> Token {
+        let spot = |form: Option<Form>| {
+            let size = form.map_or(dot_size(self.unit), |form| draft.labels.get(form).size(self.unit));
+            let rect = Rect::around(draft.route.at(share), size.width + 2.0, size.height + 2.0);
+            let covered = self.obstacles.iter().chain(&self.taken).map(|other| rect.overlap(other)).sum();
+            Spot { form, share, rect, covered, hides_arrowhead: false }
+        };
+        let mut labels = FORMS.into_iter().filter(|_| wants_label).map(|form| spot(Some(form)));
+        let spot = labels.find(|label| label.covered <= 0.0).unwrap_or_else(|| spot(None));
+        self.token(draft, spot)
+    }
+
     /// Gives each token in turn the first of these forms that fits.
     fn place_each(&self, drafts: &[&Draft<'_>], forms: &[Form]) -> Vec<Option<Spot>> {
         let mut spots = Vec::new();

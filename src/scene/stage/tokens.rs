@@ -125,6 +125,12 @@ pub(super) fn tokens(
         in_flight(view, &exchanges).into_iter().map(|it| draft((it, state(it), Stop::Midway))).collect();
 
     let mut placer = Placer::new(view, frame, nodes);
+    if let Some(timetable) = view.world.timetable() {
+        let mut tokens = placer.place_finished(&lost);
+        tokens.extend(super::timed_tokens::place(placer, &waiting, timetable, recent.flow));
+        tokens.sort_by_key(|token| token.id);
+        return tokens;
+    }
     let buttons = frame.button_rects();
     let head = HEAD_LENGTH * frame.unit;
     placer.arrowheads =

@@ -6,7 +6,7 @@ use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
 use crate::share::keys::{TERMS, Table, index_and_name, named};
 use crate::share::route::cluster::default_synod;
-use crate::sim::{Event, Latency, MsgId, RandomSchedule, Schedule};
+use crate::sim::{ClockEvent, Event, Latency, MsgId, RandomSchedule, Schedule, Time, Timing};
 use crate::text::Terms;
 use serde_json::{Value as Json, json};
 
@@ -256,6 +256,12 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
         Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
         #[cfg(feature = "full")]
         Event::Wipe(_) => return json,
+        #[cfg(feature = "full")]
+        Event::Clock(event) => match event {
+            ClockEvent::Set(timing) => ("timing", json!(timing.changes_from(&Timing::default(), setup))),
+            ClockEvent::Wait(duration) => ("duration", json!(format!("{duration} ms"))),
+            ClockEvent::Stop => return json,
+        },
     };
     json[key] = value;
     json
@@ -291,6 +297,12 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
         Event::Heal => "heal",
         #[cfg(feature = "full")]
         Event::Wipe(_) => "wipe",
+        #[cfg(feature = "full")]
+        Event::Clock(event) => match event {
+            ClockEvent::Set(_) => "set-timing",
+            ClockEvent::Wait(_) => "wait",
+            ClockEvent::Stop => "stop-clock",
+        },
     }
 }
 
@@ -300,6 +312,7 @@ pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
     let node = || member(json, "node", named);
     let message = || member(json, "message", as_number).map(MsgId);
     let place = || member(json, "place", as_number);
+    let clock = |event| Event::clock(event).ok_or_else(|| BadMember::of(json, "event"));
     let link = || {
         member(json, "link", |value| match as_list(value)? {
             [a, b] => Some(Link::new(named(a)?, named(b)?)),
@@ -335,6 +348,15 @@ pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
         "crash" => Event::Crash(node()?),
         "restart" => Event::Restart(node()?),
         "wipe" => Event::wipe(node()?).ok_or_else(|| BadMember::of(json, "event"))?,
+        "set-timing" => {
+            let timing =
+                member(json, "timing", |text| Timing::default().changed(setup, text.as_str()?).ok())?;
+            clock(ClockEvent::Set(timing.into()))?
+        }
+        "wait" => clock(ClockEvent::Wait(member(json, "duration", |text| {
+            Time::parse_duration(text.as_str()?).ok()
+        })?))?,
+        "stop-clock" => clock(ClockEvent::Stop)?,
         "cut" => Event::Cut(link()?),
         "mend" => Event::Mend(link()?),
         "partition" => {

@@ -3,7 +3,7 @@
 use super::LinkError;
 use super::bits::{BitReader, BitWriter};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Role, Setup, Timer, Value};
-use crate::sim::{Event, MsgId, World};
+use crate::sim::{ClockEvent, Event, MsgId, Time, Timing, World};
 
 /// The codes of events that have no shorter encoding. A code never changes its meaning, and new kinds take the next
 /// free codes.
@@ -25,6 +25,7 @@ mod kind {
     pub const PARTITION_WITH_CLIENTS: u64 = 13;
     /// A request with a sequence number.
     pub const NUMBERED_REQUEST: u64 = 14;
+    pub const CLOCK: u64 = 15;
     /// The width of a kind code, in bits.
     pub const WIDTH: u32 = 5;
 }
@@ -82,6 +83,8 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
         Event::Heal => kind(kind::HEAL),
         #[cfg(feature = "full")]
         Event::Wipe(_) => kind(kind::WIPE),
+        #[cfg(feature = "full")]
+        Event::Clock(_) => kind(kind::CLOCK),
     }
     if let Some(id) = event.message() {
         let in_flight = world.in_flight();
@@ -114,8 +117,44 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
             node(bits, link.high);
         }
         Event::Partition(groups) => write_partition(bits, world.setup(), groups),
+        _ if let Some(event) = event.as_clock() => write_clock_event(bits, world.setup(), event),
         _ => {}
     }
+}
+
+/// The codes of the clock's events.
+mod clock {
+    pub const WAIT: u64 = 0;
+    pub const SET: u64 = 1;
+    pub const STOP: u64 = 2;
+}
+
+fn write_clock_event(bits: &mut BitWriter, setup: &Setup, event: &ClockEvent) {
+    match event {
+        ClockEvent::Wait(duration) => {
+            bits.number(clock::WAIT, 0);
+            bits.number(duration.0, 8);
+        }
+        ClockEvent::Set(timing) => {
+            bits.number(clock::SET, 0);
+            bits.mixed(&timing.changes_from(&Timing::default(), setup));
+        }
+        ClockEvent::Stop => bits.number(clock::STOP, 0),
+    }
+}
+
+fn read_clock_event(bits: &mut BitReader<'_>, setup: &Setup) -> Result<ClockEvent, LinkError> {
+    /// The most characters of a timing. That is enough for a delay on every link of the largest cluster.
+    const TIMING_MAX: usize = 10_000;
+    Ok(match bits.number(0)? {
+        clock::WAIT => ClockEvent::Wait(Time(bits.number(8)?)),
+        clock::SET => {
+            let timing = Timing::default().changed(setup, &bits.mixed(TIMING_MAX)?);
+            ClockEvent::Set(timing.map_err(|_| LinkError::Newer)?.into())
+        }
+        clock::STOP => ClockEvent::Stop,
+        _ => return Err(LinkError::Newer),
+    })
 }
 
 fn has_clients(setup: &Setup, groups: &[NodeSet]) -> bool {
@@ -201,6 +240,7 @@ pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Even
         kind::PARTITION => Event::Partition(read_groups(bits, world)?),
         kind::PARTITION_WITH_CLIENTS => Event::Partition(read_groups_with_clients(bits, world)?),
         kind::WIPE => Event::wipe(read_node(bits, world)?).ok_or(LinkError::Newer)?,
+        kind::CLOCK => Event::clock(read_clock_event(bits, world.setup())?).ok_or(LinkError::Newer)?,
         kind::HEAL => Event::Heal,
         _ => return Err(LinkError::Newer),
     })

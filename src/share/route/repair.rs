@@ -35,8 +35,8 @@ pub(super) fn without_tracking(hash: &str) -> String {
         !pair.starts_with("utm_") && !FOREIGN.contains(&pair.split('=').next().unwrap_or_default())
     };
     let path = unwrapped(path);
-    // Encoded runs, lessons and lectures, and the values of a table, are case-sensitive.
-    let has_data = ["run/", "own/", "reach/", "lecture/", "lectures/"]
+    // Encoded runs, lessons, lectures and measurements, and the values of a table, are case-sensitive.
+    let has_data = ["run/", "own/", "reach/", "lecture/", "lectures/", "simulate/"]
         .iter()
         .any(|start| path.trim_start_matches(['#', '/']).starts_with(start));
     let query = query.split(['?', '&']).filter(is_ours).collect::<Vec<_>>().join("&");

@@ -103,6 +103,12 @@ pub(crate) fn translate_event(
         Event::Restart(id) => Event::Restart(node(*id)?),
         #[cfg(feature = "full")]
         Event::Wipe(id) => Event::Wipe(node(*id)?),
+        #[cfg(feature = "full")]
+        Event::Clock(crate::sim::ClockEvent::Set(timing)) => {
+            Event::Clock(crate::sim::ClockEvent::Set(timing.renamed(node).into()))
+        }
+        #[cfg(feature = "full")]
+        Event::Clock(_) => event.clone(),
         Event::Cut(cut) => Event::Cut(link(cut)?),
         Event::Mend(cut) => Event::Mend(link(cut)?),
         Event::Partition(groups) => partition(groups, source, target),

@@ -6,6 +6,7 @@
 pub(super) mod duel;
 pub(super) mod random;
 pub(super) mod routine;
+pub(super) mod timed;
 pub(super) mod turn;
 
 use super::{Event, RandomSchedule, World};
@@ -14,7 +15,8 @@ use crate::protocol::{Context, Link, NodeId, Timer};
 /// A strategy for choosing the next event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Schedule {
-    /// Delivers the oldest message first and lets proposers take turns. Injects no faults.
+    /// Delivers the oldest message first and lets proposers take turns. Injects no faults. In a timed run, it chooses the
+    /// event that is due first instead.
     InOrder,
     /// Runs in rounds, without faults. Each round delivers the messages that were in flight at its start, in send
     /// order, and then runs the nodes' local steps.
@@ -32,6 +34,7 @@ impl Schedule {
     /// Returns the next event for this state, or `None` if there is nothing left to do.
     pub fn next(&self, world: &World) -> Option<Event> {
         match self {
+            Schedule::InOrder if world.time().is_some() => world.next_due().map(|(_, event)| event),
             Schedule::InOrder => due_timer(world).or_else(|| in_order(world)),
             Schedule::Synchronous => due_timer(world).or_else(|| synchronous(world)),
             Schedule::RoundRobin => due_timer(world).or_else(|| round_robin(world)),
@@ -84,7 +87,7 @@ fn first_timer(world: &World) -> Option<Event> {
 /// heartbeats carry neither.
 fn has_news(world: &World, leader: NodeId) -> Option<bool> {
     let is_reached = |&it: &NodeId| !world.is_down(it) && !world.cuts().contains(&Link::new(leader, it));
-    if world.is_timed() {
+    if world.has_countdowns() {
         let progress = |id| {
             let node = world.node(id);
             (node.promised().map(|it| it.round), node.last_executed_slot(), node.last_slot())
@@ -129,7 +132,7 @@ fn round_robin(world: &World) -> Option<Event> {
 /// proposer that has a value. Later prepares are left to timers and the user. If timers count down, nothing happens
 /// spontaneously until they have produced a leader.
 pub(super) fn spontaneous(world: &World) -> impl Iterator<Item = Event> + '_ {
-    let awaits_election = world.is_timed() && world.leaders().is_empty();
+    let awaits_election = world.has_countdowns() && world.leaders().is_empty();
     let up = world.setup().nodes().filter(move |&node| !world.is_down(node) && !awaits_election);
     up.filter_map(|node| world.node(node).wish(world.setup(), node).map(|act| Event::Act(node, act)))
 }

@@ -249,6 +249,26 @@ impl SeededRng {
         Self::stream(node.0.into(), 4, step)
     }
 
+    /// Returns the random source for the delay and the loss of a message in a timed run.
+    pub(crate) fn for_message(seed: u64, message: MsgId) -> Self {
+        Self::stream(seed, 5, message.0)
+    }
+
+    pub(crate) fn for_start(seed: u64, node: NodeId) -> Self {
+        Self::stream(seed, 6, node.0.into())
+    }
+
+    pub(crate) fn for_crash(seed: u64, node: NodeId) -> Self {
+        Self::stream(seed, 7, node.0.into())
+    }
+
+    /// Returns the random source for a timeout that a node of a timed run sets at this step.
+    pub(crate) fn for_timeout(seed: u64, node: NodeId, step: u32) -> Self {
+        /// The purposes from here on are one for each node.
+        const FIRST_PURPOSE: u8 = 128;
+        Self::stream(seed, FIRST_PURPOSE + node.0, step)
+    }
+
     pub(crate) fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
         range.start() + self.below(range.end() + 1 - range.start()).expect("the range is not empty")
     }
@@ -286,7 +306,7 @@ impl SeededRng {
         Some(usize::try_from(scaled).expect("the result is below `bound`"))
     }
 
-    fn occurs(&mut self, per_thousand: u32) -> bool {
+    pub(crate) fn occurs(&mut self, per_thousand: u32) -> bool {
         per_thousand > 0 && self.below(1000).is_some_and(|roll| roll < per_thousand as usize)
     }
 

@@ -1,4 +1,5 @@
-//! Time, for protocols whose timers count down. Its unit is one message delay.
+//! Countdowns, which order a protocol's timers while time is off. Their unit is one message delay. `timetable.rs` has the
+//! clock of a timed run.
 //!
 //! The clock only guides playback. Any timer may still fire at any moment, so no search or property depends on it.
 
@@ -14,7 +15,7 @@ pub(super) struct Clock {
 
 impl World {
     /// Whether the protocol's timers count down.
-    pub(crate) fn is_timed(&self) -> bool {
+    pub(crate) fn has_countdowns(&self) -> bool {
         !self.clock.deadlines.is_empty()
     }
 
@@ -45,7 +46,7 @@ impl World {
     /// Lets the time before an event pass: one unit for a round of messages, or a quiet spell until the next timeout.
     /// Time stands still while a timer is due, so steps taken by hand leave no other timer overdue.
     pub(super) fn advance_clock(&mut self, event: &Event, starts_round: bool) {
-        let Some((_, soonest)) = self.is_timed().then(|| self.next_timeout()).flatten() else { return };
+        let Some((_, soonest)) = self.has_countdowns().then(|| self.next_timeout()).flatten() else { return };
         let is_punctual = |it: &PendingTimer| {
             *event == Event::Fire(it.node, it.timer) && self.time_left(*it) == Some(soonest)
         };

@@ -59,6 +59,8 @@ impl World {
             Event::Restart(node) => self.check_down(*node),
             #[cfg(feature = "full")]
             Event::Wipe(node) => self.check_down(*node),
+            #[cfg(feature = "full")]
+            Event::Clock(event) => refuse_unless(self.allows_clock_event(event), NotEnabled::TimerNotSet),
             Event::Deliver(id) | Event::Drop(id) | Event::Duplicate(id) => {
                 self.check_message(*id).map(|_| ())
             }

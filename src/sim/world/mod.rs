@@ -7,6 +7,7 @@ pub(super) mod ballots;
 pub(super) mod divergence;
 pub(super) mod enabled;
 pub(super) mod fingerprint;
+pub(super) mod timetable;
 
 mod clock;
 mod parts;
@@ -25,6 +26,7 @@ use crate::protocol::{
 };
 use clock::Clock;
 use std::rc::Rc;
+use timetable::Timetable;
 
 /// The state of a cluster at one moment. Clones share the nodes and messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +44,8 @@ pub struct World {
     messages_sent: u32,
     turn: Turn,
     clock: Clock,
+    /// `None` while time is off.
+    timetable: Option<Box<Timetable>>,
     costs: CostBook,
     ledger: Rc<Ledger>,
     divergence: Divergence,
@@ -93,6 +97,7 @@ impl World {
             messages_sent: 0,
             turn: Turn::default(),
             clock: Clock::default(),
+            timetable: None,
             costs: CostBook::default(),
             ledger: Rc::default(),
             divergence: Divergence::default(),
@@ -252,6 +257,7 @@ impl World {
     /// Applies an event in place. On error, the state is unchanged.
     pub fn apply(&mut self, event: &Event) -> Result<Step, NotEnabled> {
         self.check(event)?;
+        self.advance_time(event);
         self.steps += 1;
         let receiver = event.message().and_then(|id| self.packet(id)).map(|packet| packet.to);
         let round = self.turn.round;
@@ -276,6 +282,11 @@ impl World {
             }
             #[cfg(feature = "full")]
             Event::Wipe(node) => self.wipe(*node, &mut step),
+            #[cfg(feature = "full")]
+            Event::Clock(event) => {
+                self.apply_clock_event(event);
+                step.notice = Some(Notice::Clock);
+            }
             Event::Deliver(id) => self.deliver(*id, &mut step),
             Event::Drop(id) => {
                 step.consumed = Some(self.take(*id));
@@ -288,6 +299,7 @@ impl World {
                 self.change_links(event, &mut step);
             }
         }
+        self.update_timetable(event);
         step.chosen = self.ledger.chosen.len() - chosen_before;
         Ok(step)
     }

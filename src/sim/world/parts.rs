@@ -46,6 +46,7 @@ impl World {
             messages_sent,
             turn,
             clock: Clock::default(),
+            timetable: None,
             costs,
             ledger,
             divergence: Divergence::default(),
@@ -63,6 +64,7 @@ impl World {
     /// Forgets the messages in flight, which will never be delivered. Later messages get the same ids as if they had stayed.
     pub(crate) fn discard_messages(&mut self) {
         self.in_flight.clear();
+        self.timetable = None;
     }
 
     /// Returns the observations that an enabled event at this node would report to the ledger.

@@ -4,7 +4,7 @@
 
 use super::playback::use_rapid_steps;
 use crate::app::AppState;
-use crate::scene::{MotionPhase, PhaseKind, Transition};
+use crate::scene::{Flow, MotionPhase, PhaseKind, Transition};
 use crate::sim::MsgId;
 use crate::ui::platform::{document, window};
 use crate::ui::store::Store;
@@ -26,6 +26,8 @@ pub struct Motion {
     pub travel: Option<Travel>,
     /// Whether the state shown lies between two waves, where the user cannot act.
     pub is_waypoint: bool,
+    /// In a timed run, the time that is passing on the screen.
+    pub flow: Option<Flow>,
 }
 
 /// The messages that are travelling, and the state once they have arrived.
@@ -52,7 +54,9 @@ impl Playing {
             transition.phases.iter().filter(|phase| phase.kind == PhaseKind::Arrive).collect();
         let waypoint =
             |it: &&MotionPhase| (it.end, Store(Rc::new(actual.on_the_way_from(&earlier, it.start, it.end))));
-        let waypoints = arrivals.iter().rev().skip(1).map(waypoint).collect();
+        let is_actual =
+            |phase: &MotionPhase| actual.session().is_some_and(|it| it.history.position() == phase.end);
+        let waypoints = arrivals.iter().filter(|phase| !is_actual(phase)).map(waypoint).collect();
         Playing { serial, transition, earlier, waypoints }
     }
 
@@ -72,7 +76,8 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let playing = use_mut_ref(|| Playing::new(0, actual.clone(), actual, true));
     let mut playing = playing.borrow_mut();
     if place(&previous) != place(actual) {
-        let is_still = is_rapid || !can_animate(actual);
+        // A timed run that plays has frames instead of transitions.
+        let is_still = is_rapid || !can_animate(actual) || previous.flow().is_some();
         *playing = Playing::new(playing.serial.wrapping_add(1), previous, actual, is_still);
     }
     let phases = use_phases(playing.serial, &playing.transition, actual.at_speed(1000));
@@ -83,11 +88,11 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
         .filter(|phase| phase.kind == PhaseKind::Travel)
         .map(|phase| Travel { messages: phase.messages.clone(), next: playing.state_at(phase.end, actual) });
     let is_waypoint = playing.waypoints.iter().any(|(_, state)| *state == shown);
-    (
-        shown,
-        Motion { actual: actual.clone(), phase: phase.map(|phase| phase.kind), travel, is_waypoint },
-        phases.clock,
-    )
+    let timed = phase.and_then(|phase| phase.flow).map(|flow| Flow { ms: actual.at_speed(flow.ms), ..flow });
+    let phase = phase.map(|phase| phase.kind).filter(|_| timed.is_none());
+    let motion =
+        Motion { actual: actual.clone(), phase, travel, is_waypoint, flow: timed.or_else(|| actual.flow()) };
+    (shown, motion, phases.clock)
 }
 
 /// Lets a key or a click finish the motion. The listeners stay installed, because an effect may run after the next key.
@@ -148,7 +153,7 @@ pub fn use_phases(serial: u32, transition: &Transition, second_ms: u32) -> Phase
     };
     let current = transition.phases.get(index).cloned();
     let clock = current.as_ref().map(|phase| {
-        let style = format!("animation-delay:{}ms", phase.kind.duration_ms() * second_ms / 1000);
+        let style = format!("animation-delay:{}ms", phase.duration_ms() * second_ms / 1000);
         html! { <i class="motion-clock" key={format!("{serial}.{index}")} {style} onanimationend={go_to(index + 1).reform(|_| ())} /> }
     });
     Phases { current, clock: html! { <>{ for clock }</> }, finish: go_to(usize::MAX) }

@@ -21,8 +21,9 @@ pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     let was_playing = use_mut_ref(|| false);
     let dwell_ms = if is_playing { state.dwell_ms() } else { 0 };
-    let start_ms = state.at_speed(START_MS);
-    use_effect_with((is_playing, cursor, place, dwell_ms), move |&(is_playing, ..)| {
+    let frame = state.flow();
+    let start_ms = frame.map_or(state.at_speed(START_MS), |frame| frame.ms);
+    use_effect_with((is_playing, cursor, place, dwell_ms, frame), move |&(is_playing, ..)| {
         // The user has already read the moment at which they press Play.
         let delay = if was_playing.replace(is_playing) { dwell_ms } else { start_ms };
         let timeout = is_playing.then(|| Timeout::new(delay, move || dispatch.dispatch(Playback::Tick)));

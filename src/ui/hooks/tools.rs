@@ -1,6 +1,8 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
-use crate::app::{AppState, CheckAction, ExportFormat, LabAction, Request, ToolsAction, Transfer};
+use crate::app::{
+    AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, Request, ToolsAction, Transfer,
+};
 use crate::text::say;
 use crate::tools::Reply;
 use crate::ui::components::common::words::localized;
@@ -58,6 +60,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         on_main_thread: false,
     };
     use_lab_watchdog(state, dispatch);
+    use_measurement_worker(state, dispatch);
     let to_lab = dispatch.clone();
     use_worker(requests, move |event| {
         to_lab.dispatch(match event {
@@ -82,6 +85,27 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
                 dispatch.dispatch(Request::Tools(ToolsAction::Offered(last)));
             }
         }
+    });
+}
+
+/// Plays the runs of a measurement in a worker of its own, which is cancelled by replacing it.
+#[hook]
+fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
+    let requests = Requests {
+        pending: state.measurement_request().into_iter().collect(),
+        generation: state.measuring().generation,
+        on_main_thread: false,
+    };
+    let dispatch = dispatch.clone();
+    use_worker(requests, move |event| {
+        dispatch.dispatch(match event {
+            WorkerEvent::Reply(Reply::Done(id, report) | Reply::Progress(id, report)) => {
+                MeasurementAction::Report(id, report.into())
+            }
+            WorkerEvent::Reply(Reply::Failed(id, message)) => MeasurementAction::Failed(id, message.into()),
+            WorkerEvent::Crashed(id) => MeasurementAction::Failed(id, say("problem-tools-lost", &[]).into()),
+            WorkerEvent::Reply(Reply::Ready(_)) | WorkerEvent::Unavailable => return,
+        });
     });
 }
 

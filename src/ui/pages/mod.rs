@@ -13,6 +13,7 @@ pub mod lab;
 pub mod ladder;
 pub mod learn;
 pub mod lectures;
+mod measurement;
 pub mod practice;
 pub mod presentation;
 pub mod problems;

@@ -35,6 +35,9 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Test(seed) => exam::page(state, seed),
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
         Section::Lectures(ref route) => return super::lectures::page(&dispatch, state, route),
+        Section::Measurement(_) => {
+            return html! { <super::measurement::MeasurementView state={state.clone()} /> };
+        }
         Section::Raft => learn::raft(record),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),

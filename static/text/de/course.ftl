@@ -33,6 +33,7 @@ move-kind-heal = Verbindungen wiederherstellen
 move-kind-wants = neue Anfragen
 move-kind-prepare = neue Ballots
 move-kind-start = noch ein Vorschlag oder noch eine Anfrage
+move-kind-set = die Zeiten ändern
 
 # Punkte und die Wiederholung verpasster Fragen.
 learn-part-basics = Teil 1: Wie Paxos funktioniert

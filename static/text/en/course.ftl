@@ -33,6 +33,7 @@ move-kind-heal = healing links
 move-kind-wants = new requests
 move-kind-prepare = new ballots
 move-kind-start = another proposal or request
+move-kind-set = changing the timing
 
 # Scores and the review of missed questions.
 learn-part-basics = Part 1: How Paxos works

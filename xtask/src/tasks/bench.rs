@@ -30,6 +30,9 @@ pub enum Subject {
     MultiPaxos,
     /// Time and memory for 10,000 and 100,000 steps
     LongRuns,
+    /// Time and memory for 1,000 and 100,000 timed elections
+    Elections,
+
     /// Every protocol's preset, with and without reduction
     Presets,
     /// The random search: runs per second, and the time to find each known bug
@@ -56,6 +59,8 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::Simulator => simulator(workspace),
             Subject::MultiPaxos => multi_paxos(workspace),
             Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
+            Subject::Elections => process::run(&mut example(workspace, "elections")),
+
             Subject::Presets => process::run(&mut example(workspace, "presets")),
             Subject::Random => process::run(&mut example(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),

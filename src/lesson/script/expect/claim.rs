@@ -1,5 +1,6 @@
 //! Expectations about one slot, one ballot, the messages sent or the continuations of a run.
 
+use super::time::ClockClaim;
 use super::{Evidence, Expectation, Wish, continuation, refutation};
 use crate::check::choosable;
 use crate::lesson::LessonError;
@@ -23,6 +24,15 @@ pub enum Claim {
     Possible(Vec<Expectation>, bool),
     /// This many messages have been sent so far, not counting those to and from clients.
     Messages(u32),
+    /// Some value or command has been chosen.
+    #[doc(hidden)]
+    AnyChosen,
+    /// Some node considers itself the leader.
+    #[doc(hidden)]
+    AnyLeader,
+    /// The clock is in this state.
+    #[doc(hidden)]
+    Clock(ClockClaim),
 }
 
 /// Parses the text after `expect`. Returns `None` if it does not start like a claim.
@@ -32,9 +42,14 @@ pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Option<Result<Cl
         let count = count.text.trim_start_matches('=').trim().parse();
         return Some(count.map(Claim::Messages).map_err(|_| text.error("lesson-bad-messages", &[])));
     }
+    if let Some(claim) = ClockClaim::parse(notation, text) {
+        return Some(claim.map(Claim::Clock));
+    }
     Some(match first.text.trim_end_matches(':').to_lowercase().as_str() {
         "chosen" => chosen_in(notation, rest.strip_prefix("in ").unwrap_or(rest).strip_prefix("slot")?),
         "ballot" => closed(notation, rest),
+        "any" if rest.is("chosen") => Ok(Claim::AnyChosen),
+        "any" if rest.is("leader") => Ok(Claim::AnyLeader),
         "possible" => possible(notation, rest, true),
         "impossible" => possible(notation, rest, false),
         _ => return None,
@@ -112,6 +127,11 @@ impl Claim {
                 let list = if list.is_empty() { "none" } else { &list };
                 (!is_match).then(|| format!("chosen slot {slot} = {list}"))
             }
+            Claim::AnyChosen => {
+                world.ledger().all_chosen().next().is_none().then(|| say("lesson-nothing-chosen", &[]))
+            }
+            Claim::AnyLeader => world.leaders().is_empty().then(|| "leaders = none".to_owned()),
+            Claim::Clock(claim) => claim.contradiction(world),
             Claim::Messages(expected) => {
                 let sent = world.costs().messages;
                 (sent != *expected).then(|| format!("messages = {sent}"))

@@ -10,4 +10,5 @@ pub mod qr;
 pub mod slow_check;
 pub mod source_editor;
 pub mod split_pane;
+pub mod timing;
 pub mod words;

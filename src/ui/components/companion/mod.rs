@@ -14,7 +14,7 @@ use crate::app::{
     AppState, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab, TimeView,
 };
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics};
+use crate::scene::{self, JournalRow, Knowledge, Marks, Metrics, TimeAxis};
 use crate::sim::History;
 use crate::text::Label as _;
 use crate::text::{Arg, say};
@@ -68,19 +68,24 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
     let until = state.open_until();
     match time.tab {
         TimeTab::Diagram => {
-            let stretch = time.stretch().whole().until(until);
+            let axis = TimeAxis::around_cursor(history, until, time.size, time.zoom_factor());
+            let stretch =
+                axis.as_ref().map_or_else(|| time.stretch().whole().until(until), |axis| axis.stretch);
             let mut diagram = scene::diagram(history, session.terms, &session.lanes, stretch);
             diagram.happenings.retain(|happening| !(is_secret && happening.is_choice));
             diagram.knowledge = session.knowledge();
             let metrics = Metrics::fitting(time.column(), time.size, diagram.lanes.len());
-            let drawing = scene::sketch(&diagram, metrics);
+            let drawing = axis
+                .as_ref()
+                .map_or_else(|| scene::sketch(&diagram, metrics), |axis| axis.sketch(&diagram, metrics));
             let owners = scene::Owners::new(history, &diagram);
             let (size, pieces) = (drawing.size, in_pieces(drawing));
-            let (now, length, first) = (diagram.now, diagram.length, time.first);
+            let (now, length, first) =
+                (diagram.now, diagram.length, if axis.is_some() { 0 } else { time.first });
             let is_still = now == 0 || history.has_come_back();
             let selected = session.selection.filter(|_| time.has_menu);
             let offers = selected.map(|target| scene::offers(&session.view(), target)).unwrap_or_default();
-            html! { <Timeline lanes={diagram.lanes} {size} {pieces} {owners} {metrics} {now} {length} {first} {is_still} {marks} {offers} /> }
+            html! { <Timeline lanes={diagram.lanes} {size} {pieces} {owners} {metrics} {axis} {now} {length} {first} {is_still} {marks} {offers} /> }
         }
         TimeTab::Log => {
             let stretch = TimeView::log_stretch(history.position()).until(until);

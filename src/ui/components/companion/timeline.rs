@@ -5,7 +5,7 @@
 use crate::app::{Playback, Request, TimeChange, ViewChange};
 use crate::picture::{decimal, number as px};
 use crate::scene::{
-    self, Drawing, Ink, Lane, Marks, Metrics, Offer, Owners, Piece, Point, Shape, Size, Target,
+    self, Drawing, Ink, Lane, Marks, Metrics, Offer, Owners, Piece, Point, Shape, Size, Target, TimeAxis,
 };
 use crate::text::say;
 use crate::ui::components::common::drawing::{drawing, label_above};
@@ -29,6 +29,8 @@ pub struct TimelineProps {
     pub pieces: Vec<Rc<Piece>>,
     pub owners: Owners,
     pub metrics: Metrics,
+    /// In a timed run, the axis that replaces the steps. It fills the window, and follows the cursor instead of scrolling.
+    pub axis: Option<TimeAxis>,
     pub now: usize,
     pub length: usize,
     /// The first visible step.
@@ -38,6 +40,20 @@ pub struct TimelineProps {
     pub marks: Marks,
     /// The offers for the target that was selected in the diagram.
     pub offers: Vec<Offer>,
+}
+
+impl TimelineProps {
+    fn x(&self, step: usize) -> f32 {
+        self.axis.as_ref().map_or_else(|| self.metrics.x(step), |axis| axis.x(step))
+    }
+
+    fn step_at(&self, x: f32) -> usize {
+        step_at(self.metrics, self.axis.as_ref(), x)
+    }
+}
+
+fn step_at(metrics: Metrics, axis: Option<&TimeAxis>, x: f32) -> usize {
+    axis.map_or_else(|| metrics.step_at(x), |axis| axis.step_at(x))
 }
 
 /// The diagram in its scrolling window.
@@ -86,17 +102,21 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         })
     };
     let size = props.size;
-    let now = shifted(metrics.x(props.now));
+    let now = shifted(props.x(props.now));
     // Messages in flight end slightly after the current moment and must not be dimmed.
-    let edge = metrics.x(props.now) + metrics.column.min(26.0) * 0.8 + 4.0;
+    let edge = props.x(props.now) + metrics.column.min(26.0) * 0.8 + 4.0;
     let veil = shifted(edge);
-    let travel = travel(&dispatch, metrics, props.length);
+    let travel = travel(&dispatch, props);
     let label = say(
         "time-diagram-label",
         &[("at", props.now.to_string().into()), ("last", props.length.to_string().into())],
     );
     // Leave room to scroll to the last page, so that the next steps are visible when they come.
-    let width = format!("max({}px,100% + {}px)", px(size.width + 64.0), metrics.scrolled_to(props.first));
+    let width = format!(
+        "max({}px,100% + {}px)",
+        px(size.width + if props.axis.is_some() { 0.0 } else { 64.0 }),
+        metrics.scrolled_to(props.first)
+    );
     html! {
         <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
             <div class="time-sheet" style={format!("--u:{};width:{width};height:{}px", decimal(metrics.unit, 3), px(size.height))}>
@@ -125,7 +145,7 @@ fn above_veil(props: &TimelineProps, edge: f32) -> Html {
         part.ink == Ink::Label
             && !part.is_unknown
             && matches!(&part.shape, Shape::Text(at, _, text)
-                if metrics.step_at(at.x) <= props.now && at.x + metrics.width_of(text) > edge)
+                if props.step_at(at.x) <= props.now && at.x + metrics.width_of(text) > edge)
     });
     covered.map(label_above).collect()
 }
@@ -151,7 +171,11 @@ pub fn shifted(by: f32) -> String {
 }
 
 /// Returns the click handler that goes to the moment under the pointer.
-fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<MouseEvent> {
+fn travel(
+    dispatch: &Dispatch,
+    &TimelineProps { metrics, length, ref axis, .. }: &TimelineProps,
+) -> Callback<MouseEvent> {
+    let axis = axis.clone();
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -162,7 +186,7 @@ fn travel(dispatch: &Dispatch, metrics: Metrics, length: usize) -> Callback<Mous
         let scale = f64::from(plot.client_width()) / place.width();
         #[expect(clippy::cast_possible_truncation, reason = "screen coordinates are small")]
         let x = ((f64::from(event.client_x()) - place.left()) * scale) as f32;
-        dispatch.dispatch(Playback::TravelTo(metrics.step_at(x).min(length)));
+        dispatch.dispatch(Playback::TravelTo(step_at(metrics, axis.as_ref(), x).min(length)));
     })
 }
 

@@ -60,7 +60,8 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
                 </p>
             }
             { check_panel(dispatch, state, setup) }
-            <ScheduleForm player={sandbox.session.player.clone()} />
+            // The clock is the scheduler of a timed run.
+            if state.shown_time().is_none() { <ScheduleForm player={sandbox.session.player.clone()} /> }
             if Terms::of_deck(setup).is_some() || uses_deck {
                 <label class="rule">
                     <input type="checkbox" role="switch" checked={uses_deck} onchange={send(dispatch, LayoutChange::ToggleTerms)} />

@@ -4,6 +4,7 @@
 
 pub mod card;
 pub mod chips;
+pub mod clock;
 pub mod duel;
 pub mod enlarged;
 pub mod menu;

@@ -1,6 +1,7 @@
 //! The network panel: the stage with its controls, or the same state as tables.
 
 use super::chips::{choice_chip, status_chips};
+use super::clock::Clock;
 use super::menu::{StageMenu, act_on_stage};
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
@@ -8,7 +9,7 @@ use super::{Scene, contents};
 use crate::app::{AppState, Page, ViewChange};
 use crate::picture::decimal;
 use crate::protocol::saturating_u32;
-use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
+use crate::scene::{self, Flow, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
 use crate::sim::Schedule;
 use crate::text::say;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
@@ -45,21 +46,30 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
 #[component]
 fn StageView(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
-    let Motion { actual, phase, travel, is_waypoint } =
+    let Motion { actual, phase, travel, is_waypoint, flow } =
         use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
     use_double_click_guard();
     let changed_rules = state.view().map(|view| scene::unsafe_rules(view.setup())).unwrap_or_default();
     let has_actions = has_actions(&actual);
+    // Time may have passed on the stage since its last event.
+    let flow = state
+        .shown_time()
+        .map(|now| flow.map_or(Flow::paused(now), |flow| Flow { from: flow.from.max(now), ..flow }));
+    let beat = use_beat(flow);
+    let style = format!("{};--flow:{}ms", phase_style(actual.at_speed(1000)), flow.map_or(0, |flow| flow.ms));
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
-            data-clock={clock(&actual)} style={phase_style(actual.at_speed(1000))}>
+            data-clock={clock(&actual)} data-flow={beat} {style}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
-            <Canvas state={state.clone()} {travel} has_actions={has_actions && !is_waypoint} />
-            if has_actions {
-                <RoundBar state={actual} shown={state.clone()} />
-            }
+            <Canvas state={state.clone()} {travel} {flow} has_actions={has_actions && !is_waypoint} />
+            <div class="stage-bar">
+                if has_actions {
+                    <RoundBar state={actual.clone()} shown={state.clone()} />
+                }
+                <Clock state={actual} shown={state.clone()} />
+            </div>
             if !changed_rules.is_empty() {
                 <p class="changed-rules">{ changed_rules }</p>
             }
@@ -67,8 +77,20 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// Timers count down only while a scheduler follows them. A lesson's script and the random scheduler do not.
+/// Alternates with every frame of a timed run, which restarts the tokens' animations.
+#[hook]
+fn use_beat(flow: Option<Flow>) -> Option<&'static str> {
+    let last = use_mut_ref(|| (flow, false));
+    let (last_flow, is_odd) = &mut *last.borrow_mut();
+    *is_odd ^= std::mem::replace(last_flow, flow) != flow;
+    flow.filter(|flow| flow.ms > 0).map(|_| if *is_odd { "odd" } else { "even" })
+}
+
+/// Timers count down only in a timed run, or while a scheduler follows them. A lesson's script and the random scheduler do not.
 fn clock(state: &AppState) -> Option<&'static str> {
+    if state.shown_time().is_some() {
+        return Some("timed");
+    }
     let is_scripted = matches!(&state.page, Page::Lesson(page) if page.is_on_path());
     let session = state.session().filter(|it| !is_scripted && !matches!(it.player, Schedule::Random(_)))?;
     Some(if session.is_playing { "running" } else { "paused" })
@@ -84,16 +106,21 @@ fn has_actions(state: &AppState) -> bool {
 struct CanvasProps {
     state: Store,
     travel: Option<Travel>,
+    flow: Option<Flow>,
     has_actions: bool,
 }
 
 #[component]
-fn Canvas(&CanvasProps { ref state, ref travel, has_actions }: &CanvasProps) -> Html {
+fn Canvas(&CanvasProps { ref state, ref travel, flow, has_actions }: &CanvasProps) -> Html {
     let dispatch = use_dispatch();
     let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
     let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
-    let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size) else { return nothing() };
+    let stage = match flow {
+        Some(_) => layout(state, state.stage_size, flow),
+        None => layouts.borrow_mut().of(state, state.stage_size),
+    };
+    let Some(mut stage) = stage else { return nothing() };
     if let Some(travel) = travel
         && let Some(next) = layouts.borrow_mut().of(&travel.next, state.stage_size)
     {
@@ -132,20 +159,27 @@ impl Layouts {
         {
             return Some(Rc::clone(layout));
         }
-        let medium = match (state.presentation().is_on, has_actions(state)) {
-            (true, true) => Medium::Projector,
-            (true, false) => Medium::Slide,
-            (false, true) => Medium::Screen,
-            (false, false) => Medium::Picture,
-        };
-        let (view, slides) =
-            (state.view()?, state.presentation().is_on.then(|| state.slide_layout()).flatten());
-        let hidden = view.hidden.iter().chain(slides.map(|it| it.idle).unwrap_or_default().iter()).collect();
-        let layout = Rc::new(StageLayout::new(&View { hidden, ..view }, &state.step_group()?, size, medium));
+        let layout = layout(state, size, None)?;
         self.0.insert(0, (state.clone(), Rc::clone(&layout)));
         self.0.truncate(2);
         Some(layout)
     }
+}
+
+fn layout(state: &AppState, size: Size, flow: Option<Flow>) -> Option<Rc<StageLayout>> {
+    let medium = match (state.presentation().is_on, has_actions(state)) {
+        (true, true) => Medium::Projector,
+        (true, false) => Medium::Slide,
+        (false, true) => Medium::Screen,
+        (false, false) => Medium::Picture,
+    };
+    let (view, slides) = (state.view()?, state.presentation().is_on.then(|| state.slide_layout()).flatten());
+    let hidden = view.hidden.iter().chain(slides.map(|it| it.idle).unwrap_or_default().iter()).collect();
+    let (view, group) = (View { hidden, ..view }, state.step_group()?);
+    Some(Rc::new(match flow {
+        Some(flow) => StageLayout::during(&view, &group, size, medium, flow),
+        None => StageLayout::new(&view, &group, size, medium),
+    }))
 }
 
 /// Returns the click handler that selects a target or clears the selection. Clicking a selected message delivers it, so

@@ -110,6 +110,7 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
             Clip::Run => ("lecture-clip-run", Some(say("lecture-clip-run-hint", &[]))),
             Clip::Sandbox => ("lecture-kind-sandbox", Some(say("lecture-clip-sandbox-hint", &[]))),
             Clip::Comparison => ("lecture-clip-comparison", None),
+            Clip::Measurement => ("lecture-clip-measurement", None),
         };
         tile(
             &say(label, &[]),

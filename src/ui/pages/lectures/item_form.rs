@@ -59,7 +59,7 @@ pub fn fields(dispatch: &Dispatch, lecture: &PlayedLecture, index: usize) -> Htm
         _ => Vec::new(),
     };
     let mut own_words = Vec::new();
-    if !matches!(played.material, Material::Sandbox | Material::Comparison(..)) {
+    if !matches!(played.material, Material::Sandbox | Material::Comparison(..) | Material::Measurement) {
         let is_slide = matches!(played.material, Material::Text);
         own_words.push(field(
             Field::Text,

@@ -9,4 +9,5 @@ pub mod projector;
 pub mod slides;
 pub mod spacetime;
 mod by_hand;
+mod time;
 mod what_if;

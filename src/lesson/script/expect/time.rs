@@ -1,0 +1,95 @@
+//! The expectations about time, and those that end a wait.
+
+use super::{Evidence, Expectation};
+use crate::lesson::LessonError;
+use crate::lesson::script::clock::{ClockCommand, Condition, Until, explain, invalid};
+use crate::lesson::source::Span;
+use crate::sim::{Step, Time, Timing, TimingKey, WaitError, World};
+use crate::text::Notation;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// An expectation that concerns the clock.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClockClaim {
+    /// The clock shows one of these times.
+    Time(RangeInclusive<Time>),
+    /// A setting has this value, in its usual notation.
+    Setting(TimingKey, String),
+    /// Whether every message and timer has been left to the clock.
+    OnTime(bool),
+}
+
+impl ClockClaim {
+    /// Parses `time = 260 ms`, `time < 1 s`, `delays = 200` or `on time = yes`. Returns `None` for any other text.
+    pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Option<Result<Self, LessonError>> {
+        const TICK: Time = Time(1);
+        const NEVER: Time = Time(u64::MAX);
+        let (name, rest) = text.text.split_at(text.text.find(['=', '<', '>'])?);
+        let value = rest.trim_start_matches(['=', '<', '>']);
+        let operator = &rest[..rest.len() - value.len()];
+        let value = text.part(value).trim();
+        let is_equation = ["=", "=="].contains(&operator);
+        let claim = match name.trim().to_lowercase().as_str() {
+            "time" => match (operator, Time::parse(value.text)) {
+                (_, Err(error)) => Err(error),
+                ("=" | "==", Ok(time)) => Ok(ClockClaim::Time(time..=time)),
+                ("<=", Ok(time)) => Ok(ClockClaim::Time(Time::ZERO..=time)),
+                ("<", Ok(time)) if time > Time::ZERO => Ok(ClockClaim::Time(Time::ZERO..=time - TICK)),
+                (">=", Ok(time)) => Ok(ClockClaim::Time(time..=NEVER)),
+                (">", Ok(time)) => Ok(ClockClaim::Time(time + TICK..=NEVER)),
+                _ => return None,
+            },
+            "on time" if is_equation && (value.is("yes") || value.is("no")) => {
+                Ok(ClockClaim::OnTime(value.is("yes")))
+            }
+            name => {
+                let key = name.parse().ok().filter(|_| is_equation)?;
+                let mut timing = Timing::default();
+                timing
+                    .set(notation.setup, key, value.text)
+                    .map(|()| ClockClaim::Setting(key, timing.get(notation.setup, key)))
+            }
+        };
+        Some(claim.map_err(|error| invalid(value, &error)))
+    }
+
+    /// Describes the actual state if it contradicts the claim.
+    pub(super) fn contradiction(&self, world: &World) -> Option<String> {
+        let Some(timetable) = world.timetable() else { return Some(explain(WaitError::TimeIsOff)) };
+        match self {
+            ClockClaim::Time(times) => {
+                (!times.contains(&timetable.now)).then(|| format!("time = {} ms", timetable.now))
+            }
+            ClockClaim::Setting(key, expected) => {
+                let actual = timetable.timing.get(world.setup(), *key);
+                (actual != *expected).then(|| format!("{} = {actual}", key.name()))
+            }
+            ClockClaim::OnTime(expected) => (timetable.is_on_time != *expected)
+                .then(|| format!("on time = {}", if *expected { "no" } else { "yes" })),
+        }
+    }
+
+    /// Whether the claim's time has passed.
+    pub(super) fn is_past(&self, world: &World) -> bool {
+        matches!(self, ClockClaim::Time(times) if world.time() > Some(*times.end()))
+    }
+}
+
+/// Parses the expectations after `wait until`, which semicolons separate.
+pub(in crate::lesson::script) fn wait_until(
+    notation: &Notation<'_>,
+    text: Span<'_>,
+) -> Result<ClockCommand, LessonError> {
+    let facts = text.split(';').into_iter().map(|fact| super::parse(notation, fact));
+    let facts: Vec<Expectation> = facts.collect::<Result<_, _>>()?;
+    Ok(ClockCommand::WaitUntil(Until { text: text.text.to_owned(), condition: Rc::new(facts) }))
+}
+
+impl Condition for Vec<Expectation> {
+    fn holds(&self, notation: &Notation<'_>, world: &World, steps: &[Step]) -> bool {
+        self.iter().all(|fact| fact.holds(&Evidence { world, steps, notation: *notation }))
+    }
+}

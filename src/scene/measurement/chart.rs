@@ -1,0 +1,165 @@
+//! The chart of a measurement: for each timing, the share of its runs that have finished by a given time.
+
+use super::rows;
+use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
+use crate::scene::{Point, Rect, Size};
+use crate::sim::{Distribution, Finish, Measurement, Sample, Time};
+use crate::text::{milliseconds, say, time_number};
+
+/// The height of a line of text, in pixels at unit 1.
+const LINE: f32 = 22.0;
+
+pub(crate) struct Chart<'a> {
+    measurement: &'a Measurement,
+    results: &'a [Distribution],
+    size: Size,
+    unit: f32,
+    /// The area of the curves.
+    plot: Rect,
+    /// The time at the right edge, and the distance between the labelled times.
+    end: Time,
+    stride: Time,
+}
+
+/// A run on one of the curves.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[cfg(feature = "ui")]
+pub(crate) struct ChartPoint {
+    /// The index of the curve's timing.
+    pub timing: usize,
+    pub sample: Sample,
+    pub at: Point,
+}
+
+impl<'a> Chart<'a> {
+    pub fn new(measurement: &'a Measurement, results: &'a [Distribution], size: Size) -> Self {
+        let unit = (size.width / 760.0).min(size.height / 340.0).clamp(0.9, 2.0);
+        #[expect(clippy::cast_precision_loss, reason = "at most four")]
+        let legend = measurement.timings.len() as f32 * LINE;
+        let top = (legend + 2.0 * LINE) * unit;
+        let left = 52.0 * unit;
+        let plot = Rect {
+            x: left,
+            y: top,
+            width: size.width - left - 40.0 * unit,
+            height: size.height - top - 1.4 * LINE * unit,
+        };
+        // An unfinished run's curve goes on to the limit.
+        let slowest =
+            |results: &Distribution| Some(results.percentile(100)?.time.unwrap_or(measurement.limit()));
+        let slowest = results.iter().filter_map(slowest).max().unwrap_or(measurement.limit());
+        let stride =
+            Time::from_ticks(slowest.ticks() * f64::from(72.0 * unit / plot.width.max(1.0))).rounded_up();
+        Chart { measurement, results, size, unit, plot, end: slowest.max(stride), stride }
+    }
+
+    #[expect(clippy::cast_possible_truncation, reason = "screen coordinates are small")]
+    fn x(&self, time: Time) -> f32 {
+        self.plot.x + self.plot.width * (time.ticks() / self.end.ticks()) as f32
+    }
+
+    #[expect(clippy::cast_precision_loss, reason = "used only for screen positions")]
+    fn y(&self, runs: u32, of: u32) -> f32 {
+        self.plot.bottom() - self.plot.height * runs as f32 / of.max(1) as f32
+    }
+
+    /// An unfinished run stands at the end of its curve.
+    fn position(&self, distribution: &Distribution, sample: Sample) -> Point {
+        let finished = distribution.runs() - distribution.unfinished();
+        Point {
+            x: self.x(sample.time.unwrap_or(self.end)),
+            y: self.y(sample.rank.min(finished), distribution.runs()),
+        }
+    }
+
+    /// Returns the run whose part of a curve is nearest to a point.
+    #[cfg(feature = "ui")]
+    pub fn nearest(&self, pointer: Point) -> Option<ChartPoint> {
+        let points = self.results.iter().enumerate().flat_map(|(timing, distribution)| {
+            distribution.samples().map(move |sample| ChartPoint {
+                timing,
+                sample,
+                at: self.position(distribution, sample),
+            })
+        });
+        let distance = |point: &ChartPoint| crate::scene::drawing::distance(point.at, pointer);
+        points.min_by(|a, b| distance(a).total_cmp(&distance(b)))
+    }
+
+    pub fn title(&self) -> String {
+        let key = match self.measurement.finish() {
+            Finish::Decision => "measure-axis-decision",
+            Finish::Election => "measure-axis-election",
+        };
+        say(key, &[])
+    }
+
+    pub fn drawing(&self) -> Drawing<ExportInk> {
+        let mut parts = self.axes();
+        parts.extend(self.legend());
+        for (index, distribution) in self.results.iter().enumerate().filter(|(_, it)| it.runs() > 0) {
+            parts.push(Part::inked(Shape::Polygon(self.curve(distribution)), ExportInk::Curve(index)));
+        }
+        Drawing { size: self.size, unit: self.unit, window: None, parts }
+    }
+
+    fn axes(&self) -> Vec<Part<ExportInk>> {
+        let text =
+            |x, y, anchor, text| Part::inked(Shape::Text(Point { x, y }, anchor, text), ExportInk::AxisText);
+        let mut parts =
+            vec![text(self.plot.x, self.plot.y - 0.55 * LINE * self.unit, Anchor::Start, self.title())];
+        for percent in [0, 50, 100] {
+            let y = self.y(percent, 100);
+            let line =
+                Shape::Line(Point { x: self.plot.x, y }, Point { x: self.plot.x + self.plot.width, y });
+            parts.push(Part::inked(line, Ink::Lane));
+            let label = say("percent", &[("number", percent.into())]);
+            parts.push(text(self.plot.x - 8.0 * self.unit, y + 4.0 * self.unit, Anchor::End, label));
+        }
+        let count = self.end.0 / self.stride.0;
+        for time in (0..=count).map(|index| self.stride.times(index)) {
+            let label =
+                if time == self.stride.times(count) { milliseconds(time.0) } else { time_number(time.0) };
+            parts.push(text(self.x(time), self.plot.bottom() + LINE * self.unit, Anchor::Middle, label));
+        }
+        parts
+    }
+
+    fn legend(&self) -> Vec<Part<ExportInk>> {
+        let mut parts = Vec::new();
+        let mut y = 0.6 * LINE * self.unit;
+        for (index, row) in rows(self.measurement, self.results).into_iter().enumerate() {
+            let at = |x: f32, below: f32| Point { x: x * self.unit, y: y + below * self.unit };
+            let text = match self.results.get(index).map_or(0, Distribution::unfinished) {
+                0 => row.label,
+                count => say("measure-never", &[("setting", row.label.into()), ("count", count.into())]),
+            };
+            parts.push(Part::inked(Shape::Line(at(8.0, 0.0), at(44.0, 0.0)), ExportInk::Curve(index)));
+            parts.push(Part::inked(
+                Shape::Text(at(52.0, 5.0), Anchor::Start, text),
+                ExportInk::CurveText(index),
+            ));
+            y += LINE * self.unit;
+        }
+        parts
+    }
+
+    /// Returns the corners of a staircase. Steps that are narrower than a pixel are merged.
+    fn curve(&self, distribution: &Distribution) -> Vec<Point> {
+        let mut corners = vec![Point { x: self.plot.x, y: self.plot.bottom() }];
+        let mut height = self.plot.bottom();
+        for at in distribution.samples().map(|sample| self.position(distribution, sample)) {
+            let is_new_pixel = corners.len() == 1 || corners.last().is_some_and(|last| at.x - last.x >= 1.0);
+            if is_new_pixel {
+                corners.push(Point { x: at.x, y: height });
+            } else {
+                corners.pop();
+            }
+            let x = corners.last().map_or(at.x, |corner| corner.x);
+            corners.push(Point { x, y: at.y });
+            height = at.y;
+        }
+        corners.push(Point { x: self.x(self.end), y: height });
+        corners
+    }
+}

@@ -1,0 +1,164 @@
+//! The results of a measurement, as a table and as a chart.
+
+mod chart;
+
+pub(crate) use chart::Chart;
+#[cfg(feature = "ui")]
+pub(crate) use chart::ChartPoint;
+
+use crate::protocol::{Role, Setup};
+use crate::sim::{Distribution, Finish, Measurement, RetryPolicy, Sample, Timing, TimingKey};
+use crate::text::{grouped, milliseconds, say, tenths};
+
+/// The figures of one timing.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Row {
+    /// The settings in which the timing differs from the others.
+    pub label: String,
+    pub median: Figure,
+    pub percentile_99: Figure,
+    pub slowest: Figure,
+    pub mean: String,
+    pub unfinished: String,
+    /// The mean number of messages.
+    pub messages: String,
+}
+
+/// A time, and the seed of a run that took it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Figure {
+    pub text: String,
+    pub seed: Option<u64>,
+}
+
+const UNKNOWN: &str = "–";
+
+impl Row {
+    /// The columns' titles, in the order of the fields.
+    pub fn titles() -> [String; 7] {
+        [
+            "measure-setting",
+            "measure-median",
+            "measure-percentile",
+            "measure-slowest",
+            "measure-mean",
+            "measure-unfinished",
+            "measure-messages",
+        ]
+        .map(|key| say(key, &[]))
+    }
+
+    pub fn cells(&self) -> [&str; 7] {
+        [
+            &self.label,
+            &self.median.text,
+            &self.percentile_99.text,
+            &self.slowest.text,
+            &self.mean,
+            &self.unfinished,
+            &self.messages,
+        ]
+    }
+}
+
+/// Returns a row for each timing. One without a distribution has only its label.
+pub fn rows(measurement: &Measurement, results: &[Distribution]) -> Vec<Row> {
+    let empty = Distribution::default();
+    let row = |(index, timing)| {
+        let distribution = results.get(index).unwrap_or(&empty);
+        let figure = |percent| {
+            let sample = distribution.percentile(percent);
+            Figure {
+                text: sample.map_or(UNKNOWN.to_owned(), time_text),
+                seed: sample.map(|sample| sample.seed),
+            }
+        };
+        let unfinished = (distribution.runs() > 0).then(|| grouped(distribution.unfinished().into()));
+        let or_unknown = |text: Option<String>| text.unwrap_or(UNKNOWN.to_owned());
+        Row {
+            label: label(measurement, timing),
+            median: figure(50),
+            percentile_99: figure(99),
+            slowest: figure(100),
+            mean: or_unknown(distribution.mean().map(|time| milliseconds(time.0))),
+            unfinished: or_unknown(unfinished),
+            messages: or_unknown(distribution.mean_messages_in_tenths().map(tenths)),
+        }
+    };
+    measurement.timings.iter().enumerate().map(row).collect()
+}
+
+pub(crate) fn time_text(sample: Sample) -> String {
+    sample.time.map_or_else(|| say("measure-not-finished", &[]), |time| milliseconds(time.0))
+}
+
+/// The question that a measurement answers.
+pub fn question(measurement: &Measurement) -> String {
+    let is_duel = measurement.setup().first_slot().is_none() && measurement.setup().proposers().count() > 1;
+    let key = match measurement.finish() {
+        Finish::Election => "measure-election",
+        Finish::Decision if is_duel => "measure-duel",
+        Finish::Decision => "measure-decision",
+    };
+    say(key, &[])
+}
+
+/// States the settings that all timings share, and when a run counts as unfinished.
+pub fn conditions(measurement: &Measurement) -> String {
+    let first = &measurement.timings[0];
+    let is_notable = |key: TimingKey| {
+        let is_default =
+            first.get(measurement.setup(), key) == Timing::default().get(measurement.setup(), key);
+        key != TimingKey::Seed && (!is_default || [TimingKey::Delays, TimingKey::Timeouts].contains(&key))
+    };
+    let labelled = labelled_keys(measurement);
+    let shared = TimingKey::all().filter(|key| !labelled.contains(key) && is_notable(*key));
+    let shared: Vec<String> = shared.filter_map(|key| describe(measurement.setup(), first, key)).collect();
+    let has_crash = measurement.timings.iter().any(|timing| timing.crashes.ranges().next().is_some());
+    let limit = [("limit", milliseconds(measurement.limit().0).into())];
+    let limit = say(if has_crash { "measure-limit-after-crash" } else { "measure-limit" }, &limit);
+    [shared.join(" · "), limit].join(". ")
+}
+
+/// The settings that tell the timings apart. If there are none, the timeouts name them.
+fn labelled_keys(measurement: &Measurement) -> Vec<TimingKey> {
+    let value = |timing: &Timing, key| timing.get(measurement.setup(), key);
+    let differs = |&key: &TimingKey| {
+        measurement.timings.windows(2).any(|pair| value(&pair[0], key) != value(&pair[1], key))
+    };
+    let keys: Vec<TimingKey> = TimingKey::all().filter(differs).collect();
+    if keys.is_empty() { vec![TimingKey::Timeouts] } else { keys }
+}
+
+fn label(measurement: &Measurement, timing: &Timing) -> String {
+    let keys = labelled_keys(measurement).into_iter();
+    let parts: Vec<String> = keys.filter_map(|key| describe(measurement.setup(), timing, key)).collect();
+    if parts.is_empty() { retry_text(timing.retry) } else { parts.join(", ") }
+}
+
+/// Describes one setting briefly, unless it has no effect.
+fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
+    const ENTRIES_MAX: usize = 3;
+    let has_starters = setup.first_slot().is_none() || setup.with_role(Role::Client).next().is_some();
+    let value = match key {
+        TimingKey::Starts if !has_starters => return None,
+        TimingKey::Backoff if timing.retry == RetryPolicy::Fixed => return None,
+        TimingKey::Retry => return Some(retry_text(timing.retry)),
+        TimingKey::Heartbeat => timing.heartbeat().to_string(),
+        TimingKey::Backoff => timing.backoff().to_string(),
+        _ => timing.get(setup, key).replace("..", "–"),
+    };
+    let entries: Vec<&str> = value.split("; ").collect();
+    let value = if entries.len() > ENTRIES_MAX {
+        format!("{}; …", entries[..ENTRIES_MAX].join("; "))
+    } else {
+        value
+    };
+    Some(say(&format!("measure-key-{}", key.name()), &[("value", value.into())]))
+}
+
+pub(crate) fn retry_text(policy: RetryPolicy) -> String {
+    say(&format!("retry-policy.{}", <&str>::from(policy)), &[])
+}

@@ -1,0 +1,67 @@
+//! Many timed runs, and the figures that summarize them.
+
+use paxoscope::scene::measurement::rows;
+use paxoscope::share::{parse_measurement, write_measurement};
+use paxoscope::sim::{Distribution, Measurement, Outcome, Schedule, Time, World};
+
+fn example(name: &str, variants: &[&str]) -> Measurement {
+    let example = Measurement::named(name).expect("an example");
+    let changed = |settings: &&str| example.timings[0].changed(example.setup(), settings).expect("a timing");
+    example.with_timings(variants.iter().map(changed).collect()).expect("the timings fit")
+}
+
+/// Plays a measurement with one timing.
+fn measure(measurement: &Measurement, runs: u32) -> (Vec<Outcome>, Distribution) {
+    let mut results = [Distribution::default()];
+    let outcomes = (0..runs).flat_map(|_| measurement.add_runs(&mut results)).collect();
+    let [distribution] = results;
+    (outcomes, distribution)
+}
+
+#[test]
+fn percentiles_count_unfinished_runs_as_the_slowest() {
+    let measurement = example("duel", &["retry: fixed"]);
+    let (outcomes, distribution) = measure(&measurement, 40);
+    let mut times: Vec<Option<Time>> = outcomes.iter().map(|outcome| outcome.time).collect();
+    times.sort_by_key(|time| time.unwrap_or(Time::MAX));
+    let unfinished = times.iter().filter(|time| time.is_none()).count();
+    assert!((1..40).contains(&unfinished), "some duels end, and some do not");
+    assert_eq!(distribution.unfinished() as usize, unfinished);
+    for (percent, rank) in [(1, 1), (50, 20), (51, 21), (99, 40), (100, 40)] {
+        assert_eq!(distribution.percentile(percent).map(|sample| sample.time), Some(times[rank - 1]));
+    }
+    let row = rows(&measurement, &[distribution]).remove(0);
+    assert_eq!([row.slowest.text, row.mean], ["unfinished", "–"]);
+}
+
+#[test]
+fn every_point_of_a_curve_replays_to_its_time() {
+    let measurement = example("duel", &["retry: random, backoff: 10"]);
+    for sample in measure(&measurement, 30).1.samples() {
+        let beginning = measurement.beginning(&measurement.timings[0].with_seed(sample.seed));
+        let mut world = World::clone(beginning.world());
+        let mut chosen = 0;
+        while chosen == 0 {
+            let event = Schedule::InOrder.next(&world).expect("an event is due");
+            chosen = world.apply(&event).expect("the event is enabled").chosen;
+        }
+        assert_eq!(world.time(), sample.time);
+    }
+}
+
+#[test]
+fn election_is_timed_from_the_crash() {
+    let measurement = example("election", &["delays: 10, timeouts: 900; S2 200, crashes: S1 30"]);
+    let (outcomes, distribution) = measure(&measurement, 2);
+    assert_eq!(distribution.mean(), Some(Time::ms(200 + 20 - 30)));
+    assert_eq!(outcomes.iter().map(|outcome| outcome.seed).collect::<Vec<_>>(), [1, 2]);
+}
+
+#[test]
+fn measurement_survives_its_address() {
+    for name in Measurement::names() {
+        let measurement = example(name, &["loss: 2.5%", "delays: 0.5..7, seed: 9", "retry: exponential"]);
+        assert_eq!(parse_measurement(&write_measurement(&measurement)), Some(measurement));
+    }
+    assert_eq!(parse_measurement("nonsense"), None);
+}
