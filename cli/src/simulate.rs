@@ -27,7 +27,7 @@ pub fn run(options: &Simulate) -> Result<()> {
     let mut results = vec![Distribution::default(); measurement.timings.len()];
     match &options.csv {
         Some(file) => {
-            files::stream(file, |out| play_into_csv(&measurement, options.runs, &mut results, out))?
+            files::stream(file, |out| play_into_csv(&measurement, options.runs, &mut results, out))?;
         }
         None => (0..options.runs).for_each(|_| drop(measurement.add_runs(&mut results))),
     }

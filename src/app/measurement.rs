@@ -32,7 +32,7 @@ pub enum MeasurementAction {
     /// Chooses the timing that the sliders change.
     Select(usize),
     /// Replaces the selected timing.
-    Set(Timing),
+    Set(Rc<Timing>),
     /// Adds a copy of the selected timing.
     Add,
     Remove,
@@ -166,7 +166,9 @@ impl AppState {
             }
             MeasurementAction::Cancel => self.extension_mut().measuring.cancel(),
             MeasurementAction::Select(index) => self.extension_mut().measuring.selected = index,
-            MeasurementAction::Set(timing) => self.change_timings(|timings| timings[selected] = timing),
+            MeasurementAction::Set(timing) => {
+                self.change_timings(|timings| timings[selected] = Rc::unwrap_or_clone(timing));
+            }
             MeasurementAction::Add => {
                 self.change_timings(|timings| timings.push(timings[selected].clone()));
                 self.extension_mut().measuring.selected = usize::MAX;

@@ -14,14 +14,13 @@ impl StageLayout {
 impl From<ExportInk> for Ink {
     fn from(ink: ExportInk) -> Self {
         match ink {
-            ExportInk::Curve(_) => Ink::Lane,
             ExportInk::CurveText(_) | ExportInk::AxisText => Ink::Scale,
             ExportInk::Shared(ink) => ink,
             ExportInk::TokenFill(owner) => owner.map_or(Ink::Head(MessageKind::Request), Ink::Badge),
             ExportInk::TokenOutline(None) => Ink::Pill(MessageKind::Request),
             ExportInk::TokenOutline(owner) | ExportInk::Cell { owner, .. } => Ink::Card(owner),
             ExportInk::TokenFaded => Ink::CardDown,
-            ExportInk::Trail => Ink::Lane,
+            ExportInk::Trail | ExportInk::Curve(_) => Ink::Lane,
             ExportInk::TokenText { is_filled: true } => Ink::BadgeText,
             ExportInk::TokenText { is_filled: false } => Ink::CardName,
             ExportInk::CellText(_) => Ink::CardText,

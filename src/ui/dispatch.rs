@@ -89,7 +89,7 @@ impl Dispatcher {
         match *event {
             WorkerEvent::Reply(Reply::Done(id, reply)) => self.queue.borrow_mut().receive(id, reply),
             WorkerEvent::Reply(Reply::Failed(..)) | WorkerEvent::Crashed(_) => {
-                self.queue.borrow_mut().give_up()
+                self.queue.borrow_mut().give_up();
             }
             WorkerEvent::Unavailable => self.queue.borrow_mut().do_without_worker(),
             WorkerEvent::Reply(Reply::Ready(_) | Reply::Progress(..)) => return,

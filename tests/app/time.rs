@@ -18,7 +18,7 @@ fn timed_sandbox() -> AppState {
 
 fn set(state: &mut AppState, settings: &str) {
     let timing = world(state).timing().expect("time is on").changed(world(state).setup(), settings);
-    state.handle(ClockAction::Set(timing.expect("a timing")));
+    state.handle(ClockAction::Set(timing.expect("a timing").into()));
 }
 
 fn play_frames(state: &mut AppState, frames: u32) {
@@ -87,7 +87,7 @@ fn timed_tasks_need_the_right_settings() {
 }
 
 #[test]
-fn pipelining_task_is_solved_by_a_wait_that_runs_past_its_deadline() {
+fn wait_stops_where_the_task_ends() {
     let mut state = at_task("time-continents");
     assert!(!is_solved_after_waiting(state.clone(), Time::ms(500)));
     let solution = crate::common::student::page(&state).course.run.events.clone();
@@ -95,7 +95,9 @@ fn pipelining_task_is_solved_by_a_wait_that_runs_past_its_deadline() {
     for request in &solution[position..][..2] {
         state.handle(paxoscope::app::Simulation::Do(request.clone()));
     }
-    assert!(is_solved_after_waiting(state, Time::ms(500)));
+    assert!(is_solved_after_waiting(state.clone(), Time::ms(500)));
+    state.handle(ClockAction::Wait(Time::ms(500)));
+    assert_eq!(world(&state).time(), Some(Time::ms(640)));
 }
 
 /// Lets a worker play some runs of the pending request, and returns its report.

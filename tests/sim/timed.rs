@@ -150,7 +150,7 @@ fn bad_waits_name_their_cause() {
         (RAFT, "delays: 10", "wait -1 ms", "negative"),
         (RAFT, "delays: 10", "wait 4000 s", "too long"),
         (RAFT, "delays: 10", "wait 3000 s", "exceeds the limit"),
-        (ONE_PROPOSER, "delays: 10", "wait until any chosen", "never happens"),
+        (ONE_PROPOSER, "delays: 10", "wait until any chosen", "never end"),
     ] {
         let error = play(cluster, timing, script).err().unwrap_or_default();
         assert!(error.contains(cause), "{script}: {error}");

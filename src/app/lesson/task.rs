@@ -3,7 +3,7 @@
 use crate::app::{AppState, LessonPage, Page, PlayedLesson};
 use crate::lesson::Task;
 use crate::lesson::task::{Ending, solution};
-use crate::sim::{MomentId, Restrictions, Step, World};
+use crate::sim::{Event, MomentId, Restrictions, Step, World};
 
 /// The place of a question or task in its lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +56,17 @@ impl LessonPage {
         let moments = history.line().get(self.course.run.stops[place.start].events + 1..=history.position());
         let moments = moments.unwrap_or_default().iter().map(|&id| history.moment(id));
         moments.filter_map(|moment| Some((moment.step.as_deref()?, &*moment.world)))
+    }
+
+    /// Returns the index of the first of these events that would end the open task.
+    pub(in crate::app) fn first_to_end_task(&self, events: &[Event]) -> Option<usize> {
+        let task = self.course.task(self.task().filter(|place| self.ending(*place).is_none())?)?;
+        let mut world = World::clone(self.session.history.world());
+        events.iter().position(|event| {
+            world
+                .apply(event)
+                .is_ok_and(|step| task.ending(self.course.lesson.terms, &step, &world).is_some())
+        })
     }
 
     /// The number of events in the lesson's solution of a task.

@@ -18,9 +18,9 @@ const FRAME_STEPS_MAX: usize = 500;
 pub enum ClockAction {
     /// Opens or closes the panel. Opening it turns time on.
     TogglePanel,
-    Set(Timing),
+    Set(Rc<Timing>),
     TurnOff,
-    /// Lets this much time pass at once.
+    /// Lets this much time pass at once, or less if that ends the open task.
     Wait(Time),
 }
 
@@ -101,14 +101,14 @@ impl AppState {
         match action {
             ClockAction::TogglePanel if world.time().is_some() => self.extension_mut().is_clock_open ^= true,
             ClockAction::TogglePanel if self.offers_time() => {
-                self.act_on_clock(ClockAction::Set(Timing::usual(world.setup())));
+                self.act_on_clock(ClockAction::Set(Timing::usual(world.setup()).into()));
                 self.extension_mut().is_clock_open = true;
             }
             ClockAction::TogglePanel => {}
             ClockAction::Set(timing) => {
                 // A slider can be moved while the run plays.
                 let is_playing = self.flow().is_some();
-                self.apply_clock_event(ClockEvent::Set(Rc::new(timing)));
+                self.apply_clock_event(ClockEvent::Set(timing));
                 self.with_session(|session| {
                     session.player = Schedule::InOrder;
                     session.is_playing = is_playing;
@@ -131,7 +131,7 @@ impl AppState {
 
     fn wait(&mut self, duration: Time) {
         self.catch_up_with_playhead();
-        let events = match self.session().map(|session| session.history.world().wait(duration)) {
+        let mut events = match self.session().map(|session| session.history.world().wait(duration)) {
             Some(Ok(events)) => events,
             Some(Err(WaitError::TooManySteps(_))) => {
                 self.problem = Some(Problem::Refused(say("clock-wait-too-long", &[]).into()));
@@ -139,6 +139,9 @@ impl AppState {
             }
             _ => return,
         };
+        if let Some(last) = self.page.shown_lesson().and_then(|page| page.first_to_end_task(&events)) {
+            events.truncate(last + 1);
+        }
         let restrictions = self.restrictions();
         self.move_cursor(|session| {
             let from = session.history.cursor();

@@ -41,8 +41,9 @@ impl Slider {
         sliders
     }
 
-    pub fn label(self, setup: &Setup) -> String {
+    pub fn label(self, setup: &Setup, timing: &Timing) -> String {
         let key = match self {
+            Slider::Delay if timing.default_delay().min < timing.default_delay().max => "slider-delay-range",
             Slider::Delay => "slider-delay",
             Slider::Timeout if setup.first_slot().is_some() => "slider-timeout",
             Slider::Timeout => "slider-retry",
@@ -96,7 +97,7 @@ impl Slider {
             }
             Slider::Timeout => {
                 moved.timeouts.default =
-                    Some(TimeRange { min: time, max: time + (timeout.max - timeout.min) })
+                    Some(TimeRange { min: time, max: time + (timeout.max - timeout.min) });
             }
             Slider::Spread => moved.timeouts.default = Some(TimeRange { max: timeout.min + time, ..timeout }),
             Slider::Backoff if time == Time::ZERO => moved.retry = RetryPolicy::Fixed,

@@ -49,6 +49,7 @@ pub(crate) struct Deadline {
 }
 
 impl Timetable {
+    #[cfg(feature = "full")]
     fn new(timing: Rc<Timing>) -> Self {
         Timetable {
             timing,
@@ -119,6 +120,7 @@ impl Timetable {
     }
 
     /// Applies other settings as if they had held since each message was sent and each timer started.
+    #[cfg(feature = "full")]
     fn replan(&mut self, timing: &Rc<Timing>, in_flight: &[Rc<Packet>]) {
         self.timing = Rc::clone(timing);
         let transits = in_flight.iter().zip(&self.transits);
@@ -191,7 +193,7 @@ impl World {
         match (event, &mut self.timetable) {
             (ClockEvent::Set(timing), Some(timetable)) => timetable.replan(timing, &self.in_flight),
             (ClockEvent::Set(timing), None) => {
-                self.timetable = Some(Box::new(Timetable::new(Rc::clone(timing))))
+                self.timetable = Some(Box::new(Timetable::new(Rc::clone(timing))));
             }
             (ClockEvent::Wait(duration), Some(timetable)) => timetable.now = timetable.now + *duration,
             (ClockEvent::Stop | ClockEvent::Wait(_), _) => self.timetable = None,

@@ -131,7 +131,7 @@ fn settings(dispatch: &Dispatch, state: &AppState, measurement: &Measurement, ro
     };
     let on_change = {
         let dispatch = dispatch.clone();
-        Callback::from(move |timing| dispatch.dispatch(MeasurementAction::Set(timing)))
+        Callback::from(move |timing| dispatch.dispatch(MeasurementAction::Set(Rc::new(timing))))
     };
     let is_running = state.measurement_request().is_some();
     let (label, action) = if is_running {

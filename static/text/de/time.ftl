@@ -21,6 +21,8 @@ notice-clock = { $change ->
 source-notice-clock = Ongaro und Ousterhout, In Search of an Understandable Consensus Algorithm §5.6: Die Verfügbarkeit hängt von den Zeiten ab, die Sicherheit nicht
 
 slider-delay = Verzögerung
+slider-delay-range = Verzögerung bis zu
+
 slider-timeout = Wahl-Timeout
 slider-retry = Neuer Versuch nach
 slider-spread = Plus zufällig bis zu
@@ -73,7 +75,7 @@ measure-key-delays = Verzögerung { $value } ms
 measure-key-timeouts = Timeout { $value } ms
 measure-key-heartbeat = Heartbeat { $value } ms
 measure-key-loss = Verlust { $value }
-measure-key-backoff = Backoff bis zu { $value } ms
+measure-key-backoff = Zusatzpause bis zu { $value } ms
 measure-key-starts = Start bei { $value } ms
 measure-key-crashes = Absturz von { $value } ms
 measure-key-seed = Seed { $value }
@@ -82,8 +84,8 @@ lecture-kind-measurement = 1.000 Läufe mit Zeit
 
 ## Fehler in den Zeiten oder im Skript
 
-timing-not-a-number = „{ $text }“ ist keine Zeit. Schreib Millisekunden wie 10, 7.5 ms oder 150..300, und trenne Einträge mit „;“
-timing-negative = „{ $text }“ ist negativ. Das kann eine Zeit nicht sein
+timing-not-a-number = „{ $text }“ ist keine Zeit. Verwende ms oder s wie in 10, 7.5 ms, 2 s oder 150..300. Trenne mehrere Einträge mit „;“
+timing-negative = „{ $text }“ ist negativ. Schreib eine Zeit über null
 timing-zero = „{ $text }“ erlaubt die Zeit null. Verzögerungen, Timeouts, Intervalle und Wartezeiten betragen mindestens 0.1 ms
 timing-huge = „{ $text }“ ist zu lang. Die Grenze ist eine Stunde, also 3600000 ms
 timing-too-fine = „{ $text }“ ist zu fein. Die Uhr zählt in Schritten von 0.1 ms
@@ -100,5 +102,5 @@ timing-protocol = Das Protokoll { $text } hat keine Läufe mit Zeit. Die gibt es
 lesson-timing-unused = „{ $text }“ hat keine Wirkung, weil die Zeit ausgeschaltet ist. Füge delays oder timeouts hinzu, um sie einzuschalten
 wait-time-off = Die Zeit ist ausgeschaltet. Schreib delays oder timeouts in den Kopf der Datei
 wait-too-long = Das Warten überschreitet die Grenze von { $steps } Schritten, die bei { $time } ms enden
-wait-standstill = Das geschieht nie, weil nach { $time } ms nichts mehr ansteht. Ein Proposer oder Client beginnt nur auf Anweisung oder mit einer Zeit in starts
+wait-standstill = Nach { $time } ms steht nichts mehr an, also würde das Warten nie enden. Ein Proposer oder Client beginnt nur auf Anweisung oder mit einer Zeit in starts
 wait-already-so = Das gilt bereits, also gibt es nichts abzuwarten

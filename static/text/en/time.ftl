@@ -21,6 +21,8 @@ notice-clock = { $change ->
 source-notice-clock = Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm §5.6: availability depends on timing, and safety does not
 
 slider-delay = Delay
+slider-delay-range = Delay up to
+
 slider-timeout = Election timeout
 slider-retry = Retry after
 slider-spread = Plus a random time up to
@@ -73,7 +75,7 @@ measure-key-delays = delay { $value } ms
 measure-key-timeouts = timeout { $value } ms
 measure-key-heartbeat = heartbeat { $value } ms
 measure-key-loss = loss { $value }
-measure-key-backoff = backoff up to { $value } ms
+measure-key-backoff = extra wait up to { $value } ms
 measure-key-starts = start at { $value } ms
 measure-key-crashes = crash of { $value } ms
 measure-key-seed = seed { $value }
@@ -82,8 +84,8 @@ lecture-kind-measurement = 1,000 timed runs
 
 ## Errors in a timing or a script
 
-timing-not-a-number = "{ $text }" is not a time. Write milliseconds, such as 10, 7.5 ms or 150..300, and separate entries with ";"
-timing-negative = "{ $text }" is negative. A time cannot be
+timing-not-a-number = "{ $text }" is not a time. Use ms or s, as in 10, 7.5 ms, 2 s or 150..300. Separate several entries with ";"
+timing-negative = "{ $text }" is negative. Write a time after zero
 timing-zero = "{ $text }" allows a time of zero. A delay, timeout, interval or wait is at least 0.1 ms
 timing-huge = "{ $text }" is too long. The limit is one hour, or 3600000 ms
 timing-too-fine = "{ $text }" is too fine. The clock counts in steps of 0.1 ms
@@ -100,5 +102,5 @@ timing-protocol = The protocol { $text } has no timed runs. Only synod, textbook
 lesson-timing-unused = "{ $text }" has no effect, because time is off. Add delays or timeouts to turn it on
 wait-time-off = time is off. Put delays or timeouts into the front matter
 wait-too-long = the wait exceeds the limit of { $steps } steps, which end at { $time } ms
-wait-standstill = that never happens, because nothing is due after { $time } ms. A proposer or client begins only when it is told to, or has a time in starts
+wait-standstill = nothing is due after { $time } ms, so the wait would never end. A proposer or client begins only when it is told to, or has a time in starts
 wait-already-so = that already holds, so there is nothing to wait for

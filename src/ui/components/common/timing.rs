@@ -69,7 +69,7 @@ fn SliderField(&SliderProps { slider, ref form }: &SliderProps) -> Html {
             changed.on_change.emit(slider.moved(&changed.timing, value));
         }
     });
-    let label = slider.label(&form.setup);
+    let label = slider.label(&form.setup, &form.timing);
     html! {
         <label class="slider">
             <span>{ &label }{ " " }<b>{ slider.format(value) }</b></span>

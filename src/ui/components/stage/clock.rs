@@ -29,7 +29,7 @@ pub fn Clock(ClockProps { state, shown }: &ClockProps) -> Html {
     let is_sandbox = matches!(state.page, Page::Sandbox(_));
     let on_change = {
         let dispatch = dispatch.clone();
-        Callback::from(move |timing| dispatch.dispatch(ClockAction::Set(timing)))
+        Callback::from(move |timing| dispatch.dispatch(ClockAction::Set(Rc::new(timing))))
     };
     let wait = world.timing().map(|timing| timing.longest_timeout().rounded_up()).map(|duration| {
         let label = say("clock-wait", &[("time", milliseconds(duration.0).into())]);
