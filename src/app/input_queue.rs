@@ -29,6 +29,8 @@ enum WorkerStatus {
     Busy,
     /// No worker can start, so the code runs on the page's thread.
     Unavailable,
+    /// The code runs on the page's thread for the first request only.
+    Skipped,
 }
 
 /// What the page must do next.
@@ -95,6 +97,14 @@ impl InputQueue {
         self.worker = WorkerStatus::Unavailable;
     }
 
+    /// Handles the first request without the worker, which has failed on it.
+    #[doc(hidden)]
+    pub fn retry_without_worker(&mut self) {
+        if self.worker == WorkerStatus::Busy {
+            self.worker = WorkerStatus::Skipped;
+        }
+    }
+
     /// Handles the waiting requests, as far as that is possible without the worker.
     #[doc(hidden)]
     pub fn run(&mut self) -> QueueOutcome {
@@ -123,7 +133,10 @@ impl InputQueue {
             next.measure_lab_cards();
             next
         };
-        if self.worker == WorkerStatus::Unavailable { Ok(change()) } else { self.results.attempt(change) }
+        match self.worker {
+            WorkerStatus::Unavailable | WorkerStatus::Skipped => Ok(change()),
+            WorkerStatus::Idle | WorkerStatus::Busy => self.results.attempt(change),
+        }
     }
 
     fn commit(&mut self, next: AppState) {
@@ -131,6 +144,9 @@ impl InputQueue {
             self.requests.pop_front();
         }
         self.has_asked = false;
+        if self.worker == WorkerStatus::Skipped {
+            self.worker = WorkerStatus::Idle;
+        }
         if self.results.is_stopped() {
             self.results = Results::default();
         }

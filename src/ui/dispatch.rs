@@ -88,6 +88,10 @@ impl Dispatcher {
     fn hear(self: &Rc<Self>, event: &WorkerEvent<'_>) {
         match *event {
             WorkerEvent::Reply(Reply::Done(id, reply)) => self.queue.borrow_mut().receive(id, reply),
+            // A worker has a smaller stack than the page. Unoptimized code can exhaust it within the lab's limits.
+            WorkerEvent::Crashed(_) if self.worker.is_out_of_stack() => {
+                self.queue.borrow_mut().retry_without_worker()
+            }
             WorkerEvent::Reply(Reply::Failed(..)) | WorkerEvent::Crashed(_) => {
                 self.queue.borrow_mut().give_up();
             }

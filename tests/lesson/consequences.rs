@@ -55,6 +55,7 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
     assert_eq!(
         found,
         [
+            "Which leader would execute a command soonest after getting it?",
             "One acceptor has truthfully told l₁ that it accepted foo. May l₁ announce foo?",
             "Can this continue forever?",
             "With four leaders, L0 to L3, which owns ballot 3.2? Is 0.3 higher than 1.0?",

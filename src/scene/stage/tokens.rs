@@ -180,11 +180,13 @@ fn in_flight<'a>(view: &View<'a>, exchanges: &[Exchange]) -> Vec<&'a Packet> {
     let visible = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
     let (current, old): (Vec<_>, Vec<_>) =
         visible.partition(|packet| exchanges.contains(&Exchange::of(packet)));
+    // In a timed run, each copy has its own place on the route.
+    let copies_max = if view.world.time().is_some() { TOKENS_MAX } else { COPIES_MAX };
     let mut shown: Vec<&Packet> = Vec::new();
     for packet in current.into_iter().chain(old) {
         let is_same =
             |it: &&&Packet| (it.from, it.to, &it.message) == (packet.from, packet.to, &packet.message);
-        if shown.len() < TOKENS_MAX && shown.iter().filter(is_same).count() < COPIES_MAX {
+        if shown.len() < TOKENS_MAX && shown.iter().filter(is_same).count() < copies_max {
             shown.push(packet);
         }
     }

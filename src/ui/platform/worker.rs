@@ -8,7 +8,7 @@ use super::optimized_build;
 use crate::tools::{Reply, parse_reply, write_locale};
 use crate::worker::Runner;
 use gloo_events::EventListener;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, Worker};
@@ -55,6 +55,7 @@ where
 pub struct WorkerHandle {
     state: RefCell<State>,
     on_event: Box<dyn Fn(WorkerEvent<'_>)>,
+    is_out_of_stack: Cell<bool>,
 }
 
 #[derive(Default)]
@@ -89,7 +90,16 @@ impl Drop for Backend {
 
 impl WorkerHandle {
     pub fn new(on_event: impl Fn(WorkerEvent<'_>) + 'static) -> Rc<Self> {
-        Rc::new(WorkerHandle { state: RefCell::default(), on_event: Box::new(on_event) })
+        Rc::new(WorkerHandle {
+            state: RefCell::default(),
+            on_event: Box::new(on_event),
+            is_out_of_stack: Cell::default(),
+        })
+    }
+
+    /// Whether the crash that is being reported is a stack overflow.
+    pub fn is_out_of_stack(&self) -> bool {
+        self.is_out_of_stack.get()
     }
 
     /// Ends a worker that does not answer, as if it had crashed or could not start.
@@ -129,7 +139,11 @@ impl WorkerHandle {
         let on_message = self.callback(|handle, event: &Event| {
             handle.receive(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
         });
-        let on_error = self.callback(|handle, _: &Event| handle.fail());
+        let on_error = self.callback(|handle, event: &Event| {
+            handle.is_out_of_stack.set(is_stack_overflow(event));
+            handle.fail();
+            handle.is_out_of_stack.set(false);
+        });
         let listeners = [
             EventListener::new(&worker, "message", on_message),
             EventListener::new(&worker, "error", on_error),
@@ -184,4 +198,11 @@ impl WorkerHandle {
             self.flush();
         }
     }
+}
+
+/// Browsers have no common type for this error. The first wording is that of Chromium and Safari, the second Firefox's.
+fn is_stack_overflow(error: &Event) -> bool {
+    let message = js_sys::Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string());
+    message
+        .is_some_and(|message| message.contains("call stack size") || message.contains("too much recursion"))
 }
