@@ -130,6 +130,7 @@ impl AppState {
     }
 
     fn wait(&mut self, duration: Time) {
+        self.extension_mut().is_clock_open = false;
         self.catch_up_with_playhead();
         let mut events = match self.session().map(|session| session.history.world().wait(duration)) {
             Some(Ok(events)) => events,

@@ -115,7 +115,7 @@ pub fn conditions(measurement: &Measurement) -> String {
     };
     let labelled = labelled_keys(measurement);
     let shared = TimingKey::all().filter(|key| !labelled.contains(key) && is_notable(*key));
-    let shared: Vec<String> = shared.filter_map(|key| describe(measurement.setup(), first, key)).collect();
+    let shared = describe_all(measurement.setup(), first, &shared.collect::<Vec<_>>());
     let has_crash = measurement.timings.iter().any(|timing| timing.crashes.ranges().next().is_some());
     let limit = [("limit", milliseconds(measurement.limit().0).into())];
     let limit = say(if has_crash { "measure-limit-after-crash" } else { "measure-limit" }, &limit);
@@ -133,9 +133,15 @@ fn labelled_keys(measurement: &Measurement) -> Vec<TimingKey> {
 }
 
 fn label(measurement: &Measurement, timing: &Timing) -> String {
-    let keys = labelled_keys(measurement).into_iter();
-    let parts: Vec<String> = keys.filter_map(|key| describe(measurement.setup(), timing, key)).collect();
+    let parts = describe_all(measurement.setup(), timing, &labelled_keys(measurement));
     if parts.is_empty() { retry_text(timing.retry) } else { parts.join(", ") }
+}
+
+fn describe_all(setup: &Setup, timing: &Timing, keys: &[TimingKey]) -> Vec<String> {
+    // The description of a backoff names its policy.
+    let has_backoff = keys.contains(&TimingKey::Backoff) && timing.retry != RetryPolicy::Fixed;
+    let keys = keys.iter().filter(|&&key| !(has_backoff && key == TimingKey::Retry));
+    keys.filter_map(|&key| describe(setup, timing, key)).collect()
 }
 
 /// Describes one setting briefly, unless it has no effect.
@@ -156,7 +162,8 @@ fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
     } else {
         value
     };
-    Some(say(&format!("measure-key-{}", key.name()), &[("value", value.into())]))
+    let arguments = [("value", value.into()), ("policy", retry_text(timing.retry).into())];
+    Some(say(&format!("measure-key-{}", key.name()), &arguments))
 }
 
 pub(crate) fn retry_text(policy: RetryPolicy) -> String {

@@ -21,7 +21,7 @@ const EXAMPLES: [Example; 2] = [
         cluster: &[],
         shared: "delays: 10, timeouts: 30, starts: 0; B 0..30",
         timings: &["retry: fixed", "retry: random, backoff: 10", "retry: random, backoff: 80"],
-        limit: Time::ms(300),
+        limit: Time::ms(400),
     },
     Example {
         name: "election",
