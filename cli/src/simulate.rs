@@ -14,7 +14,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 pub fn run(options: &Simulate) -> Result<()> {
-    let measurement = configure(load(&options.source)?, options)?;
+    let measurement = configure(&load(&options.source)?, options)?;
     let outputs: Vec<&Path> = [&options.csv, &options.svg].into_iter().flatten().map(AsRef::as_ref).collect();
     for (index, file) in outputs.iter().enumerate() {
         ensure!(
@@ -63,7 +63,7 @@ fn load(source: &str) -> Result<Measurement> {
 }
 
 /// Applies the options. Each `--compare` changes the source's first timing, and the other options change all.
-fn configure(measurement: Measurement, options: &Simulate) -> Result<Measurement> {
+fn configure(measurement: &Measurement, options: &Simulate) -> Result<Measurement> {
     let setup = measurement.setup();
     let shared = [
         (TimingKey::Delays, &options.delays),

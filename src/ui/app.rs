@@ -1,6 +1,6 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
-use super::dispatch::use_store;
+use super::dispatch::{use_new_store, use_store};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
 use crate::app::{
@@ -50,19 +50,19 @@ use yew::prelude::*;
 /// The root component.
 #[component]
 pub fn App() -> Html {
-    let (store, dispatch) = use_store(initial_state);
-    html! { if let Some(store) = store { <Shell {store} {dispatch} /> } }
+    let dispatch = use_new_store(initial_state);
+    html! { if let Some(dispatch) = dispatch { <Shell {dispatch} /> } }
 }
 
 #[derive(PartialEq, Properties)]
 struct ShellProps {
-    store: Store,
     dispatch: Dispatch,
 }
 
 #[component]
 fn Shell(props: &ShellProps) -> Html {
-    let (store, dispatch) = (props.store.clone(), props.dispatch.clone());
+    let dispatch = props.dispatch.clone();
+    let store = use_store(&dispatch);
     use_address(&store.0, history_entry(&store), &dispatch);
     use_lecture_files(&store, &dispatch);
     use_clock(&store.0, &dispatch);

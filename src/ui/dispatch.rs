@@ -19,7 +19,8 @@ pub struct Dispatch(Rc<Dispatcher>);
 struct Dispatcher {
     queue: RefCell<InputQueue>,
     shown: RefCell<Option<Store>>,
-    render: UseForceUpdateHandle,
+    /// Renders the component that shows the state.
+    render: RefCell<UseForceUpdateHandle>,
     worker: Rc<WorkerHandle>,
     watchdog: RefCell<Option<Timeout>>,
 }
@@ -37,9 +38,9 @@ impl Dispatch {
     }
 }
 
-/// Returns the state and its dispatcher. There is no state until the code in the opened link has run.
+/// Creates the store. Returns its dispatcher once there is a state, which waits for any code in the opened link.
 #[hook]
-pub fn use_store(start: fn() -> AppState) -> (Option<Store>, Dispatch) {
+pub fn use_new_store(start: fn() -> AppState) -> Option<Dispatch> {
     let render = use_force_update();
     let dispatch = use_memo((), |()| {
         let dispatcher = Rc::new_cyclic(|this: &Weak<Dispatcher>| {
@@ -47,7 +48,7 @@ pub fn use_store(start: fn() -> AppState) -> (Option<Store>, Dispatch) {
             Dispatcher {
                 queue: RefCell::new(InputQueue::new(start)),
                 shown: RefCell::default(),
-                render,
+                render: RefCell::new(render),
                 worker: WorkerHandle::new(move |event| this.upgrade().iter().for_each(|it| it.hear(&event))),
                 watchdog: RefCell::default(),
             }
@@ -55,14 +56,23 @@ pub fn use_store(start: fn() -> AppState) -> (Option<Store>, Dispatch) {
         dispatcher.advance();
         Dispatch(dispatcher)
     });
-    let shown = dispatch.0.shown.borrow().clone();
-    (shown, Dispatch::clone(&dispatch))
+    let has_state = dispatch.0.shown.borrow().is_some();
+    has_state.then(|| Dispatch::clone(&dispatch))
+}
+
+/// Returns the state, and makes every change render this component directly. On a slow device, Yew may handle further
+/// input between a parent and its child, so that a child would miss states.
+#[hook]
+pub fn use_store(dispatch: &Dispatch) -> Store {
+    dispatch.0.render.replace(use_force_update());
+    dispatch.0.shown.borrow().clone().expect("a dispatcher is handed out with its first state")
 }
 
 impl Dispatcher {
     fn run(self: &Rc<Self>) {
         if self.advance() {
-            self.render.force_update();
+            let render = self.render.borrow().clone();
+            render.force_update();
         }
     }
 
@@ -90,7 +100,7 @@ impl Dispatcher {
             WorkerEvent::Reply(Reply::Done(id, reply)) => self.queue.borrow_mut().receive(id, reply),
             // A worker has a smaller stack than the page. Unoptimized code can exhaust it within the lab's limits.
             WorkerEvent::Crashed(_) if self.worker.is_out_of_stack() => {
-                self.queue.borrow_mut().retry_without_worker()
+                self.queue.borrow_mut().retry_without_worker();
             }
             WorkerEvent::Reply(Reply::Failed(..)) | WorkerEvent::Crashed(_) => {
                 self.queue.borrow_mut().give_up();

@@ -273,8 +273,22 @@ fn every_lesson_trace_reopens_without_its_events() {
         let json = |run: &Run| serde_json::from_str::<serde_json::Value>(&write_itf(run)).expect("JSON");
         let mut trace = json(&Run::of_line(&history, lesson.terms, None));
         trace.as_object_mut().expect("an object").remove("events");
+        // A step of the clock changes no node or message, so it cannot be recovered.
+        let states = |trace: &serde_json::Value| {
+            let mut states = trace["states"].as_array().expect("a list").clone();
+            if history.world().time().is_some() {
+                for state in &mut states {
+                    state
+                        .as_object_mut()
+                        .expect("an object")
+                        .retain(|key, _| key != "#meta" && key != "action");
+                }
+                states.dedup();
+            }
+            states
+        };
         match parse_itf(&trace.to_string()) {
-            Ok(run) if json(&run)["states"] == trace["states"] => {}
+            Ok(run) if states(&json(&run)) == states(&trace) => {}
             other => failures.push((slug, other.err())),
         }
     }
