@@ -137,7 +137,12 @@ impl StageLayout {
         let wave_length = waves.last().map_or(0, |wave| wave.end() - wave.start());
         let view = View { before: view.before.map(|_| group.before()), ..*view };
         // The refusals and losses of a long group's earlier waves have been shown, and are cleared.
-        let steps = waves[waves.len().saturating_sub(2)..].iter().flat_map(StepGroup::steps).collect();
+        let mut steps: Vec<&Step> =
+            waves[waves.len().saturating_sub(2)..].iter().flat_map(StepGroup::steps).collect();
+        if view.world.time().is_some() {
+            steps = last_arrivals(&steps).to_vec();
+        }
+        let wave_length = wave_length.min(steps.len());
         let choices = group.choices();
         Self::after(&view, &Recent { group: Some(*group), steps, wave_length, choices, flow }, size, medium)
     }
@@ -255,4 +260,10 @@ pub(crate) fn edges(size: Size) -> [Rect; 4] {
         rect(-FAR, 0.0, FAR, height),
         rect(width, 0.0, FAR, height),
     ]
+}
+
+/// Returns the last steps that take the same kind of message. A wait can span seconds, so the earlier ones are long past.
+fn last_arrivals<'a, 'b>(steps: &'a [&'b Step]) -> &'a [&'b Step] {
+    let kind = |step: &Step| step.consumed.as_ref().map(|packet| packet.message.kind());
+    steps.chunk_by(|first, second| kind(first) == kind(second)).next_back().unwrap_or_default()
 }
