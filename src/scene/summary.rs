@@ -22,7 +22,7 @@ enum Weight {
     /// One of several reactions of a node, and not the main one.
     Detail,
     Fault,
-    /// The reason why a surplus message was ignored.
+    /// The reason why a message changed nothing.
     Surplus,
     Reaction,
     Choice,
@@ -67,8 +67,10 @@ fn joined(sentences: &[Sentence]) -> String {
 fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
     let notation = view.notation();
     let waves = group.waves();
-    // Surplus replies say little without the wave that made them surplus, so the ending starts there.
-    let has_effect = |wave: &StepGroup<'_>| wave.steps().any(|step| !is_surplus_reply(&notation, step));
+    // Messages that change nothing say little without the last wave that did, so the ending starts there.
+    let has_effect = |wave: &StepGroup<'_>| {
+        weighed_steps(&notation, wave).iter().any(|(_, weight)| *weight == Weight::Reaction)
+    };
     let ending = waves.iter().rposition(has_effect).unwrap_or(0);
     let mut sentences = Vec::new();
     for (index, wave) in waves.iter().enumerate() {
@@ -137,33 +139,66 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     say(key, &args)
 }
 
+/// Pairs each step with the weight of its main rule. A refusal counts as a reaction, even if it is silent.
+fn weighed_steps<'a>(notation: &Notation<'_>, wave: &StepGroup<'a>) -> Vec<(&'a Step, Weight)> {
+    let weigh = |(position, step): (usize, &'a Step)| {
+        let before = wave.world_at(position);
+        let after = wave.world_at(position + 1);
+        let keeps_state = step.place().is_none_or(|node| before.node(node) == after.node(node));
+        let is_silent = step.sent.is_empty() && step.lost.is_empty();
+        let is_refused = refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Refused);
+        let is_idle = keeps_state && is_silent && !is_refused && step.notice.is_none();
+        let is_surplus = is_idle || is_surplus_reply(notation, step);
+        (step, if is_surplus { Weight::Surplus } else { Weight::Reaction })
+    };
+    (wave.start()..).zip(wave.steps()).map(weigh).collect()
+}
+
+/// A rule, and the nodes that applied it in one wave.
+#[derive(Clone, Copy)]
+struct Applied<'a> {
+    rule: &'a Rule,
+    first: NodeId,
+    others: NodeSet,
+    weight: Weight,
+}
+
 /// Describes the rules that a wave applied. Nodes that applied the same rule share its sentence.
 fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
-    let steps: Vec<&Step> = wave.steps().collect();
-    let mut applied: Vec<(&Rule, NodeId, NodeSet)> = Vec::new();
+    let steps = weighed_steps(notation, wave);
+    let mut applied: Vec<Applied<'_>> = Vec::new();
     for index in (0..steps.len()).filter(|&index| !is_superseded(notation, &steps, index)) {
-        for (node, rule) in &steps[index].rules {
-            match applied.iter_mut().find(|(known, ..)| *known == rule) {
-                Some((_, first, _)) if first == node => {}
-                Some((_, _, others)) => {
-                    others.insert(*node);
+        let (step, weight) = steps[index];
+        for (node, rule) in &step.rules {
+            match applied.iter_mut().find(|known| known.rule == rule) {
+                Some(known) if known.first == *node => {}
+                Some(known) => {
+                    known.others.insert(*node);
+                    known.weight = known.weight.max(weight);
                 }
-                None => applied.push((rule, *node, NodeSet::default())),
+                None => applied.push(Applied { rule, first: *node, others: NodeSet::default(), weight }),
             }
         }
     }
+    // Minor rules must not take the place of a later reaction.
+    let is_major = |known: &Applied<'_>| {
+        known.weight == Weight::Reaction && !depiction(notation.setup).is_aftereffect(known.rule)
+    };
+    if applied.len() > RULES_MAX && applied.iter().any(is_major) {
+        applied.retain(is_major);
+    }
     applied.truncate(RULES_MAX);
     let mut sentences = Vec::new();
-    for run in applied.chunk_by(|a, b| (a.1, a.2) == (b.1, b.2)) {
-        let (_, first, others) = run[0];
+    for run in applied.chunk_by(|a, b| (a.first, a.others, a.weight) == (b.first, b.others, b.weight)) {
+        let Applied { first, others, weight, .. } = run[0];
         // The last rule is usually the point of a step. The sentence about the other nodes must follow all rules.
-        let main = run
-            .iter()
-            .rposition(|(rule, ..)| !others.is_empty() || !depiction(notation.setup).is_aftereffect(rule));
-        for (index, (rule, ..)) in run.iter().enumerate() {
+        let main = run.iter().rposition(|Applied { rule, .. }| {
+            !others.is_empty() || !depiction(notation.setup).is_aftereffect(rule)
+        });
+        for (index, Applied { rule, .. }) in run.iter().enumerate() {
             let text = notation.rule(first, rule);
             sentences.push(if Some(index) == main {
-                Weight::Reaction.of(with_others(notation, text, "step-likewise", others))
+                weight.of(with_others(notation, text, "step-likewise", others))
             } else {
                 Weight::Detail.of(text)
             });
@@ -207,7 +242,7 @@ fn is_surplus_reply(notation: &Notation<'_>, step: &Step) -> bool {
 }
 
 /// Whether another sentence says all that matters about this step. A later count replaces an earlier one.
-fn is_superseded(notation: &Notation<'_>, steps: &[&Step], index: usize) -> bool {
+fn is_superseded(notation: &Notation<'_>, steps: &[(&Step, Weight)], index: usize) -> bool {
     let subject = |step: &Step| {
         let packet = step
             .consumed
@@ -215,8 +250,10 @@ fn is_superseded(notation: &Notation<'_>, steps: &[&Step], index: usize) -> bool
             .filter(|packet| step.notice.is_none() && packet.message.kind().is_answer())?;
         Some((packet.to, packet.message.kind(), packet.message.ballot(), packet.message.slot()))
     };
-    let step = steps[index];
-    let replaces = |later: &&Step| subject(later) == subject(step) && !is_surplus_reply(notation, later);
+    let (step, weight) = steps[index];
+    let replaces = |&(later, later_weight): &(&Step, Weight)| {
+        subject(later) == subject(step) && later_weight >= weight && !is_surplus_reply(notation, later)
+    };
     is_surplus_reply(notation, step)
         || subject(step).is_some() && step.sent.is_empty() && steps[index + 1..].iter().any(replaces)
 }
