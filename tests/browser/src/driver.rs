@@ -7,7 +7,7 @@
 //! - It cannot emulate colour preferences or phones, and its windows are at least 447 px wide unless they
 //!   have been in full screen.
 //! - It returns before the page has rendered, so a test must wait for the expected content.
-//! - It sometimes never answers a command. The test then fails after ten minutes.
+//! - It sometimes never answers a command. A visit to the page then fails after ten minutes.
 //!
 //! `NOT_IN_WEBKIT` in `xtask/src/tasks/suite/browser.rs` lists the skipped tests. To run one anyway, use
 //! `cargo xtask test --only webkit -- NAME`.

@@ -16,6 +16,8 @@ use crate::pool::Loan;
 
 /// The timeout when waiting for an element or a condition. A standard check can take most of it on a busy machine.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
+/// The pause between two looks at the page.
+const POLL: Duration = Duration::from_millis(20);
 
 /// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {
@@ -136,7 +138,7 @@ impl Session {
 
     /// Waits for an element that matches `selector`, and returns it.
     pub async fn wait_for(&self, selector: &str) -> Result<fantoccini::elements::Element> {
-        let found = self.client.wait().at_most(TIMEOUT).for_element(Locator::Css(selector)).await;
+        let found = self.client.wait().at_most(TIMEOUT).every(POLL).for_element(Locator::Css(selector)).await;
         found.with_context(|| format!("no element matches `{selector}`"))
     }
 
@@ -145,7 +147,7 @@ impl Session {
         let script = format!("return !!({expression})");
         let check = async {
             while self.client.execute(&script, Vec::new()).await? != json!(true) {
-                tokio::time::sleep(Duration::from_millis(20)).await;
+                tokio::time::sleep(POLL).await;
             }
             Ok(())
         };

@@ -80,13 +80,16 @@ async fn run_visit(
     route: &str,
     act: impl AsyncFnOnce(&Visit) -> Result<()>,
 ) -> Result<()> {
-    session.resize(DESKTOP).await?;
-    session.open(&server.url(&format!("/{route}"))).await?;
     let page = Visit { server, session };
     let deadline = if page.browser == Browser::WebKit { WEBKIT_DEADLINE } else { Duration::MAX };
     // The panic closes the browser, so that no other test gets it from the pool.
-    let outcome = tokio::time::timeout(deadline, act(&page)).await.expect("the driver should answer");
-    if let Err(error) = outcome {
+    tokio::time::timeout(deadline, act_and_check(&page, route, act)).await.expect("the driver should answer")
+}
+
+async fn act_and_check(page: &Visit, route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
+    page.resize(DESKTOP).await?;
+    page.open(&page.server.url(&format!("/{route}"))).await?;
+    if let Err(error) = act(page).await {
         let location =
             page.evaluate("[location.hash, document.querySelector('p[role=status]')?.textContent]").await;
         // WebKit's errors have a code but no message.
