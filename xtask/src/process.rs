@@ -4,7 +4,7 @@ use std::env;
 use std::ffi::OsStr;
 use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode, ExitStatus, Stdio};
+use std::process::{Child, Command, ExitCode, ExitStatus, Stdio};
 
 use anyhow::{Context, Result, bail};
 
@@ -17,13 +17,37 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Like [`run`], but also passes each line of output to a callback.
 pub fn run_with_lines(command: &mut Command, on_line: impl FnMut(&str)) -> Result<()> {
-    let shown = shown(command);
-    let program = command.stdout(Stdio::piped()).spawn();
-    let mut program = program.with_context(|| format!("cannot start `{shown}`"))?;
-    if let Some(output) = program.stdout.take() {
-        show(output, on_line);
+    Running::start(command)?.finish(on_line)
+}
+
+/// A program whose standard output waits in a pipe until it is read. Dropping this ends the program.
+pub struct Running {
+    shown: String,
+    program: Child,
+}
+
+impl Running {
+    pub fn start(command: &mut Command) -> Result<Self> {
+        let shown = shown(command);
+        let program = command.stdout(Stdio::piped()).spawn();
+        let program = program.with_context(|| format!("cannot start `{shown}`"))?;
+        Ok(Running { shown, program })
     }
-    succeeded(&shown, program.wait()?)
+
+    /// Prints the output, passes each line to a callback, and fails when the program fails.
+    pub fn finish(mut self, on_line: impl FnMut(&str)) -> Result<()> {
+        if let Some(output) = self.program.stdout.take() {
+            show(output, on_line);
+        }
+        succeeded(&self.shown, self.program.wait()?)
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        self.program.kill().ok();
+        self.program.wait().ok();
+    }
 }
 
 /// Prints a program's output, and passes each line to a callback.

@@ -81,7 +81,8 @@ pub fn journeys(suite: &mut Suite) -> Result<()> {
     let mut tests = browser_tests(suite, Browser::Chromium, TARGETS)?;
     tests.env("PAXOSCOPE_DIST", page::quick_folder(suite.workspace)).env("PAXOSCOPE_AXE", "none");
     prefer_headless_shell(&mut tests);
-    suite.count_named(&mut tests, JOURNEYS)
+    suite.count(tests.args(JOURNEYS))?;
+    suite.require_each(JOURNEYS)
 }
 
 pub fn chromium(suite: &mut Suite) -> Result<()> {

@@ -4,8 +4,8 @@
 //! optimized build, because they run complete searches.
 
 use super::Suite;
-use crate::process::{executable, run};
-use anyhow::Result;
+use crate::process::{Running, executable, run, with_low_priority};
+use anyhow::{Context, Result};
 use std::num::NonZero;
 use std::process::Command;
 
@@ -107,8 +107,16 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
     suite.count(&mut tests(suite, &["--doc"]))
 }
 
-pub fn slow(suite: &mut Suite) -> Result<()> {
-    suite.count_named(&mut tests(suite, &["--test=all"]), SLOW)
+/// Starts [`SLOW`] at a low priority. These tests then use the time in which the browsers wait for their next frame.
+pub fn start_slow(suite: &mut Suite) {
+    let mut command = with_low_priority(tests(suite, &["--test=all"]));
+    suite.slow_tests = Some(Running::start(command.args(SLOW)));
+}
+
+pub fn finish_slow(suite: &mut Suite) -> Result<()> {
+    let tests = suite.slow_tests.take().context("the tests were not started")??;
+    tests.finish(|line| suite.read(line))?;
+    suite.require_each(SLOW)
 }
 
 pub fn lessons(suite: &mut Suite) -> Result<()> {

@@ -13,7 +13,7 @@ use crate::arguments::{Ci, Test};
 use crate::compile;
 use crate::consent::{Caller, is_ci};
 use crate::missing::Missing;
-use crate::process::run_with_lines;
+use crate::process::{Running, run_with_lines};
 use crate::workspace::Workspace;
 use anyhow::{Result, bail, ensure};
 use seeds::Seeds;
@@ -37,6 +37,8 @@ struct Suite<'a> {
     seeds: Seeds,
     /// The build of the current tier's page, which yields its folder.
     build: Option<JoinHandle<Result<PathBuf>>>,
+    /// The host tests that run beside the other stages.
+    slow_tests: Option<Result<Running>>,
     /// The counts of the current stage.
     tally: Tally,
     failures: Failures,
@@ -52,6 +54,7 @@ impl<'a> Suite<'a> {
             is_strict: is_ci || options.full,
             seeds: Seeds::choose(workspace, options),
             build: None,
+            slow_tests: None,
             tally: Tally::default(),
             failures: Failures::default(),
             skipped: Vec::new(),
@@ -70,9 +73,8 @@ impl<'a> Suite<'a> {
         if self.options.keep_going && self.tally.failed > failed_before { Ok(()) } else { result }
     }
 
-    /// Runs the tests whose names contain one of `names`, and fails unless there is exactly one for each.
-    fn count_named(&mut self, tests: &mut Command, names: &[&str]) -> Result<()> {
-        self.count(tests.args(names))?;
+    /// Fails unless the stage has passed as many tests as it names, so that a renamed test is not left out.
+    fn require_each(&self, names: &[&str]) -> Result<()> {
         let found = self.tally.passed;
         ensure!(found == names.len(), "the stage lists {} tests, but {found} match", names.len());
         Ok(())
@@ -160,7 +162,8 @@ fn run(mut suite: Suite, tiers: RangeInclusive<Tier>) -> Result<ExitCode> {
             total.add(&tally);
         }
     }
-    // A build that is still running would print after the summary.
+    // A program that is still running would print after the summary.
+    suite.slow_tests = None;
     if let Some(build) = suite.build.take() {
         println!("Waiting for the page's build to end…");
         drop(build.join());
@@ -255,7 +258,7 @@ mod tests {
     #[test]
     fn ci_adds_the_lints_and_the_browser_suite() {
         let expected =
-            "format licenses lint-js lint lint-wasm lint-default docs unit-slow page chromium firefox";
+            "format licenses lint-js lint lint-wasm lint-default docs page chromium firefox unit-slow";
         assert_eq!(names_in(Tier::Ci, &Test::default()).join(" "), expected);
     }
 

@@ -61,7 +61,6 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci.stage("lint-wasm", "clippy, for the page", |suite| clippy_for_wasm(suite, &["--features=full"])),
     Tier::Ci.stage("lint-default", "clippy, for the default features", |suite| clippy_for_wasm(suite, &[])),
     Tier::Ci.stage("docs", "rustdoc", docs),
-    Tier::Ci.stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::slow),
     Tier::Ci
         .stage("page", "the published page and its size", pages::finish_published)
         .starting(pages::start_published),
@@ -70,6 +69,9 @@ pub const STAGES: &[Stage] = &[
         .stage("firefox", "the page in Firefox; a smoke set without --full", browser::firefox)
         .opening("page")
         .using(&[system::FIREFOX]),
+    Tier::Ci
+        .stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::finish_slow)
+        .starting(host::start_slow),
     Tier::Full.stage(
         "lint-core",
         "clippy, for the library without features and for the starter page",
