@@ -35,5 +35,6 @@ mod layout;
 mod location;
 mod monkey;
 mod rounds;
+mod captions;
 mod long_runs;
 mod what_if;

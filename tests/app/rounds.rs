@@ -2,7 +2,7 @@
 
 use super::presentation::opened;
 use crate::common::runs::tree;
-use crate::common::student::{at, make};
+use crate::common::student::make;
 use paxoscope::app::{
     Action, AppState, Fate, Intent, LayoutChange, PresentationAction, Simulation, TimeChange, ViewChange,
 };
@@ -129,29 +129,6 @@ fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
         "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over. It also ignores S₅."
     );
     assert_eq!(state.caption(20.0), "S₂ becomes leader with ballot 2.");
-}
-
-#[test]
-fn caption_prefers_a_reaction_to_a_message_that_changes_nothing() {
-    for (step, expected) in [
-        ("time-election-timeout/1", "S₂ hears from its leader S₁"),
-        ("election/31", "S₄ hears from the higher process S₅ and steps down."),
-        ("pmmc-store/6", "L₀ spawns a commander to propose A for slot 1."),
-        ("three-phase-termination/20", "C receives the decision COMMIT from P₁"),
-        ("course-new-servers/34", "S₁ tells S₄ that x is chosen in slot 2."),
-    ] {
-        let caption = at(&format!("#/lesson/{step}")).caption(30.0);
-        assert!(caption.starts_with(expected), "{step}: {caption}");
-    }
-}
-
-#[test]
-fn caption_does_not_list_only_some_of_the_applied_commands() {
-    assert_eq!(
-        at("#/lesson/course-raft-repair/21").caption(60.0),
-        "S₆ deletes its conflicting entry at index 6 and all that follow. S₆ stores the entries from index 6 to 10. \
-         S₆ learns that its log is committed up to index 9."
-    );
 }
 
 #[test]

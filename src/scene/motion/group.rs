@@ -48,10 +48,14 @@ impl<'a> StepGroup<'a> {
         (self.start + 1..=self.end).filter_map(move |position| group.step_at(position))
     }
 
+    /// Returns each step between the states before and after it.
+    pub(crate) fn transitions(&self) -> impl Iterator<Item = (&'a World, &'a Step, &'a World)> {
+        (self.start..).zip(self.steps()).map(|(at, step)| (self.world_at(at), step, self.world_at(at + 1)))
+    }
+
     /// Returns the proposals that the steps made chosen, oldest first.
     pub fn choices(&self) -> Vec<Choice> {
-        let steps = (self.start..).zip(self.steps());
-        steps.flat_map(|(at, step)| choices_of(self.world_at(at), step, self.world_at(at + 1))).collect()
+        self.transitions().flat_map(|(before, step, after)| choices_of(before, step, after)).collect()
     }
 
     /// Divides the steps into waves. A wave consists only of network events or only of local steps, and none of its steps

@@ -36,6 +36,11 @@ pub(crate) trait Depiction {
         false
     }
 
+    /// Whether a rule ends a node's leadership before the node goes on to handle the message.
+    fn is_step_down(&self, _rule: &Rule) -> bool {
+        false
+    }
+
     /// Whether a leader's card offers to give it a command without a client.
     fn offers_direct_commands(&self) -> bool {
         false

@@ -67,6 +67,10 @@ impl Depiction for Config {
         }
     }
 
+    fn is_aftereffect(&self, rule: &protocol::Rule) -> bool {
+        matches!(<&Rule>::try_from(rule), Ok(Rule::MustResend { .. }))
+    }
+
     fn reconfiguration(&self, view: &View<'_>, node: NodeId) -> Option<Value> {
         let server = view.world.node(node).server().filter(|_| self.new_servers() > 0)?;
         let command = Value::new(RECONFIGURE);

@@ -91,7 +91,11 @@ impl Depiction for Config {
     }
 
     fn is_aftereffect(&self, rule: &protocol::Rule) -> bool {
-        ["raft-apply", "raft-answer"].contains(&rule.key())
+        ["raft-apply", "raft-answer", "raft-ignore-late-reply"].contains(&rule.key())
+    }
+
+    fn is_step_down(&self, rule: &protocol::Rule) -> bool {
+        matches!(Rule::of(rule), Some(Rule::StepDown { .. }))
     }
 
     fn offers_direct_commands(&self) -> bool {

@@ -1,32 +1,21 @@
 //! Describes a group of steps as a whole, so that a round is not narrated by its last message.
 
+mod weight;
+
 use super::narration::{choice_text, lost_text, notice_key, notice_text, spoken};
 use super::protocols::depiction;
-use super::stage::refusals::{Severity, refusal};
 use super::{StepGroup, View};
 use crate::protocol::saturating_u32;
 use crate::protocol::{NodeId, NodeSet, Rule};
 use crate::sim::{Notice, Packet, Step};
 use crate::text::{Arg, Notation, say};
+use weight::{Weight, is_surplus_reply, milestone_waves, weighed_steps};
 
-/// The number of waves that are described in full. Of a longer group, only the start and the ending are.
+/// The number of waves that are described in full. Of a longer group, only the start, the milestones and the
+/// ending are.
 const WAVES_MAX: usize = 3;
 /// The maximum number of distinct rules described per wave.
 const RULES_MAX: usize = 5;
-
-/// How much a sentence adds to the picture, from least to most.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Weight {
-    /// A delivery, which the sentence about the receiver's reaction implies.
-    Implied,
-    /// One of several reactions of a node, and not the main one.
-    Detail,
-    Fault,
-    /// The reason why a message changed nothing.
-    Surplus,
-    Reaction,
-    Choice,
-}
 
 /// One sentence, or several that make sense only together.
 struct Sentence {
@@ -53,11 +42,15 @@ pub(crate) fn caption(view: &View<'_>, group: &StepGroup<'_>, fits: &dyn Fn(&str
         return summary(view, group);
     }
     sentences.retain(|sentence| sentence.weight != Weight::Implied);
-    while sentences.len() > 1 && !fits(&joined(&sentences)) {
+    loop {
+        sentences.dedup_by(|a, b| a.text == b.text);
+        let text = joined(&sentences);
+        if sentences.len() <= 1 || fits(&text) {
+            return text;
+        }
         let least = (0..sentences.len()).min_by_key(|&index| sentences[index].weight);
         sentences.remove(least.unwrap_or(0));
     }
-    joined(&sentences)
 }
 
 fn joined(sentences: &[Sentence]) -> String {
@@ -69,20 +62,27 @@ fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
     let waves = group.waves();
     // Messages that change nothing say little without the last wave that did, so the ending starts there.
     let has_effect = |wave: &StepGroup<'_>| {
-        weighed_steps(&notation, wave).iter().any(|(_, weight)| *weight == Weight::Reaction)
+        weighed_steps(&notation, wave).iter().any(|(_, weight)| *weight >= Weight::Reaction)
     };
     let ending = waves.iter().rposition(has_effect).unwrap_or(0);
+    // A milestone could give away the answer to an open question.
+    let milestones = if view.is_secret { Vec::new() } else { milestone_waves(&waves) };
     let mut sentences = Vec::new();
     for (index, wave) in waves.iter().enumerate() {
-        if waves.len() <= WAVES_MAX || index == 0 || index >= ending {
+        let is_told = waves.len() <= WAVES_MAX || index == 0 || index >= ending;
+        if is_told {
             let lost = lost_text(wave.steps().map(|step| step.lost.len()).sum());
             sentences.extend(events(view, wave));
             sentences.extend(rules(&notation, wave));
             sentences.extend(surplus(&notation, wave));
             sentences.extend(lost.map(|text| Weight::Fault.of(text)));
         } else if index == 1 {
-            let count = saturating_u32(group.end() - wave.start());
-            sentences.push(Weight::Detail.of(say("step-more", &[("count", count.into())])));
+            mark_gap(&mut sentences, group.end() - wave.start());
+        }
+        if !is_told && milestones.contains(&index) {
+            sentences.extend(
+                rules(&notation, wave).into_iter().filter(|sentence| sentence.weight >= Weight::Outcome),
+            );
         }
         if !view.is_secret {
             sentences.extend(
@@ -91,6 +91,18 @@ fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
         }
     }
     sentences
+}
+
+/// Ends the start of a long group with the number of remaining steps. A caption keeps or drops both together, or else
+/// the start would seem to cause the ending.
+fn mark_gap(start: &mut [Sentence], remaining: usize) {
+    for sentence in start.iter_mut().filter(|sentence| sentence.weight < Weight::Outcome) {
+        sentence.weight = sentence.weight.min(Weight::Detail);
+    }
+    if let Some(last) = start.last_mut() {
+        let gap = say("step-more", &[("count", saturating_u32(remaining).into())]);
+        last.text = format!("{}. {gap}", last.text);
+    }
 }
 
 /// Describes a wave's deliveries, losses and faults, with one sentence for all messages of a kind that share a fate.
@@ -139,21 +151,6 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     say(key, &args)
 }
 
-/// Pairs each step with the weight of its main rule. A refusal counts as a reaction, even if it is silent.
-fn weighed_steps<'a>(notation: &Notation<'_>, wave: &StepGroup<'a>) -> Vec<(&'a Step, Weight)> {
-    let weigh = |(position, step): (usize, &'a Step)| {
-        let before = wave.world_at(position);
-        let after = wave.world_at(position + 1);
-        let keeps_state = step.place().is_none_or(|node| before.node(node) == after.node(node));
-        let is_silent = step.sent.is_empty() && step.lost.is_empty();
-        let is_refused = refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Refused);
-        let is_idle = keeps_state && is_silent && !is_refused && step.notice.is_none();
-        let is_surplus = is_idle || is_surplus_reply(notation, step);
-        (step, if is_surplus { Weight::Surplus } else { Weight::Reaction })
-    };
-    (wave.start()..).zip(wave.steps()).map(weigh).collect()
-}
-
 /// A rule, and the nodes that applied it in one wave.
 #[derive(Clone, Copy)]
 struct Applied<'a> {
@@ -171,30 +168,25 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
         let (step, weight) = steps[index];
         for (node, rule) in &step.rules {
             match applied.iter_mut().find(|known| known.rule == rule) {
-                Some(known) if known.first == *node => {}
                 Some(known) => {
-                    known.others.insert(*node);
+                    if known.first != *node {
+                        known.others.insert(*node);
+                    }
                     known.weight = known.weight.max(weight);
                 }
                 None => applied.push(Applied { rule, first: *node, others: NodeSet::default(), weight }),
             }
         }
     }
-    // Minor rules must not take the place of a later reaction.
-    let is_major = |known: &Applied<'_>| {
-        known.weight == Weight::Reaction && !depiction(notation.setup).is_aftereffect(known.rule)
-    };
-    if applied.len() > RULES_MAX && applied.iter().any(is_major) {
-        applied.retain(is_major);
-    }
-    applied.truncate(RULES_MAX);
+    keep_weightiest(notation, &mut applied);
     let mut sentences = Vec::new();
     for run in applied.chunk_by(|a, b| (a.first, a.others, a.weight) == (b.first, b.others, b.weight)) {
         let Applied { first, others, weight, .. } = run[0];
         // The last rule is usually the point of a step. The sentence about the other nodes must follow all rules.
-        let main = run.iter().rposition(|Applied { rule, .. }| {
-            !others.is_empty() || !depiction(notation.setup).is_aftereffect(rule)
-        });
+        let protocol = depiction(notation.setup);
+        let last = run.iter().rposition(|known| !others.is_empty() || !protocol.is_aftereffect(known.rule));
+        let step_down = run.iter().position(|known| protocol.is_step_down(known.rule));
+        let main = step_down.filter(|_| weight == Weight::Leadership && others.is_empty()).or(last);
         for (index, Applied { rule, .. }) in run.iter().enumerate() {
             let text = notation.rule(first, rule);
             sentences.push(if Some(index) == main {
@@ -205,6 +197,17 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
         }
     }
     sentences
+}
+
+/// Leaves at most [`RULES_MAX`] rules. Aftereffects go all together, because some of them would read like the whole list.
+fn keep_weightiest(notation: &Notation<'_>, applied: &mut Vec<Applied<'_>>) {
+    if applied.len() > RULES_MAX {
+        applied.retain(|known| !depiction(notation.setup).is_aftereffect(known.rule));
+    }
+    while applied.len() > RULES_MAX {
+        let least = (0..applied.len()).rev().min_by_key(|&index| applied[index].weight);
+        applied.remove(least.unwrap_or(0));
+    }
 }
 
 /// Says why nodes ignored surplus replies, with one sentence for all replies that a node ignored for the same reason.
@@ -233,12 +236,6 @@ fn with_others(notation: &Notation<'_>, text: String, key: &str, others: NodeSet
         return text;
     }
     format!("{text}. {}", say(key, &[("nodes", names(notation, others).into())]))
-}
-
-fn is_surplus_reply(notation: &Notation<'_>, step: &Step) -> bool {
-    step.rules.len() == 1
-        && step.consumed.as_ref().is_some_and(|packet| packet.message.kind().is_answer())
-        && refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Harmless)
 }
 
 /// Whether another sentence says all that matters about this step. A later count replaces an earlier one.

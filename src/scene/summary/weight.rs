@@ -1,0 +1,76 @@
+//! Decides which steps of a group matter most to a reader. It compares states, so it needs no list of a protocol's rules.
+
+use crate::protocol::Sequence;
+use crate::scene::StepGroup;
+use crate::scene::stage::refusals::{Severity, refusal};
+use crate::sim::{ClockEvent, Step, World};
+use crate::text::Notation;
+
+/// How much a sentence adds to the picture, from least to most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Weight {
+    /// A delivery, which the sentence about the receiver's reaction implies.
+    Implied,
+    /// One of several reactions of a node, and not the main one.
+    Detail,
+    Fault,
+    /// The reason why a message changed nothing.
+    Surplus,
+    Reaction,
+    /// A node learns a value, executes a command or decides a transaction.
+    Outcome,
+    /// A node becomes leader or steps down.
+    Leadership,
+    Choice,
+}
+
+/// Pairs each step with the weight of its main rule.
+pub(super) fn weighed_steps<'a>(notation: &Notation<'_>, wave: &StepGroup<'a>) -> Vec<(&'a Step, Weight)> {
+    let weigh = |(before, step, after)| match milestone(before, step, after) {
+        Some(weight) => (step, weight),
+        None if is_surplus_reply(notation, step) || is_idle(notation, before, step, after) => {
+            (step, Weight::Surplus)
+        }
+        None => (step, Weight::Reaction),
+    };
+    wave.transitions().map(weigh).collect()
+}
+
+/// Returns the indices of the last few waves with an outcome, and of the last few with a change of leader.
+pub(super) fn milestone_waves(waves: &[StepGroup<'_>]) -> Vec<usize> {
+    // One node's election and another's retreat are often two waves.
+    const WAVES_PER_KIND: usize = 2;
+    let mut indices = Vec::new();
+    for kind in [Weight::Outcome, Weight::Leadership] {
+        let is_of_kind = |(before, step, after)| milestone(before, step, after) == Some(kind);
+        let latest_first = (0..waves.len()).rev().filter(|&index| waves[index].transitions().any(is_of_kind));
+        indices.extend(latest_first.take(WAVES_PER_KIND));
+    }
+    indices
+}
+
+fn milestone(before: &World, step: &Step, after: &World) -> Option<Weight> {
+    let (node, _) = *step.rules.first()?;
+    if before.node(node).leads() != after.node(node).leads() {
+        return Some(Weight::Leadership);
+    }
+    let executed = |world: &World| world.node(node).executed().map(Sequence::len);
+    let known = |world: &World| world.ledger().learned.len() + world.ledger().decisions.len();
+    (executed(after) > executed(before) || known(after) > known(before)).then_some(Weight::Outcome)
+}
+
+/// Whether nothing comes of a step. A refusal matters even if it is silent, and so does a fault.
+fn is_idle(notation: &Notation<'_>, before: &World, step: &Step, after: &World) -> bool {
+    if step.notice.is_some() {
+        return matches!(step.event.as_clock(), Some(ClockEvent::Wait(_)));
+    }
+    let is_silent = step.sent.is_empty() && step.lost.is_empty();
+    let is_refused = refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Refused);
+    is_silent && !is_refused && step.place().is_none_or(|node| before.node(node) == after.node(node))
+}
+
+pub(super) fn is_surplus_reply(notation: &Notation<'_>, step: &Step) -> bool {
+    step.rules.len() == 1
+        && step.consumed.as_ref().is_some_and(|packet| packet.message.kind().is_answer())
+        && refusal(notation, step).is_some_and(|tag| tag.severity == Severity::Harmless)
+}
