@@ -82,3 +82,13 @@ fn later_replies_do_not_hide_the_one_that_completes_a_quorum() {
 fn leader_that_votes_for_a_rival_is_said_to_step_down() {
     assert_says(&at("#/lesson/time-election-timeout/6").caption(30.0), "S₄ becomes a follower");
 }
+
+#[test]
+fn empty_promises_do_not_hide_one_that_reports_a_vote() {
+    let captions = captions(
+        "proposers: A wants foo; B wants bar\nacceptors: v w x y z",
+        "A prepares; deliver every prepare; deliver every promise; A sends accept; deliver accept A -> v; \
+         deliver accept A -> w; deliver accept A -> x; B prepares; deliver every prepare",
+    );
+    assert_says(&captions[8], "reports its last accepted proposal");
+}

@@ -1,6 +1,6 @@
 //! Decides which steps of a group matter most to a reader. It compares states, so it needs no list of a protocol's rules.
 
-use crate::protocol::Sequence;
+use crate::protocol::{MessageKind, Phase, Sequence};
 use crate::scene::StepGroup;
 use crate::scene::stage::refusals::{Severity, refusal};
 use crate::sim::{ClockEvent, Step, World};
@@ -17,6 +17,8 @@ pub(super) enum Weight {
     /// The reason why a message changed nothing.
     Surplus,
     Reaction,
+    /// A promise from an acceptor that has voted. Unlike the other promises, it can determine the proposer's value.
+    Report,
     /// A node learns a value, executes a command or decides a transaction.
     Outcome,
     /// A node becomes leader or steps down.
@@ -31,6 +33,7 @@ pub(super) fn weighed_steps<'a>(notation: &Notation<'_>, wave: &StepGroup<'a>) -
         None if is_surplus_reply(notation, step) || is_idle(notation, before, step, after) => {
             (step, Weight::Surplus)
         }
+        None if reports_a_vote(before, step) => (step, Weight::Report),
         None => (step, Weight::Reaction),
     };
     wave.transitions().map(weigh).collect()
@@ -56,7 +59,14 @@ fn milestone(before: &World, step: &Step, after: &World) -> Option<Weight> {
     }
     let executed = |world: &World| world.node(node).executed().map(Sequence::len);
     let known = |world: &World| world.ledger().learned.len() + world.ledger().decisions.len();
-    (executed(after) > executed(before) || known(after) > known(before)).then_some(Weight::Outcome)
+    let has_won = |world: &World| world.node(node).phase() == Phase::Chosen;
+    let learns = known(after) > known(before) || has_won(after) && !has_won(before);
+    (learns || executed(after) > executed(before)).then_some(Weight::Outcome)
+}
+
+fn reports_a_vote(before: &World, step: &Step) -> bool {
+    let mut promises = step.sent.iter().filter(|packet| packet.message.kind() == MessageKind::Promise);
+    promises.any(|promise| before.node(promise.from).accepted().is_some())
 }
 
 /// Whether nothing comes of a step. A refusal matters even if it is silent, and so does a fault.
