@@ -31,6 +31,10 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
         // A hall of students must not poll the server, nor lose its place when a file is saved.
         server.show(if server.lecturer_link().is_some() { site } else { site.with_live_reload()? })
     };
+    let change_notice = match server.lecturer_link() {
+        Some(_) => "The course has changed. Reload the page to see it.",
+        None => "Reloading.",
+    };
     server.run_watching(&[folder.to_owned()], || {
         let mut shown = reread(folder, &CourseFolder::default());
         shown
@@ -42,7 +46,7 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
         Ok(move || {
             let next = reread(folder, &shown);
             if next.syllabus() != shown.syllabus() {
-                println!("Reloading.");
+                println!("{change_notice}");
                 show(&next).unwrap_or_else(|error| eprintln!("error: {error:#}"));
                 shown = next;
             }
