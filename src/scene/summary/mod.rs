@@ -69,8 +69,8 @@ fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
     let milestones = if view.is_secret { Vec::new() } else { milestone_waves(&waves) };
     let mut sentences = Vec::new();
     for (index, wave) in waves.iter().enumerate() {
-        let is_told = waves.len() <= WAVES_MAX || index == 0 || index >= ending;
-        if is_told {
+        let is_described = waves.len() <= WAVES_MAX || index == 0 || index >= ending;
+        if is_described {
             let lost = lost_text(wave.steps().map(|step| step.lost.len()).sum());
             sentences.extend(events(view, wave));
             sentences.extend(rules(&notation, wave));
@@ -79,7 +79,7 @@ fn sentences(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
         } else if index == 1 {
             mark_gap(&mut sentences, group.end() - wave.start());
         }
-        if !is_told && milestones.contains(&index) {
+        if !is_described && milestones.contains(&index) {
             sentences.extend(
                 rules(&notation, wave).into_iter().filter(|sentence| sentence.weight >= Weight::Outcome),
             );
@@ -178,7 +178,7 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
             }
         }
     }
-    keep_weightiest(notation, &mut applied);
+    keep_most_important(notation, &mut applied);
     let mut sentences = Vec::new();
     for run in applied.chunk_by(|a, b| (a.first, a.others, a.weight) == (b.first, b.others, b.weight)) {
         let Applied { first, others, weight, .. } = run[0];
@@ -199,8 +199,8 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     sentences
 }
 
-/// Leaves at most [`RULES_MAX`] rules. Aftereffects go all together, because some of them would read like the whole list.
-fn keep_weightiest(notation: &Notation<'_>, applied: &mut Vec<Applied<'_>>) {
+/// Leaves at most [`RULES_MAX`] rules. It drops all aftereffects at once, because a partial list would look complete.
+fn keep_most_important(notation: &Notation<'_>, applied: &mut Vec<Applied<'_>>) {
     if applied.len() > RULES_MAX {
         applied.retain(|known| !depiction(notation.setup).is_aftereffect(known.rule));
     }

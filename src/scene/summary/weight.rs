@@ -41,7 +41,7 @@ pub(super) fn weighed_steps<'a>(notation: &Notation<'_>, wave: &StepGroup<'a>) -
 
 /// Returns the indices of the last few waves with an outcome, and of the last few with a change of leader.
 pub(super) fn milestone_waves(waves: &[StepGroup<'_>]) -> Vec<usize> {
-    // One node's election and another's retreat are often two waves.
+    // The old leader often steps down in a different wave from the new one's election.
     const WAVES_PER_KIND: usize = 2;
     let mut indices = Vec::new();
     for kind in [Weight::Outcome, Weight::Leadership] {
