@@ -24,6 +24,7 @@ use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use fantoccini::wd::WindowHandle;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -166,6 +167,8 @@ pub(crate) struct Driver {
     pub port: u16,
     /// The output of the driver and its browser.
     pub lines: Arc<Mutex<Vec<String>>>,
+    /// The tab that holds the compiled module between tests (see [`crate::warm`]).
+    pub module_tab: Option<WindowHandle>,
     process: Child,
     session: Option<RunningSession>,
     /// The temporary folder of the driver and its browser, removed on drop.
@@ -206,7 +209,7 @@ impl Driver {
             }
         });
         // From here on dropping `driver` ends the process.
-        let mut driver = Self { port: 0, lines, process, session: None, folder };
+        let mut driver = Self { port: 0, lines, module_tab: None, process, session: None, folder };
         driver.port = wait_for_port(&port, &driver)?;
         driver.wait_until_listening()?;
         Ok(driver)

@@ -15,6 +15,7 @@ mod server;
 mod session;
 pub mod steps;
 mod view;
+mod warm;
 
 pub use axe::Violation;
 pub use driver::Browser;

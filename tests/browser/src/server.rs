@@ -42,16 +42,7 @@ pub struct PageServer {
 impl PageServer {
     /// Serves the folder named by `PAXOSCOPE_DIST`.
     pub async fn start() -> Result<Self> {
-        let Some(folder) = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from) else {
-            bail!("PAXOSCOPE_DIST is not set; run the browser tests with `cargo xtask test`");
-        };
-        if !folder.join("index.html").is_file() {
-            bail!(
-                "{} contains no index.html; run `cargo xtask test`, which builds the page",
-                folder.display()
-            );
-        }
-        Self::serve(&folder).await
+        Self::serve(&page_folder()?).await
     }
 
     /// Serves the page in `folder`.
@@ -108,6 +99,17 @@ impl PageServer {
     pub fn take_paths(&self) -> Vec<String> {
         std::mem::take(&mut self.paths.lock().expect("the lock is not poisoned"))
     }
+}
+
+/// Returns the folder named by `PAXOSCOPE_DIST`.
+pub(crate) fn page_folder() -> Result<PathBuf> {
+    let Some(folder) = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from) else {
+        bail!("PAXOSCOPE_DIST is not set; run the browser tests with `cargo xtask test`");
+    };
+    if !folder.join("index.html").is_file() {
+        bail!("{} contains no index.html; run `cargo xtask test`, which builds the page", folder.display());
+    }
+    Ok(folder)
 }
 
 /// Binds a port that this process has not used before, because browsers keep storage per origin.

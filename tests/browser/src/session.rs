@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use fantoccini::wd::WebDriverCompatibleCommand;
+use fantoccini::wd::{WebDriverCompatibleCommand, WindowHandle};
 use fantoccini::{Client, ClientBuilder, Locator};
 use http::Method;
 use hyper_util::client::legacy::connect::HttpConnector;
@@ -13,11 +13,10 @@ use url::Url;
 
 use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
+use crate::warm;
 
 /// The timeout when waiting for an element or a condition. A standard check can take most of it on a busy machine.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
-/// The pause between two looks at the page.
-const POLL: Duration = Duration::from_millis(20);
 
 /// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {
@@ -42,7 +41,11 @@ impl Session {
                 return Ok(session);
             }
         }
-        let mut session = Self::start_in(browser).await?;
+        let mut session = if warm::is_wanted(browser) {
+            Self::start_warm().await?
+        } else {
+            Self::start_in(browser).await?
+        };
         // Only the Unix watchdog script can kill a pooled browser when this process exits.
         session.driver.is_shared = cfg!(unix);
         Ok(session)
@@ -80,24 +83,39 @@ impl Session {
         Self { browser, client, driver, lines_seen: Mutex::new(0), media: tokio::sync::Mutex::default() }
     }
 
-    /// Reuses a pooled browser: opens a new tab, closes all others and resets its state.
+    /// Connects to a pooled browser.
     async fn reuse(browser: Browser, driver: Loan) -> Result<Self> {
         let (address, id) = driver.address();
         let id = id.context("the pooled browser has no session")?;
         let client = Client::with_existing_session(&address, id, HttpConnector::new()).await?;
         client.persist().await?;
         let session = Self::new(browser, client, driver);
-        let client = &session.client;
-        let old = client.windows().await?;
-        client.switch_to_window(old.first().context("the browser has no window")?.clone()).await?;
+        session.replace_tabs().await?;
+        Ok(session)
+    }
+
+    /// Opens a new tab, closes those of the previous test and resets the browser's state.
+    pub(crate) async fn replace_tabs(&self) -> Result<()> {
+        let client = &self.client;
+        let old = self.windows().await?;
+        // The previous test may have closed the current window.
+        if let Some(window) = old.first() {
+            client.switch_to_window(window.clone()).await?;
+        }
         let new = client.new_window(true).await?.handle;
         for window in old {
             client.switch_to_window(window).await?;
             client.close_window().await?;
         }
         client.switch_to_window(new).await?;
-        session.reset().await?;
-        Ok(session)
+        self.reset().await
+    }
+
+    /// Returns the windows and tabs that belong to the test.
+    pub async fn windows(&self) -> Result<Vec<WindowHandle>> {
+        let mut windows = self.client.windows().await?;
+        windows.retain(|window| Some(window) != self.driver.module_tab.as_ref());
+        Ok(windows)
     }
 
     /// Loads `url` from scratch and waits until the page has rendered its route.
@@ -138,23 +156,20 @@ impl Session {
 
     /// Waits for an element that matches `selector`, and returns it.
     pub async fn wait_for(&self, selector: &str) -> Result<fantoccini::elements::Element> {
-        let found = self.client.wait().at_most(TIMEOUT).every(POLL).for_element(Locator::Css(selector)).await;
-        found.with_context(|| format!("no element matches `{selector}`"))
+        let find = async || match self.client.find(Locator::Css(selector)).await {
+            Err(error) if error.is_no_such_element() => Ok(None),
+            result => Ok(Some(result?)),
+        };
+        poll(find).await?.with_context(|| format!("no element matches `{selector}`"))
     }
 
     /// Waits until a JavaScript expression is true.
     pub async fn wait_until(&self, expression: &str) -> Result<()> {
-        let script = format!("return !!({expression})");
-        let check = async {
-            while self.client.execute(&script, Vec::new()).await? != json!(true) {
-                tokio::time::sleep(POLL).await;
-            }
-            Ok(())
-        };
-        match tokio::time::timeout(TIMEOUT, check).await {
-            Ok(result) => result,
-            Err(_) => bail!("`{expression}` did not become true within {} s", TIMEOUT.as_secs()),
-        }
+        let condition = format!("!!({expression})");
+        let check = async || Ok((self.evaluate(&condition).await? == true).then_some(()));
+        poll(check)
+            .await?
+            .with_context(|| format!("`{expression}` did not become true within {} s", TIMEOUT.as_secs()))
     }
 
     /// Waits until the page has handled a new address, is reading no file, and has drawn two frames. A step's
@@ -222,6 +237,25 @@ impl Session {
     pub(crate) async fn get(&self, path: String) -> Result<Value> {
         Ok(self.client.issue_cmd(Endpoint { method: Method::GET, path, body: None }).await?)
     }
+}
+
+/// Repeats `look` until it finds something. Returns `None` after [`TIMEOUT`].
+///
+/// The pauses grow, because polling at the initial rate takes a third of a core.
+async fn poll<T>(look: impl AsyncFn() -> Result<Option<T>>) -> Result<Option<T>> {
+    const FIRST_PAUSE: Duration = Duration::from_millis(20);
+    const LONGEST_PAUSE: Duration = Duration::from_millis(200);
+    let search = async {
+        let mut pause = FIRST_PAUSE;
+        loop {
+            if let Some(found) = look().await? {
+                return Ok(Some(found));
+            }
+            tokio::time::sleep(pause).await;
+            pause = LONGEST_PAUSE.min(pause + pause / 8);
+        }
+    };
+    tokio::time::timeout(TIMEOUT, search).await.unwrap_or(Ok(None))
 }
 
 /// A `WebDriver` command that fantoccini does not provide.

@@ -215,7 +215,7 @@ async fn dropped_lesson_does_not_leak_to_a_cross_origin_opener() -> Result<()> {
     session.wait_for("button").await?.click().await?;
     session.wait_until("told.includes('duel/1')").await?;
     let page =
-        session.client.windows().await?.into_iter().find(|it| *it != opener).context("no second window")?;
+        session.windows().await?.into_iter().find(|window| *window != opener).context("no second window")?;
     session.client.switch_to_window(page).await?;
     drop_file(&session, "tea.md", TEA).await?;
     session.wait_until("location.hash.startsWith('#/own/')").await?;

@@ -377,7 +377,7 @@ async fn toolbar_buttons_report_their_pressed_state() -> Result<()> {
 /// Waits for a second window to open and returns its handle.
 pub async fn other_window(page: &Session, main_window: &WindowHandle) -> Result<WindowHandle> {
     for _ in 0..100 {
-        let all = page.client.windows().await?;
+        let all = page.windows().await?;
         if let Some(other) = all.into_iter().find(|window| window != main_window) {
             return Ok(other);
         }

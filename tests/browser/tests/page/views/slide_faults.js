@@ -21,6 +21,7 @@ export function slideFaults() {
   const range = document.createRange();
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     const [element, text] = [node.parentElement, node.textContent.trim()];
+    if (text.length < 2 || !isShown(element)) continue;
     const clips = [new DOMRect(0, 0, innerWidth, innerHeight)];
     let isForScreenReader = false;
     for (let outer = element; outer; outer = outer.parentElement) {
@@ -28,7 +29,7 @@ export function slideFaults() {
       isForScreenReader ||= style.clipPath === "inset(50%)";
       if (style.overflow !== "visible") clips.push(outer.getBoundingClientRect());
     }
-    if (text.length < 2 || isForScreenReader || !isShown(element) || clips.some((clip) => clip.width < 3)) continue;
+    if (isForScreenReader || clips.some((clip) => clip.width < 3)) continue;
     const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM().a : 1;
     const size = element.closest("sub, sup") ? Infinity : scale * parseFloat(getComputedStyle(element).fontSize);
     const isMain = element.closest(".hall-story, .card") !== null;
