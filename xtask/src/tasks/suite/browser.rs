@@ -144,7 +144,8 @@ pub fn browser_tests(suite: &Suite, browser: Browser, targets: &[&str]) -> Resul
     let mut command = tests(suite, targets);
     command.envs(browser.environment(suite.workspace)?);
     command.env("PAXOSCOPE_DIST", page::browsers_folder(suite.workspace));
-    // More browsers than this starve each other on a small machine.
-    command.arg("--test-threads=2");
+    // More browsers than this starve each other on two cores. The regular Chromium of `--full` is heavier than its shell.
+    let is_light = matches!(browser, Browser::Chromium) && !suite.options.full;
+    command.arg(if is_light { "--test-threads=3" } else { "--test-threads=2" });
     Ok(command)
 }

@@ -24,18 +24,21 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
 
 #[tokio::test]
 async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()> {
+    const STATE: &str = "[
+        document.documentElement.scrollWidth <= innerWidth,
+        !document.querySelector('.narration'),
+        /your (answer|move)/.test(document.querySelector('.next-step')?.textContent),
+    ]";
     first_visit("#/", async |page| {
         page.resize(PHONE).await?;
         press(page, ".hero .starts a[href*=course]").await?;
         page.wait_for(".narration").await?;
         for _ in 0..900 {
-            ensure!(page.holds("document.documentElement.scrollWidth <= innerWidth").await?);
-            if page.holds("!document.querySelector('.narration')").await? {
+            let [fits, is_over, is_asked]: [bool; 3] = serde_json::from_value(page.evaluate(STATE).await?)?;
+            ensure!(fits, "the page is wider than the phone");
+            if is_over {
                 break;
             }
-            let is_asked = page
-                .holds("/your (answer|move)/.test(document.querySelector('.next-step')?.textContent)")
-                .await?;
             page.key(if is_asked { "0" } else { "ArrowRight" }).await?;
         }
         wait_for_text(page, "main h1", "Final test").await?;
