@@ -94,6 +94,21 @@ fn drawn(history: &History) -> (Metrics, Drawing) {
 }
 
 #[test]
+fn axis_numbers_fit_below_the_top_edge_at_every_size() {
+    const DIGIT_HEIGHT: f32 = 0.75 * 10.5;
+    let mut run = Run::new(two());
+    run.phase1("A", 1, ALL);
+    let diagram = whole(&history(&run));
+    for (width, height) in [(390.0, 200.0), (1280.0, 400.0), (1920.0, 900.0)] {
+        let metrics = Metrics::fitting(30.0, Size { width, height }, diagram.lanes.len());
+        let parts = sketch(&diagram, metrics).parts;
+        let number = parts.iter().find(|part| part.ink == Ink::Scale).expect("the axis has a number");
+        let Shape::Text(baseline, ..) = &number.shape else { panic!("a number is text") };
+        assert!(baseline.y >= DIGIT_HEIGHT * metrics.unit, "at {width} px");
+    }
+}
+
+#[test]
 fn chosen_and_learned_values_are_marked_at_their_steps() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid").play(&["A tells", "A>l1 success"]);

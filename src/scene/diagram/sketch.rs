@@ -201,10 +201,12 @@ impl<'a> Pen<'a> {
 
     /// Draws the axis, with a number every few steps or milliseconds.
     fn scale(&mut self) {
+        // Large digits need a lower baseline to stay inside the drawing.
+        let baseline = (8.5 * self.metrics.unit).max(12.0);
         if let Some(axis) = self.time_axis {
             for (index, (x, label)) in axis.labels(self.metrics.unit).enumerate() {
                 self.begin(2, index, None);
-                self.text(point(x, 12.0), Anchor::Middle, &label, Ink::Scale);
+                self.text(point(x, baseline), Anchor::Middle, &label, Ink::Scale);
             }
             return;
         }
@@ -214,7 +216,7 @@ impl<'a> Pen<'a> {
         let first = self.diagram.from.next_multiple_of(stride);
         for step in (first..=self.diagram.to).step_by(stride) {
             self.begin(2, step, Some(step));
-            let at = point(self.x(step), 12.0);
+            let at = point(self.x(step), baseline);
             self.text(at, Anchor::Middle, &step.to_string(), Ink::Scale);
         }
     }
