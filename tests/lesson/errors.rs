@@ -120,6 +120,7 @@ fn invalid_script_line_is_reported_with_position_and_cause() {
     check_line("A prepares eight", 12, "whole number");
     check_line("A prepares 4294967295", 12, "from 1 to 999,999");
     check_line("A sends flowers", 9, "Unknown message kind");
+    check_line("A sends accepted", 9, "only in response to another event");
     check_line("A sends promise", 9, "\"accept\" or \"success\"");
     check_line("deliver prepare A top", 9, "Invalid message");
     check_line("deliver prepaer A -> top", 9, "The kinds are: prepare, promise");
