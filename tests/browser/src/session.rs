@@ -180,12 +180,12 @@ impl Session {
     /// takes that long is repeated. A headless browser may stop producing frames, so each wait has its own deadline,
     /// after which Chromium is made to draw one. The page uses system fonts, so there is no need to wait for any.
     pub async fn settle(&self) -> Result<()> {
-        const SCRIPT: &str = "const done = arguments[0];
+        const SCRIPT: &str = "const [seconds, done] = arguments;
             const isFetching = () => document.querySelector('.fetching:not(:empty)');
             let deadline = setTimeout(() => {
                 deadline = null;
                 done(isFetching()?.textContent ?? `no frame is drawn; the page is ${document.visibilityState}`);
-            }, 3000);
+            }, 1000 * seconds);
             const afterRender = (then, turns = 10, start = performance.now()) =>
                 setTimeout(() => turns && performance.now() - start >= 15 ? afterRender(then, turns - 1) : then());
             const afterFrame = then => requestAnimationFrame(() => afterRender(then));
@@ -195,10 +195,11 @@ impl Session {
                 if (document.querySelector('.network[data-phase]')) dispatchEvent(new KeyboardEvent('keydown'));
                 draw();
             });";
-        const ATTEMPTS: usize = 10;
+        // The deadlines grow, so that a page that is merely slow settles too.
+        const DEADLINES_IN_SECONDS: [u32; 5] = [3, 3, 6, 6, 12];
         let mut obstacle = Value::Null;
-        for _ in 0..ATTEMPTS {
-            obstacle = self.client.execute_async(SCRIPT, Vec::new()).await?;
+        for seconds in DEADLINES_IN_SECONDS {
+            obstacle = self.client.execute_async(SCRIPT, vec![json!(seconds)]).await?;
             if obstacle.is_null() {
                 return Ok(());
             }
