@@ -26,9 +26,9 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new(store.clone()));
     *latest.borrow_mut() = Rc::new(store.clone());
     let has_refused = use_mut_ref(|| false);
+    let warn = use_warning(store.0.presentation().is_on, dispatch);
     let save = {
         let latest = latest.clone();
-        let dispatch = dispatch.clone();
         move || {
             if url::is_framed() {
                 return;
@@ -38,10 +38,10 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
             let before = saved::RUNS.read();
             if !saved::RUNS.save(&runs) {
                 if !has_refused.replace(true) {
-                    dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
+                    warn.emit(Problem::NotKept);
                 }
             } else if let Some(notice) = eviction_notice(&before, &saved::RUNS.read()) {
-                dispatch.dispatch(ViewChange::ShowError(Alert::Warning(notice).into()));
+                warn.emit(Alert::Warning(notice).into());
             }
         }
     };
@@ -64,6 +64,23 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
         });
         move || drop(listeners)
     });
+}
+
+/// Returns a callback that shows a warning. During a presentation, the latest one waits for the end, because the error
+/// bar would move the controls under the lecturer's pointer.
+#[hook]
+fn use_warning(is_presenting: bool, dispatch: &Dispatch) -> Callback<Problem> {
+    let pending = use_state(|| None);
+    let setter = pending.setter();
+    let dispatch = dispatch.clone();
+    let due = if is_presenting { None } else { (*pending).clone() };
+    use_effect_with(due, move |due| {
+        if let Some(problem) = due.clone() {
+            pending.set(None);
+            dispatch.dispatch(ViewChange::ShowError(problem));
+        }
+    });
+    Callback::from(move |problem| setter.set(Some(problem)))
 }
 
 /// Opens a file that is dropped on the page.

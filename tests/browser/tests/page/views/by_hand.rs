@@ -71,6 +71,38 @@ async fn no_step_puts_another_action_under_the_pointer_in_chromium() -> Result<(
     .await
 }
 
+/// Takes a step and saves the run at once, as hiding the page does.
+async fn step_and_save(page: &Visit) -> Result<()> {
+    page.key("ArrowRight").await?;
+    page.evaluate("dispatchEvent(new Event('visibilitychange'))").await?;
+    page.settle().await
+}
+
+#[tokio::test]
+async fn storage_warnings_wait_until_the_presentation_ends() -> Result<()> {
+    const HAS_NO_WARNING: &str = "document.querySelector('.problem').textContent === ''";
+    first_visit("?present#/sandbox", async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        // The ninth run evicts the first.
+        for protocol in Setup::keys().take(9) {
+            page.goto_route(&format!("#/sandbox?protocol={protocol}")).await?;
+            step_and_save(page).await?;
+        }
+        ensure!(page.holds(HAS_NO_WARNING).await?);
+        page.key("Escape").await?;
+        page.wait_for_alert("an older one was removed").await?;
+
+        page.key("F5").await?;
+        page.wait_for(".hall").await?;
+        page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
+        step_and_save(page).await?;
+        ensure!(page.holds(HAS_NO_WARNING).await?);
+        page.key("Escape").await?;
+        page.wait_for_alert("can’t store your run").await
+    })
+    .await
+}
+
 /// Makes the clicks of a story, which are separated by semicolons. A node's name alone stands for its card.
 pub async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
     page.resize(PROJECTOR).await?;
