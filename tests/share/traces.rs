@@ -270,7 +270,7 @@ fn every_lesson_trace_reopens_without_its_events() {
         for event in &paxoscope::lesson::run(&lesson).expect("valid").events {
             history.act(event).expect("enabled");
         }
-        let json = |run: &Run| serde_json::from_str::<serde_json::Value>(&write_itf(run)).expect("JSON");
+        let json = |run: &Run| write_itf(run).parse::<serde_json::Value>().expect("JSON");
         let mut trace = json(&Run::of_line(&history, lesson.terms, None));
         trace.as_object_mut().expect("an object").remove("events");
         // A step of the clock changes no node or message, so it cannot be recovered.
