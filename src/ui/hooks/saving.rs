@@ -29,6 +29,7 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
     let warn = use_warning(store.0.presentation().is_on, dispatch);
     let save = {
         let latest = latest.clone();
+        let dispatch = dispatch.clone();
         move || {
             if url::is_framed() {
                 return;
@@ -38,7 +39,8 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
             let before = saved::RUNS.read();
             if !saved::RUNS.save(&runs) {
                 if !has_refused.replace(true) {
-                    warn.emit(Problem::NotKept);
+                    // This cannot wait for a presentation to end: closing the tab would lose the run.
+                    dispatch.dispatch(ViewChange::ShowError(Problem::NotKept));
                 }
             } else if let Some(notice) = eviction_notice(&before, &saved::RUNS.read()) {
                 warn.emit(Alert::Warning(notice).into());

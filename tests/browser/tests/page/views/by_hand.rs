@@ -79,7 +79,7 @@ async fn step_and_save(page: &Visit) -> Result<()> {
 }
 
 #[tokio::test]
-async fn storage_warnings_wait_until_the_presentation_ends() -> Result<()> {
+async fn presentation_defers_an_eviction_notice_but_not_a_storage_failure() -> Result<()> {
     const HAS_NO_WARNING: &str = "document.querySelector('.problem').textContent === ''";
     first_visit("?present#/sandbox", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
@@ -96,8 +96,6 @@ async fn storage_warnings_wait_until_the_presentation_ends() -> Result<()> {
         page.wait_for(".hall").await?;
         page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
         step_and_save(page).await?;
-        ensure!(page.holds(HAS_NO_WARNING).await?);
-        page.key("Escape").await?;
         page.wait_for_alert("can’t store your run").await
     })
     .await
