@@ -1,4 +1,4 @@
-//! Short forms of values, for places with little room.
+//! Short forms of values and labels, for places with little room.
 
 /// Writes `Withdraw $20` as `W $20`, as the decks do. A longer phrase keeps its first words instead.
 pub(crate) fn abbreviated(value: &str) -> String {
@@ -11,6 +11,20 @@ pub(crate) fn abbreviated(value: &str) -> String {
         Some((first, rest)) => first.chars().take(1).chain([' ']).chain(rest.chars()).collect(),
         None => value.to_owned(),
     }
+}
+
+/// Truncates text to `max_chars` characters, ending it with an ellipsis.
+pub(super) fn truncated(text: &str, max_chars: f32) -> String {
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a small number, not negative"
+    )]
+    let most = max_chars.max(1.0) as usize;
+    if text.chars().count() <= most {
+        return text.to_owned();
+    }
+    text.chars().take(most - 1).chain(['…']).collect()
 }
 
 #[cfg(test)]

@@ -109,6 +109,23 @@ fn axis_numbers_fit_below_the_top_edge_at_every_size() {
 }
 
 #[test]
+fn partition_label_gives_way_to_the_next_one() {
+    let mut run = Run::new(two());
+    run.play(&["split A,top,l1 B,mid,bot", "split A,top,mid,l1 B,bot", "A prepares 1", "heal"]);
+    run.play(&["split A,l1 B,top,mid,bot"]);
+    let history = history(&run);
+    let parts = drawn(&history).1.parts;
+    let labels: Vec<&str> = parts
+        .iter()
+        .filter_map(|part| match &part.shape {
+            Shape::Text(_, _, text) if part.ink == Ink::BandText => Some(text.as_str()),
+            _ => None,
+        })
+        .collect();
+    assert_eq!(labels, ["split into {…", &whole(&history).bands[2].label]);
+}
+
+#[test]
 fn chosen_and_learned_values_are_marked_at_their_steps() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid").play(&["A tells", "A>l1 success"]);

@@ -195,7 +195,7 @@ pub(super) fn with_column(diagram: &Diagram, column: f32) -> Metrics {
 fn extent(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics) -> (Size, Rect) {
     let is_whole = diagram.to == diagram.length;
     let right = if is_whole { Metrics::RIGHT - EDGE } else { EDGE };
-    let size = Size { width: metrics.x(diagram.to) + right, height: pen.bottom() + Metrics::BOTTOM };
+    let size = Size { width: metrics.x(diagram.to) + right, height: pen.bottom() + metrics.bottom_margin() };
     let x = metrics.x(diagram.from) - EDGE;
     (size, Rect { x, y: 0.0, width: size.width - x, height: size.height })
 }

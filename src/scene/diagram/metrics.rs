@@ -18,7 +18,7 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    /// The space below the last lane.
+    /// The space below the last lane, at a text scale of 1.
     pub const BOTTOM: f32 = 16.0;
     /// The space after the last step, where the arrows of in-flight messages end.
     pub const RIGHT: f32 = 90.0;
@@ -32,7 +32,7 @@ impl Metrics {
         let unit = (width / 820.0).min(size.height / 220.0).clamp(1.0, 2.4);
         // Keep large value labels from overlapping the step axis.
         let top = 34.0 + 10.0 * unit;
-        let pitch = ((size.height - top - Self::BOTTOM) / count).clamp(22.0, 56.0 * unit);
+        let pitch = ((size.height - top - Self::BOTTOM * unit) / count).clamp(22.0, 56.0 * unit);
         Metrics { column, pitch, left: 14.0, top, unit }
     }
 
@@ -78,9 +78,14 @@ impl Metrics {
         count * 6.3 * self.unit
     }
 
+    /// Returns the space below the last lane, which holds the labels of partitions.
+    pub(super) fn bottom_margin(&self) -> f32 {
+        Self::BOTTOM * self.unit
+    }
+
     /// Returns the size of a diagram with this many steps and lanes.
     pub fn size(&self, steps: usize, lanes: usize) -> Size {
-        let height = self.y(lanes.max(1) - 1) + self.pitch / 2.0 + Self::BOTTOM;
+        let height = self.y(lanes.max(1) - 1) + self.pitch / 2.0 + self.bottom_margin();
         Size { width: self.x(steps) + Self::RIGHT, height }
     }
 }

@@ -4,12 +4,15 @@ mod arrows;
 
 use super::pieces::STEPS;
 use super::{Band, Diagram, Happening, Metrics, Span, SpanKind, TimeAxis};
+use crate::scene::abbreviation::truncated;
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{Point, Rect};
 use crate::sim::MsgId;
 
 /// The minimum step width at which labels are drawn.
 const LABEL_COLUMN_MIN: f32 = 13.0;
+/// The number of characters below which a partition's label says nothing.
+const BAND_CHARS_MIN: f32 = 6.0;
 
 /// Lays out the diagram as a drawing for the page.
 pub fn sketch(diagram: &Diagram, metrics: Metrics) -> Drawing {
@@ -180,21 +183,26 @@ impl<'a> Pen<'a> {
 
     /// Returns the lower edge of the last lane.
     pub(super) fn bottom(&self) -> f32 {
-        self.metrics.size(0, self.diagram.lanes.len()).height - Metrics::BOTTOM
+        self.metrics.size(0, self.diagram.lanes.len()).height - self.metrics.bottom_margin()
     }
 
     fn bands(&mut self) {
         let top = self.metrics.top - 4.0;
         let bottom = self.bottom();
-        for Band { from, to, label } in &self.diagram.bands {
+        let bands = &self.diagram.bands;
+        for (index, Band { from, to, label }) in bands.iter().enumerate() {
             self.begin(1, *from, self.ended(*to));
             self.is_unknown = self.diagram.knowledge.is_some();
             let x = self.x(*from);
             let width = (self.x(*to) - x).max(self.metrics.column / 2.0);
             let rect = Rect { x, y: top, width, height: bottom - top };
             self.add(Shape::Rect(rect, 0.0), Ink::Band).title.clone_from(label);
-            if self.metrics.column >= LABEL_COLUMN_MIN {
-                self.text(point(x + 4.0, bottom + 11.0), Anchor::Start, label, Ink::BandText);
+            // A label ends where the next band begins. The band's title still has all of it.
+            let start = point(x + 4.0, bottom + 11.0 * self.metrics.unit);
+            let end = bands.get(index + 1).map_or(f32::MAX, |next| self.x(next.from));
+            let max_chars = (end - start.x) / self.metrics.width_of("x");
+            if self.metrics.column >= LABEL_COLUMN_MIN && max_chars >= BAND_CHARS_MIN {
+                self.text(start, Anchor::Start, &truncated(label, max_chars), Ink::BandText);
             }
         }
     }

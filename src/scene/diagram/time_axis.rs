@@ -141,7 +141,8 @@ impl TimeAxis {
         let metrics = figure::with_column(diagram, figure::COLUMN.0);
         let mut pen = Pen::in_time(diagram, metrics, self);
         pen.draw();
-        let size = Size { width: self.right() + Metrics::RIGHT, height: pen.bottom() + Metrics::BOTTOM };
+        let size =
+            Size { width: self.right() + Metrics::RIGHT, height: pen.bottom() + metrics.bottom_margin() };
         let left = self.left - figure::EDGE;
         let window = crate::scene::Rect { x: left, y: 0.0, width: size.width - left, height: size.height };
         for (index, lane) in diagram.lanes.iter().enumerate() {

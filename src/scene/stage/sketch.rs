@@ -6,6 +6,7 @@ use super::card::{Card, Line};
 use super::place::{Point, Rect};
 use super::{NodeLayout, StageLayout, Wire};
 use crate::protocol::saturating_u32;
+use crate::scene::abbreviation::truncated;
 use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
 use crate::scene::{Dots, Severity, Target, TokenState};
 use crate::text::say;
@@ -46,20 +47,6 @@ impl StageLayout {
         }
         Drawing { size: self.size, unit: self.unit, window: None, parts: pen.parts }
     }
-}
-
-/// Truncates text to `max_chars` characters, ending it with an ellipsis.
-fn truncated(text: &str, max_chars: f32) -> String {
-    #[expect(
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "a small number, not negative"
-    )]
-    let most = max_chars.max(1.0) as usize;
-    if text.chars().count() <= most {
-        return text.to_owned();
-    }
-    text.chars().take(most - 1).chain(['…']).collect()
 }
 
 fn char_count(text: &str) -> f32 {

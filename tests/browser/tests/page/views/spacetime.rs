@@ -1,9 +1,11 @@
 //! The space–time diagram: rendering, interaction and scrolling.
 
 use anyhow::{Result, ensure};
+use paxoscope_browser::Viewport;
 use serde_json::json;
 
-use crate::support::{Visit, visit};
+use super::projector::PROJECTOR;
+use crate::support::{Visit, first_visit, visit};
 
 const PENDING: &str = "[...document.querySelectorAll('.time-plot [role=button]')]";
 const NOW: &str = "Number(document.querySelector('.now').style.transform.match(/[0-9.]+/)[0])";
@@ -296,6 +298,28 @@ async fn zoomed_out_diagram_keeps_its_scroll_position() -> Result<()> {
             );
         }
         page.wait_until("document.querySelector('.time-tools [aria-pressed]').ariaPressed === 'false'").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn presented_partition_labels_are_neither_cut_off_nor_covered_in_chromium() -> Result<()> {
+    const FAULTS: &str = "[...document.querySelectorAll('.ink-band-text')].filter((label, _, labels) => {
+        const box = label.getBoundingClientRect();
+        const startsInside = other => other.top === box.top && other.left > box.left && other.left < box.right;
+        const isCut = box.bottom > label.closest('.time-window').getBoundingClientRect().bottom;
+        return isCut || labels.some(other => startsInside(other.getBoundingClientRect()));
+    }).map(label => label.textContent)";
+    first_visit("?present#/lesson/course-raft-repair/3", async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        page.key("v").await?;
+        for viewport in [PROJECTOR, Viewport { width: 1920, height: 1080 }] {
+            page.resize(viewport).await?;
+            page.wait_for(".ink-band-text").await?;
+            page.settle().await?;
+            assert_eq!(page.list(FAULTS).await?, [""; 0], "{viewport:?}");
+        }
+        Ok(())
     })
     .await
 }
