@@ -274,8 +274,8 @@ fn every_lesson_trace_reopens_without_its_events() {
         let mut trace = json(&Run::of_line(&history, lesson.terms, None));
         trace.as_object_mut().expect("an object").remove("events");
         // A step of the clock changes no node or message, so it cannot be recovered.
-        let states = |trace: &serde_json::Value| {
-            let mut states = trace["states"].as_array().expect("a list").clone();
+        let states = |mut trace: serde_json::Value| {
+            let mut states = std::mem::take(trace["states"].as_array_mut().expect("a list"));
             if history.world().time().is_some() {
                 for state in &mut states {
                     state
@@ -287,8 +287,10 @@ fn every_lesson_trace_reopens_without_its_events() {
             }
             states
         };
-        match parse_itf(&trace.to_string()) {
-            Ok(run) if states(&json(&run)) == states(&trace) => {}
+        let reopened = parse_itf(&trace.to_string());
+        let expected = states(trace);
+        match reopened {
+            Ok(run) if states(json(&run)) == expected => {}
             other => failures.push((slug, other.err())),
         }
     }

@@ -136,7 +136,7 @@ pub(super) fn ballot_json(setup: &Setup, ballot: Ballot) -> Json {
 /// Converts a proposal to JSON.
 pub(super) fn proposal_json(setup: &Setup, proposal: &Proposal) -> Json {
     let value = json!(proposal.value.as_str());
-    json!({ "number": ballot_json(setup, proposal.ballot), "value": value })
+    object([("number", ballot_json(setup, proposal.ballot)), ("value", value)])
 }
 
 /// Converts an optional value to a `Some` or `None` variant, as Quint does.
@@ -145,5 +145,10 @@ pub(super) fn option_json(value: Option<Json>) -> Json {
         Some(value) => ("Some", value),
         None => ("None", json!({ "#tup": [] })),
     };
-    json!({ "tag": tag, "value": value })
+    object([("tag", tag.into()), ("value", value)])
+}
+
+/// Moves the members into an object. `json!` would copy them, once for every level of nesting.
+fn object<const N: usize>(members: [(&str, Json); N]) -> Json {
+    Json::from_iter(members)
 }

@@ -7,7 +7,7 @@ mod read;
 mod types;
 pub(crate) mod write;
 
-use super::{ballot_json, option_json, packet_json, proposal_json};
+use super::{ballot_json, object, option_json, packet_json, proposal_json};
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Sequence, Setup, Value};
 use crate::sim::{Packet, World};
 pub use read::{STATES_MAX, TraceError, parse_itf};
@@ -111,11 +111,11 @@ fn message_json(setup: &Setup, packet: &Packet) -> Json {
 }
 
 fn set(items: impl IntoIterator<Item = Json>) -> Json {
-    json!({ "#set": Json::from_iter(items) })
+    object([("#set", Json::from_iter(items))])
 }
 
 fn tuple<const N: usize>(items: [Json; N]) -> Json {
-    json!({ "#tup": Json::from_iter(items) })
+    object([("#tup", Json::from_iter(items))])
 }
 
 /// Returns a map from the names of a role's nodes to their fields.
@@ -136,8 +136,8 @@ fn nodes_json(world: &World, role: Role) -> Json {
         });
         Json::Object(world.fields(node).into_iter().filter(is_traced).map(field).chain(variables).collect())
     };
-    let pair = |node: NodeId| json!([json!(setup.name(node)), record(node)]);
-    json!({ "#map": setup.with_role(role).map(pair).collect::<Json>() })
+    let pair = |node: NodeId| Json::from([json!(setup.name(node)), record(node)]);
+    object([("#map", setup.with_role(role).map(pair).collect())])
 }
 
 fn field_json(setup: &Setup, value: &FieldValue) -> Json {
