@@ -67,9 +67,10 @@ fn cargo_test(suite: &Suite) -> Command {
 pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
     let mut command = cargo_test(suite);
     if !suite.options.build.quick {
-        // Every codegen unit optimizes its own copy of the functions that it inlines, so there is only one for each core.
+        // Fewer codegen units repeat less work and yield faster tests. The remaining core compiles the page.
         let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
-        command.arg(format!("--config={LIBRARY_PROFILE}.codegen-units={cores}"));
+        let units = (cores - 1).max(1);
+        command.arg(format!("--config={LIBRARY_PROFILE}.codegen-units={units}"));
     }
     command.args(targets).arg("--");
     command
