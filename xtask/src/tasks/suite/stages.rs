@@ -155,15 +155,9 @@ fn lint_javascript(suite: &mut Suite) -> Result<()> {
 }
 
 fn lint_host(suite: &mut Suite) -> Result<()> {
-    // The command's build script links wasm-bindgen, but does not run it in this profile.
-    const UNOPTIMIZED: &str = "--config=profile.dev.package.walrus.opt-level=0";
     clippy(
         suite,
-        &[
-            host::WORKSPACE,
-            &[UNOPTIMIZED, "--all-targets", "--features=paxoscope-cli/page,xtask/tasks,xtask/class"],
-        ]
-        .concat(),
+        &[host::WORKSPACE, &["--all-targets", "--features=xtask/tasks,xtask/class,xtask/page"]].concat(),
     )
 }
 
