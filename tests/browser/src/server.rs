@@ -26,6 +26,9 @@ use crate::log::RECORD_ERRORS;
 /// A second path at which the page is served, to test that it runs from any path.
 pub const SUB_PATH: &str = "/any/sub/path/";
 
+/// Every test downloads the module. With the default size, that takes over a hundred reads on another thread.
+const CHUNK_BYTES: usize = 1 << 20;
+
 const DEPLOY: &str = include_str!("../../../docs/reference/hosting.md");
 
 type Paths = Arc<Mutex<Vec<String>>>;
@@ -57,7 +60,7 @@ impl PageServer {
         let paths = Paths::default();
         let mut routes = Router::new()
             .nest_service(SUB_PATH, ServeDir::new(folder))
-            .fallback_service(ServeDir::new(folder).precompressed_gzip())
+            .fallback_service(ServeDir::new(folder).precompressed_gzip().with_buf_chunk_size(CHUNK_BYTES))
             .layer(middleware::from_fn_with_state(Arc::new(headers()?), add_headers));
         for (path, other) in others {
             routes = routes.nest_service(path, ServeDir::new(other));

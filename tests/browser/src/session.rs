@@ -9,7 +9,7 @@ use fantoccini::{Client, ClientBuilder, Locator};
 use http::Method;
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
-use url::Url;
+use url::{Position, Url};
 
 use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
@@ -121,7 +121,10 @@ impl Session {
     /// Loads `url` from scratch and waits until the page has rendered its route.
     pub async fn open(&self, url: &str) -> Result<()> {
         // Changing only the hash would not reload the page.
-        self.client.goto("about:blank").await?;
+        let current = self.client.current_url().await?;
+        if current[..Position::AfterQuery] == Url::parse(url)?[..Position::AfterQuery] {
+            self.client.goto("about:blank").await?;
+        }
         self.client.goto(url).await.with_context(|| format!("cannot load {url}"))?;
         self.wait_until("document.querySelector('main')").await?;
         self.settle().await

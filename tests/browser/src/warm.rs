@@ -12,8 +12,15 @@ use serde_json::json;
 use crate::server::page_folder;
 use crate::{Browser, PageServer, Session};
 
-/// A site does not include the port, so all test servers belong to the same one.
-const ARGUMENTS: &[&str] = &["--process-per-site"];
+const ARGUMENTS: &[&str] = &[
+    // A site does not include the port, so all test servers belong to the same one.
+    "--process-per-site",
+    // Fewer processes exchange fewer messages.
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2",
+    // A tab keeps its compositor when it loads another page.
+    "--disable-features=RenderDocument",
+];
 
 /// Whether to keep the module in this browser. `--full` uses the regular Chromium, with its usual processes.
 pub(crate) fn is_wanted(browser: Browser) -> bool {
