@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::overview::{press, wait_for_text};
 use super::projector::PROJECTOR;
-use crate::support::{PHONE, Visit, first_visit};
+use crate::support::{PHONE, Visit, first_visit, sweep};
 
 /// Presses buttons at random. Returns the faults: a button of the bar that has moved, another action under the pointer,
 /// or a button over an arrowhead.
@@ -57,7 +57,8 @@ async fn no_step_puts_another_action_under_the_pointer_in_chromium() -> Result<(
         // The page keeps recent runs, so a cluster's second visit continues its run.
         for language in ["en", "de"] {
             page.resize(PROJECTOR).await?;
-            for cluster in Setup::keys().map(|key| format!("protocol={key}")).chain(LARGE.map(String::from)) {
+            let protocols = sweep(Setup::keys(), 0).map(|key| format!("protocol={key}"));
+            for cluster in protocols.chain(LARGE.map(String::from)) {
                 faults.extend(faults_in(page, &format!("{cluster}&lang={language}")).await?);
             }
             page.resize(PHONE).await?;

@@ -76,13 +76,11 @@ async fn german_slides_read_from_the_back_row() -> Result<()> {
     check_lessons("de", 2).await
 }
 
-#[tokio::test]
-async fn lectures_have_no_covered_or_cut_text_in_chromium() -> Result<()> {
+/// Presents each lecture, which is given by its name and language.
+async fn check_lectures(versions: impl IntoIterator<Item = (&str, &str)>) -> Result<()> {
     const IS_AT_END: &str = "/^(\\d+) . \\1$/.test(document.querySelector('.hall-place').textContent) && !document.querySelector('.hall-more')";
-    let versions = ["en", "de"].into_iter().flat_map(|language| READY_LECTURES.map(|name| (name, language)));
     first_visit("#/", async |page| {
-        for (name, language) in sweep(versions, 0) {
-            page.client.goto("about:blank").await?;
+        for (name, language) in versions {
             present(page, &format!("#/lecture/{name}?lang={language}")).await?;
             for presses in 0.. {
                 ensure!(presses <= 150, "{name}.{language} takes too many presses");
@@ -103,6 +101,18 @@ async fn lectures_have_no_covered_or_cut_text_in_chromium() -> Result<()> {
         Ok(())
     })
     .await
+}
+
+#[tokio::test]
+async fn one_lecture_has_no_covered_or_cut_text_in_chromium() -> Result<()> {
+    check_lectures([("helwer", "de")]).await
+}
+
+#[tokio::test]
+#[ignore = "presents every lecture; run it with `cargo xtask test --full`"]
+async fn lectures_have_no_covered_or_cut_text_in_chromium() -> Result<()> {
+    let versions = ["en", "de"].into_iter().flat_map(|language| READY_LECTURES.map(|name| (name, language)));
+    check_lectures(versions).await
 }
 
 #[tokio::test]
