@@ -61,6 +61,25 @@ fn refusal_is_shown_in_the_diagram() {
 }
 
 #[test]
+fn every_two_way_partition_is_drawn_as_its_two_sides() {
+    const NAMES: [&str; 5] = ["A", "B", "X", "Y", "Z"];
+    // Each bit puts one node on the second side. The first node stays on the first.
+    for members in (2..32).step_by(2) {
+        let side = |bit: u32| {
+            let nodes = (0..NAMES.len()).filter(|node| (members >> node) & 1 == bit);
+            nodes.map(|node| NAMES[node]).collect::<Vec<_>>()
+        };
+        let script = format!("partition {} | {}", side(0).join(" "), side(1).join(" "));
+        let regions = after(DUEL, &script).regions();
+        let drawn = regions.into_iter().map(|mut region| {
+            region.nodes.sort();
+            region.nodes.iter().map(|node| NAMES[node.index()]).collect::<Vec<_>>()
+        });
+        assert_eq!(drawn.collect::<Vec<_>>(), [side(0), side(1)]);
+    }
+}
+
+#[test]
 fn partition_has_a_region_per_side_and_a_cut_link_has_none() {
     let regions = |script| after(DUEL, script).regions();
     assert_eq!(regions("cut A - X"), []);

@@ -20,10 +20,11 @@ impl StageLayout {
     /// Returns the sides of the partition. Empty if the network is connected. A client belongs to a side only if it is
     /// cut off from the others.
     pub fn regions(&self) -> Vec<Region> {
-        let mut sides = self.components(false);
-        if sides.len() == self.components(true).len() {
+        let components = self.components(false);
+        if components.len() == self.components(true).len() {
             return Vec::new();
         }
+        let mut sides = self.sides(components);
         self.add_clients(&mut sides);
         let centres = |nodes: &[NodeId]| -> Vec<Point> {
             self.nodes
@@ -51,6 +52,24 @@ impl StageLayout {
             region
         };
         sides.iter().enumerate().map(region).collect()
+    }
+
+    /// Joins the components that no cut link separates. Acceptors have no links among themselves, so those without a
+    /// proposer would otherwise get a side each.
+    fn sides(&self, components: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
+        let mut sides: Vec<Vec<NodeId>> = Vec::new();
+        for component in components {
+            match sides.iter_mut().find(|side| !self.has_cut_between(side, &component)) {
+                Some(side) => side.extend(component),
+                None => sides.push(component),
+            }
+        }
+        sides
+    }
+
+    fn has_cut_between(&self, one: &[NodeId], other: &[NodeId]) -> bool {
+        let touches = |link: Link, nodes: &[NodeId]| nodes.contains(&link.low) || nodes.contains(&link.high);
+        self.wires.iter().any(|wire| wire.is_cut && touches(wire.link, one) && touches(wire.link, other))
     }
 
     fn add_clients(&self, sides: &mut [Vec<NodeId>]) {
