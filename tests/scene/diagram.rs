@@ -3,7 +3,7 @@
 use crate::common::{ALL, Run, two};
 use paxoscope::scene::{
     Delivery, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
-    Stretch, Target, diagram, paired, pieces, sketch,
+    Stretch, Target, diagram, figure, paired, pieces, sketch,
 };
 use paxoscope::sim::{Event, History, MsgId, Schedule};
 use paxoscope::text::Terms;
@@ -123,6 +123,20 @@ fn partition_label_gives_way_to_the_next_one() {
         })
         .collect();
     assert_eq!(labels, ["split into {…", &whole(&history).bands[2].label]);
+}
+
+#[test]
+fn exported_diagram_has_room_for_the_label_of_its_last_step() {
+    let mut run = Run::new(two());
+    run.play(&["A prepares 1", "split A,top,l1 B,mid,bot"]);
+    let history = history(&run);
+    let picture = figure(&whole(&history));
+    let label =
+        picture.parts.iter().find(|part| part.ink == Ink::BandText).expect("the partition has a label");
+    let Shape::Text(start, _, text) = &label.shape else { panic!("a label is text") };
+    let end = start.x + drawn(&history).0.width_of(text);
+    assert!(end <= picture.size.width);
+    assert!(picture.window.is_some_and(|window| end <= window.x + window.width));
 }
 
 #[test]

@@ -69,7 +69,22 @@ pub fn figure(diagram: &Diagram) -> Drawing {
         Ink::Copy => false,
         _ => clip(&mut part.shape, window),
     });
-    Drawing { size, unit: 1.0, window: Some(window), parts }
+    let drawing = Drawing { size, unit: 1.0, window: Some(window), parts };
+    with_room_for_last_labels(drawing, diagram)
+}
+
+/// Widens a picture that shows the end of a run, so that no label is cut off there.
+pub(super) fn with_room_for_last_labels(mut drawing: Drawing, diagram: &Diagram) -> Drawing {
+    if diagram.to < diagram.length {
+        return drawing;
+    }
+    let label_ends = drawing.parts.iter().filter_map(|part| match &part.shape {
+        Shape::Text(at, Anchor::Start, text) => Some(at.x + text_width(text.chars().count(), CHAR_WIDTHS.0)),
+        _ => None,
+    });
+    drawing.size.width = label_ends.fold(drawing.size.width, f32::max);
+    drawing.window = drawing.window.map(|window| Rect { width: drawing.size.width - window.x, ..window });
+    drawing
 }
 
 /// Returns the layout with the narrowest steps, preferring one in which no labels overlap.

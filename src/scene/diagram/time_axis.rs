@@ -149,6 +149,7 @@ impl TimeAxis {
             let at = point(left - 10.0, metrics.y(index) + 4.5);
             pen.text(at, crate::scene::Anchor::End, &lane.name, crate::scene::Ink::LaneName(lane.owner));
         }
-        Drawing { size, unit: 1.0, window: Some(window), parts: pen.parts }
+        let drawing = Drawing { size, unit: 1.0, window: Some(window), parts: pen.parts };
+        figure::with_room_for_last_labels(drawing, diagram)
     }
 }
