@@ -3,8 +3,7 @@
 use super::moves::Move;
 use super::words::localized_attr;
 use crate::app::Simulation;
-use crate::picture::number as px;
-use crate::scene::{Offer, Point, Target};
+use crate::scene::{Offer, Target};
 use crate::sim::MsgId;
 use crate::ui::store::{messages_attribute, target_attribute};
 use yew::prelude::*;
@@ -30,14 +29,12 @@ pub fn buttons_for(messages: &[MsgId], offers: &[Offer], class: &'static str) ->
     offers.iter().map(button).collect()
 }
 
-/// Renders a target's menu at a point, for the `messages` of a shared label if it has one.
-/// `share` is the fraction of the menu to the
-/// left of the point. It equals the fraction of the space on that side, so that the menu is never clipped.
-pub fn menu(at: Point, share: f32, target: Target, messages: &[MsgId], buttons: Html) -> Html {
+/// Renders a target's menu, for the `messages` of a shared label if it has one.
+pub fn menu(style: Option<String>, target: Target, messages: &[MsgId], buttons: Html) -> Html {
     let swallow = Callback::from(|event: MouseEvent| event.stop_propagation());
     html! {
         <div class="menu" role="toolbar" aria-label={localized_attr("menu-label")} onclick={swallow}
-            data-messages={messages_attribute(messages)} data-target={target_attribute(target)} style={format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share))}>
+            data-messages={messages_attribute(messages)} data-target={target_attribute(target)} {style}>
             { buttons }
         </div>
     }

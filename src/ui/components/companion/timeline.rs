@@ -5,7 +5,7 @@
 use crate::app::{Playback, Request, TimeChange, ViewChange};
 use crate::picture::{decimal, number as px};
 use crate::scene::{
-    self, Drawing, Ink, Lane, Marks, Metrics, Offer, Owners, Piece, Point, Shape, Size, Target, TimeAxis,
+    self, Drawing, Ink, Lane, Marks, Metrics, Offer, Owners, Piece, Shape, Size, Target, TimeAxis,
 };
 use crate::text::say;
 use crate::ui::components::common::drawing::{drawing, label_above};
@@ -155,17 +155,26 @@ fn above_veil(props: &TimelineProps, edge: f32) -> Html {
 
 /// Renders the menu of the selected message, at the open end of its line.
 fn pending_menu(props: &TimelineProps) -> Html {
+    /// The height of a menu with two rows, and its distance from the line.
+    const HEIGHT: f32 = 110.0;
     let Some(target) = props.marks.selected.filter(|_| !props.offers.is_empty()) else {
         return Html::default();
     };
-    let tip = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
-        Shape::Line(_, tip) if part.target == Some(target) => Some(tip),
+    let line = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
+        Shape::Line(start, tip) if part.target == Some(target) => Some((start, tip)),
         _ => None,
     });
-    let Some(tip) = tip else { return Html::default() };
-    let x = tip.x.max(props.metrics.x(props.first) + 170.0);
-    let y = if tip.y + 56.0 < props.size.height { tip.y + 10.0 } else { tip.y - 50.0 };
-    menu(Point { x, y }, 0.5, target, &[], buttons(&props.offers, ""))
+    let Some((start, tip)) = line else { return Html::default() };
+    let room_above = tip.y;
+    let room_below = props.size.height - tip.y;
+    // Beyond the tip, the menu neither hides the line nor opens under the pointer.
+    let fits_either_way = room_above.min(room_below) >= HEIGHT;
+    let is_above = if fits_either_way { tip.y < start.y } else { room_above > room_below };
+    html! {
+        <div class="time-menu" data-above={flag(is_above)} style={format!("--x:{}px;--y:{}px", px(tip.x), px(tip.y))}>
+            { menu(None, target, &[], buttons(&props.offers, "")) }
+        </div>
+    }
 }
 
 /// Returns a style that shifts an element to the right.

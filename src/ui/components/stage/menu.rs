@@ -2,6 +2,7 @@
 
 use super::enlarged::enlarged_state;
 use crate::app::Simulation;
+use crate::picture::number as px;
 use crate::scene::{self, StageLayout, Target, Verb};
 use crate::text::say;
 use crate::ui::components::common::offers::{buttons_for, menu};
@@ -54,7 +55,10 @@ pub fn StageMenu(&MenuProps { ref run, ref stage, target, is_presented }: &MenuP
             { for detail.map(|label| button("", label, show_detail)) }
         </>
     };
-    menu(at, at.x / stage.size.width, target, messages, buttons)
+    // The menu and the stage have the same share of their widths to the left of the point, so the menu is never clipped.
+    let share = at.x / stage.size.width;
+    let style = format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share));
+    menu(Some(style), target, messages, buttons)
 }
 
 /// Returns the request that applies a verb to a target on the stage. It covers the messages that the target's open menu

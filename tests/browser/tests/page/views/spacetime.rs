@@ -5,7 +5,7 @@ use paxoscope_browser::Viewport;
 use serde_json::json;
 
 use super::projector::PROJECTOR;
-use crate::support::{Visit, first_visit, visit};
+use crate::support::{PHONE, Visit, first_visit, visit};
 
 const PENDING: &str = "[...document.querySelectorAll('.time-plot [role=button]')]";
 const NOW: &str = "Number(document.querySelector('.now').style.transform.match(/[0-9.]+/)[0])";
@@ -318,6 +318,33 @@ async fn presented_partition_labels_are_neither_cut_off_nor_covered_in_chromium(
             page.wait_for(".ink-band-text").await?;
             page.settle().await?;
             assert_eq!(page.list(FAULTS).await?, [""; 0], "{viewport:?}");
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn message_menu_stays_inside_the_window_in_chromium() -> Result<()> {
+    const VISIBLE: &str = "[...document.querySelectorAll('.time-plot .menu button')].filter(button => {
+        const { left, right, top, bottom } = button.getBoundingClientRect();
+        const corners = [[left + 4, top + 4], [right - 4, bottom - 4]];
+        return corners.every(corner => button.contains(document.elementFromPoint(...corner)));
+    }).length";
+    first_visit("?present#/sandbox?protocol=textbook-multi-paxos&lang=de", async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        page.prefer_reduced_motion().await?;
+        page.key("v").await?;
+        // The message is near the left edge at first, and later near the right one.
+        for (viewport, steps) in [(PROJECTOR, 1), (PROJECTOR, 22), (PHONE, 2)] {
+            page.resize(viewport).await?;
+            page.keys(&vec!["ArrowRight"; steps]).await?;
+            page.evaluate(&format!(
+                "{PENDING}[0].dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"
+            ))
+            .await?;
+            page.wait_for(".time-plot .menu").await?;
+            assert_eq!(page.evaluate(VISIBLE).await?, 4, "{viewport:?}, {steps} steps");
         }
         Ok(())
     })
