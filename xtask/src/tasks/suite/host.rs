@@ -67,7 +67,7 @@ fn cargo_test(suite: &Suite) -> Command {
 pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
     let mut command = cargo_test(suite);
     if !suite.options.build.quick {
-        // Fewer codegen units repeat less work and yield faster tests. The remaining core compiles the page.
+        // Fewer codegen units repeat less work and yield faster tests. The remaining core compiles other crates.
         let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
         let units = (cores - 1).max(1);
         command.arg(format!("--config={LIBRARY_PROFILE}.codegen-units={units}"));
@@ -77,8 +77,14 @@ pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
 }
 
 fn inline_tests(suite: &Suite) -> Command {
-    // These two depend on the library, so their tests run on its optimized build.
-    const TARGETS: &[&str] = &["--lib", "--exclude=paxoscope-browser", "--exclude=paxoscope-test-support"];
+    const TARGETS: &[&str] = &[
+        "--lib",
+        // These two depend on the library, so their tests run on its optimized build.
+        "--exclude=paxoscope-browser",
+        "--exclude=paxoscope-test-support",
+        // This one is compiled later, on the core that the optimized build leaves free.
+        "--exclude=paxoscope-site",
+    ];
     let mut command = cargo_test(suite);
     command.arg(format!("--config={LIBRARY_PROFILE}.opt-level=0")).args(TARGETS).arg("--");
     command
@@ -91,7 +97,7 @@ pub fn tested_command(suite: &Suite) -> Result<Command> {
 }
 
 pub fn unit(suite: &mut Suite) -> Result<()> {
-    const OTHER_LIBRARIES: &[&str] = &["--lib", "--exclude=paxoscope", "--exclude=paxoscope-site"];
+    const OTHER_LIBRARIES: &[&str] = &["--lib", "--exclude=paxoscope"];
     const PROGRAMS: &[&str] = &["--bin=paxoscope", "--test=all", "--test=command_line"];
     println!("{}", suite.seeds);
     let soak_tests = suite.options.full.then_some("--include-ignored");
