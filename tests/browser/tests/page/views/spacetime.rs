@@ -191,7 +191,8 @@ async fn duel(page: &Visit) -> Result<()> {
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))";
     page.evaluate(&format!("(() => {{ {many} }})()")).await?;
     // WebKit returns before the page has rendered the steps.
-    page.wait_until(&format!("{LEFT} > 9000")).await
+    page.wait_until(&format!("{LEFT} > 9000")).await?;
+    page.settle().await
 }
 
 #[tokio::test]
