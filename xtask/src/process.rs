@@ -69,9 +69,11 @@ pub enum Priority {
 
 /// Makes a command yield the processor to other programs, on systems that have `nice`.
 pub fn with_low_priority(command: Command) -> Command {
+    /// This leaves it a twentieth of a busy core. With less, it would hardly advance on a loaded machine.
+    const NICENESS: &str = "13";
     let Some(nice) = on_path("nice").filter(|_| cfg!(unix)) else { return command };
     let mut wrapper = Command::new(nice);
-    wrapper.arg(command.get_program()).args(command.get_args());
+    wrapper.args(["-n", NICENESS]).arg(command.get_program()).args(command.get_args());
     wrapper.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
     wrapper.current_dir(command.get_current_dir().unwrap_or(Path::new(".")));
     wrapper

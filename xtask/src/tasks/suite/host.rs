@@ -76,6 +76,7 @@ pub fn tests(suite: &Suite, targets: &[&str]) -> Command {
     command
 }
 
+/// Returns `cargo test` for the inline tests. Further arguments go to Cargo.
 fn inline_tests(suite: &Suite) -> Command {
     const TARGETS: &[&str] = &[
         "--lib",
@@ -86,7 +87,7 @@ fn inline_tests(suite: &Suite) -> Command {
         "--exclude=paxoscope-site",
     ];
     let mut command = cargo_test(suite);
-    command.arg(format!("--config={LIBRARY_PROFILE}.opt-level=0")).args(TARGETS).arg("--");
+    command.arg(format!("--config={LIBRARY_PROFILE}.opt-level=0")).args(TARGETS);
     command
 }
 
@@ -102,16 +103,29 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
     println!("{}", suite.seeds);
     let soak_tests = suite.options.full.then_some("--include-ignored");
     suite.count_part(&mut suite.workspace.cargo(&["test", "--package=xtask", "--features=tasks"]))?;
-    suite.count_part(inline_tests(suite).args(soak_tests))?;
-    println!("Compiling the optimized library. This is the longest step, and it prints nothing for minutes.");
+    run(inline_tests(suite).arg("--no-run"))?;
+    println!("Compiling the optimized library beside these tests. This step can print nothing for minutes.");
     let targets = [OTHER_LIBRARIES, PROGRAMS].concat();
     // Compiling the browser tests beside the others keeps all cores busy.
-    run(&mut tests(suite, &[&targets[..], &["--test=page", "--no-run"]].concat()))?;
+    let mut build = tests(suite, &[&targets[..], &["--test=page", "--no-run"]].concat());
+    let mut inline = with_low_priority(inline_tests(suite));
+    count_while_building(suite, inline.arg("--").args(soak_tests), &mut build)?;
     let mut others = tests(suite, &targets);
     others.args(SLOW.iter().map(|name| format!("--skip={name}")));
     suite
         .count_part(others.args(["--skip=external::", "--skip=lessons_command_accepts"]).args(soak_tests))?;
     suite.count(&mut tests(suite, &["--doc"]))
+}
+
+/// Runs tests that are already compiled, beside a build in the same target folder.
+fn count_while_building(suite: &mut Suite, tests: &mut Command, build: &mut Command) -> Result<()> {
+    let mut building = None;
+    // Cargo needs the folder's lock until the tests start, so the build waits for their first line.
+    let tested = suite.count_part_with(tests, || {
+        building.get_or_insert_with(|| Running::start(build));
+    });
+    let compiled = building.map_or(Ok(()), |started| started?.finish(|_| ()));
+    tested.and(compiled)
 }
 
 /// Starts [`SLOW`] at a low priority. These tests then use the time in which the browsers wait for their next frame.

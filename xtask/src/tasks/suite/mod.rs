@@ -68,8 +68,16 @@ impl<'a> Suite<'a> {
 
     /// Like [`Suite::count`], but with `--keep-going` the stage continues after failed tests.
     fn count_part(&mut self, tests: &mut Command) -> Result<()> {
+        self.count_part_with(tests, || ())
+    }
+
+    /// Like [`Suite::count_part`], and calls `on_output` for each line that the tests print.
+    fn count_part_with(&mut self, tests: &mut Command, mut on_output: impl FnMut()) -> Result<()> {
         let failed_before = self.tally.failed;
-        let result = self.count(tests);
+        let result = run_with_lines(tests, |line| {
+            on_output();
+            self.read(line);
+        });
         if self.options.keep_going && self.tally.failed > failed_before { Ok(()) } else { result }
     }
 
