@@ -47,8 +47,8 @@ impl Scheme {
 }
 
 impl Session {
-    /// Resizes the viewport to exactly this size.
-    pub async fn resize(&self, viewport: Viewport) -> Result<()> {
+    /// Sets the viewport's size for the next page. Use [`Self::resize`] for a page that is open.
+    pub async fn set_viewport(&self, viewport: Viewport) -> Result<()> {
         let Viewport { width, height } = viewport;
         match self.browser {
             Browser::Chromium => {
@@ -80,6 +80,13 @@ impl Session {
                 }
             }
         }
+        Ok(())
+    }
+
+    /// Resizes the viewport to exactly this size, and waits until the page is drawn again.
+    pub async fn resize(&self, viewport: Viewport) -> Result<()> {
+        let Viewport { width, height } = viewport;
+        self.set_viewport(viewport).await?;
         self.settle().await?;
         match self.inner_size().await? {
             size if size == (width, height) => Ok(()),

@@ -87,7 +87,7 @@ async fn run_visit(
 }
 
 async fn act_and_check(page: &Visit, route: &str, act: impl AsyncFnOnce(&Visit) -> Result<()>) -> Result<()> {
-    page.resize(DESKTOP).await?;
+    page.set_viewport(DESKTOP).await?;
     page.open(&page.server.url(&format!("/{route}"))).await?;
     if let Err(error) = act(page).await {
         let location =

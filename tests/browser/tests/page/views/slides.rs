@@ -16,9 +16,14 @@ const CROWDED: [&str; 4] = ["course-new-servers", "course-raft-repair", "course-
 struct Faults(Value);
 
 impl Faults {
-    async fn of(page: &Visit) -> Result<Self> {
+    /// Returns a JavaScript expression that finds them.
+    fn script() -> String {
         let function = include_str!("slide_faults.js").replacen("export ", "", 1);
-        page.evaluate(&format!("{function})(")).await.map(Faults)
+        format!("({function})()")
+    }
+
+    async fn of(page: &Visit) -> Result<Self> {
+        page.evaluate(&Self::script()).await.map(Faults)
     }
 
     fn has(&self, fault: &str) -> bool {
@@ -35,6 +40,8 @@ async fn present(page: &Visit, route: &str) -> Result<()> {
 }
 
 async fn check_lessons(language: &str, offset: usize) -> Result<()> {
+    const SLIDE: &str = "[location.hash, document.querySelector('.hall')?.innerText]";
+    let inspect = format!("[{SLIDE}, {}]", Faults::script());
     first_visit("#/", async |page| {
         present(page, "#/lesson/duel").await?;
         let (mut slides, mut small, mut problems) = (0, Vec::new(), Vec::new());
@@ -42,13 +49,12 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
             page.goto_route(&format!("#/lesson/{slug}/0?lang={language}")).await?;
             let mut last = Value::Null;
             loop {
-                let slide =
-                    page.evaluate("[location.hash, document.querySelector('.hall')?.innerText]").await?;
+                let [slide, faults]: [Value; 2] = serde_json::from_value(page.evaluate(&inspect).await?)?;
                 let address = slide[0].as_str().context("an address")?.to_owned();
                 if address.split(['/', '?']).nth(2) != Some(slug) || slide == last {
                     break;
                 }
-                let faults = Faults::of(page).await?;
+                let faults = Faults(faults);
                 let is_small = faults.has("smallMain") && !CROWDED.contains(&slug);
                 if faults.has("covered") || faults.has("cut") || is_small {
                     problems.push(format!("{address}: {}", faults.0));
