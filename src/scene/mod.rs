@@ -53,6 +53,8 @@ pub(crate) use panels::caveats::shared_ballot_notice;
 pub use panels::caveats::unsafe_rules;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
+#[cfg(feature = "ui")]
+pub(crate) use panels::costs::has_costs;
 pub use panels::knowledge::Knowledge;
 pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};
 pub use panels::safety::{Choosing, Meeting, PropertyRow, Safety, Standstill, safety};

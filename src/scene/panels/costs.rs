@@ -4,6 +4,12 @@ use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::text::{say, tenths};
 
+/// Whether this protocol shows costs once it has served a request.
+#[cfg(feature = "ui")]
+pub(crate) fn has_costs(view: &View<'_>) -> bool {
+    depiction(view.setup()).style().served_key.is_some()
+}
+
 /// Describes the costs of the finished requests in sentences. Empty until a request has been served, or if the protocol shows no
 /// costs.
 pub fn costs(view: &View<'_>) -> Vec<String> {

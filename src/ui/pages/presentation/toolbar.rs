@@ -40,7 +40,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
-                    if state.view().is_some_and(|view| !scene::costs(&view).is_empty()) {
+                    if state.view().is_some_and(|view| scene::has_costs(&view)) {
                         { toggle("command-costs", "costs", state.layout().shows_costs, LayoutChange::ToggleCosts) }
                     }
                     { class::tools(dispatch, state) }

@@ -58,11 +58,15 @@ async fn log_lesson_has_20_px_text_and_a_narrow_grid() -> Result<()> {
 
 #[tokio::test]
 async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
+    const TOOLS: &str = "[...document.querySelectorAll('.hall-tools button')].map(button => button.title)";
     const TOOLS_OPACITY: &str = "getComputedStyle(document.querySelector('.hall-tools')).opacity";
     first_visit("#/sandbox?protocol=multi-paxos", async |page| {
         page.resize(PROJECTOR).await?;
-        page.keys(&["1", "Shift+End", "f"]).await?;
+        page.key("f").await?;
+        let tools = page.list(TOOLS).await?;
+        page.keys(&["1", "Shift+End"]).await?;
         wait_for_text(page, ".chips", "m1 chosen in slot 1").await?;
+        assert_eq!(page.list(TOOLS).await?, tools, "no step may move the buttons");
         page.wait_until(&format!("{TOOLS_OPACITY} === '0' && !document.querySelector('.counters')")).await?;
         page.key("y").await?;
         wait_for_text(page, ".counters", "One request served").await?;
