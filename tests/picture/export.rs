@@ -225,7 +225,11 @@ fn diagram_is_clipped_to_the_selected_range() {
 
 /// Returns the position and width of each message label, and the drawing's width.
 fn labels(history: &History, terms: Terms) -> (Vec<(f32, f32, f32)>, f32) {
-    let drawing = figure(&diagram(history, terms, &Lanes::default(), Stretch::all(history)));
+    labels_of(&diagram(history, terms, &Lanes::default(), Stretch::all(history)))
+}
+
+fn labels_of(diagram: &paxoscope::scene::Diagram) -> (Vec<(f32, f32, f32)>, f32) {
+    let drawing = figure(diagram);
     let label = |part: &paxoscope::scene::Part| match (&part.shape, part.ink) {
         (Shape::Text(at, _, text), paxoscope::scene::Ink::Label) => {
             Some((at.x, at.y, 7.2 * f32::from(u8::try_from(text.chars().count()).expect("labels are short"))))
@@ -266,6 +270,19 @@ fn labels_do_not_overlap_in_any_lesson() {
     for lesson in library().iter() {
         let (labels, _) = labels(&lesson_history(lesson), lesson.terms);
         assert_eq!(covered(&labels, 12.0), 0, "{}", lesson.slug);
+    }
+}
+
+/// A longer name shifts every coordinate, so rounding breaks the ties between a label's positions differently.
+#[test]
+fn labels_of_a_crowded_run_do_not_overlap_whatever_the_names() {
+    let lessons = library();
+    let lesson = lessons.iter().find(|lesson| lesson.slug == "course-gaps").expect("a built-in lesson");
+    let history = lesson_history(lesson);
+    let mut diagram = diagram(&history, lesson.terms, &Lanes::default(), Stretch::all(&history));
+    for length in 1..=16 {
+        diagram.lanes[0].name = "n".repeat(length);
+        assert_eq!(covered(&labels_of(&diagram).0, 12.0), 0, "{length} letters");
     }
 }
 

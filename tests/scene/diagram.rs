@@ -1,6 +1,6 @@
 //! Tests the content and layout of the space–time diagram.
 
-use crate::common::{ALL, Run, two};
+use crate::common::{ALL, Run, cluster, two};
 use paxoscope::scene::{
     Delivery, Diagram, Drawing, End, Flight, Ink, Lanes, Metrics, Part, Piece, Shape, Sign, Size, SpanKind,
     Stretch, Target, diagram, figure, paired, pieces, sketch,
@@ -137,6 +137,20 @@ fn exported_diagram_has_room_for_the_label_of_its_last_step() {
     let end = start.x + drawn(&history).0.width_of(text);
     assert!(end <= picture.size.width);
     assert!(picture.window.is_some_and(|window| end <= window.x + window.width));
+}
+
+#[test]
+fn exported_diagram_has_room_for_wide_names() {
+    // The widths in bold 15 px DejaVu Sans, and in any Chinese font.
+    for (name, width) in [("WWWWWWWW", 133.0), ("mmmmmm", 94.0), ("北京数据中心", 90.0)] {
+        let run = Run::new(cluster(&[("A", "foo")], &[name], &["l1"]));
+        let picture = figure(&whole(&history(&run)));
+        let right_end = picture.parts.iter().find_map(|part| match &part.shape {
+            Shape::Text(at, _, text) if text == name => Some(at.x),
+            _ => None,
+        });
+        assert!(right_end.expect("the lane has a name") >= width, "{name}");
+    }
 }
 
 #[test]

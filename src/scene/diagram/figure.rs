@@ -2,9 +2,10 @@
 //! part of a longer run.
 
 use super::sketch::{Pen, point};
-use super::{Diagram, Flight, Happening, Metrics};
+use super::{Diagram, Flight, Happening, Lane, Metrics};
 use crate::scene::Size;
 use crate::scene::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
+use crate::scene::stage::measure::count;
 use crate::scene::stage::place::{LabelRequest, ON_LINE, OR_NEAR, Point, Rect, place};
 
 /// The distance between lanes, in CSS pixels.
@@ -25,8 +26,10 @@ const EDGES: (f32, f32) = (12.0, 7.0);
 const TOP: f32 = 46.0;
 /// The space on either side of the steps, for the ends of arrows and markers.
 pub(super) const EDGE: f32 = 18.0;
-/// The character widths of labels and names.
-const CHAR_WIDTHS: (f32, f32) = (7.3, 9.2);
+/// The width of a character in a label.
+const CHAR_WIDTH: f32 = 7.3;
+/// The font size of lane names.
+const NAME_SIZE: f32 = 15.0;
 /// The height of a label.
 const LABEL_HEIGHT: f32 = 16.0;
 
@@ -37,13 +40,21 @@ struct Placement {
     is_tightest_first: bool,
     /// The allowed offsets of a label from its line.
     aside: &'static [f32],
+    lanes: LaneLines,
     /// The maximum number of labels to place.
     most: usize,
 }
 
+/// How labels treat the lines of the lanes.
+#[derive(Clone, Copy, PartialEq)]
+enum LaneLines {
+    Avoid,
+    Cover,
+}
+
 /// Lays out the diagram as a standalone drawing, clipped to its range of steps.
 pub fn figure(diagram: &Diagram) -> Drawing {
-    let (_, metrics, placement) = narrowest(diagram);
+    let Layout { metrics, placement, .. } = best_layout(diagram);
     let mut pen = Pen::new(diagram, metrics);
     pen.draw();
     let (size, window) = extent(diagram, &pen, metrics);
@@ -79,7 +90,7 @@ pub(super) fn with_room_for_last_labels(mut drawing: Drawing, diagram: &Diagram)
         return drawing;
     }
     let label_ends = drawing.parts.iter().filter_map(|part| match &part.shape {
-        Shape::Text(at, Anchor::Start, text) => Some(at.x + text_width(text.chars().count(), CHAR_WIDTHS.0)),
+        Shape::Text(at, Anchor::Start, text) => Some(at.x + label_width(text)),
         _ => None,
     });
     drawing.size.width = label_ends.fold(drawing.size.width, f32::max);
@@ -87,16 +98,35 @@ pub(super) fn with_room_for_last_labels(mut drawing: Drawing, diagram: &Diagram)
     drawing
 }
 
-/// Returns the layout with the narrowest steps, preferring one in which no labels overlap.
-fn narrowest(diagram: &Diagram) -> (bool, Metrics, Placement) {
-    let [one, other] = [false, true].map(|is_tightest_first| laid_out(diagram, is_tightest_first));
-    if (other.0, other.1.column) < (one.0, one.1.column) { other } else { one }
+/// A step width, and how labels are placed at that width.
+struct Layout {
+    metrics: Metrics,
+    placement: Placement,
+    has_overlap: bool,
 }
 
-/// Widens the steps until the labels fit. Returns whether labels still overlap, the metrics and the placement.
-fn laid_out(diagram: &Diagram, is_tightest_first: bool) -> (bool, Metrics, Placement) {
+/// Lets labels cover the lanes only if that is the one way to keep them off each other.
+fn best_layout(diagram: &Diagram) -> Layout {
+    let between_lanes = narrowest(diagram, LaneLines::Avoid);
+    if !between_lanes.has_overlap {
+        return between_lanes;
+    }
+    let over_lanes = narrowest(diagram, LaneLines::Cover);
+    if over_lanes.has_overlap { between_lanes } else { over_lanes }
+}
+
+/// Returns the layout with the narrowest steps, preferring one in which no labels overlap.
+fn narrowest(diagram: &Diagram, lanes: LaneLines) -> Layout {
+    let on_line = Placement { is_tightest_first: false, aside: ON_LINE, lanes, most: SAMPLE };
+    let in_send_order = laid_out(diagram, on_line);
+    let tightest_first = laid_out(diagram, Placement { is_tightest_first: true, ..on_line });
+    let cost = |layout: &Layout| (layout.has_overlap, layout.metrics.column);
+    if cost(&tightest_first) < cost(&in_send_order) { tightest_first } else { in_send_order }
+}
+
+/// Widens the steps until the labels fit.
+fn laid_out(diagram: &Diagram, on_line: Placement) -> Layout {
     let mut metrics = metrics(diagram);
-    let on_line = Placement { is_tightest_first, aside: ON_LINE, most: SAMPLE };
     while metrics.column < COLUMN.1 && crowding(diagram, metrics, on_line) > COVERED_MAX {
         metrics = widened(diagram, metrics, COLUMN.1);
     }
@@ -106,11 +136,11 @@ fn laid_out(diagram: &Diagram, is_tightest_first: bool) -> (bool, Metrics, Place
     let mut wider = metrics;
     while is_covered(diagram, wider, placement) {
         if wider.column >= WIDE_COLUMN {
-            return (true, metrics, placement);
+            return Layout { metrics, placement, has_overlap: true };
         }
         wider = widened(diagram, wider, WIDE_COLUMN);
     }
-    (false, wider, placement)
+    Layout { metrics: wider, placement, has_overlap: false }
 }
 
 /// Extends lanes, spans and bands past the edge where the diagram shows only part of a longer run.
@@ -195,8 +225,8 @@ fn is_covered(diagram: &Diagram, metrics: Metrics, placement: Placement) -> bool
 
 /// The space to the left of the first step.
 pub(super) fn names_width(diagram: &Diagram) -> f32 {
-    let longest = diagram.lanes.iter().map(|lane| lane.name.chars().count()).max().unwrap_or(0);
-    text_width(longest, CHAR_WIDTHS.1) + 24.0 + EDGE
+    const PADDING: f32 = 24.0;
+    (NAME_SIZE * Lane::widest_name(&diagram.lanes)).ceil() + PADDING + EDGE
 }
 
 pub(super) fn with_column(diagram: &Diagram, column: f32) -> Metrics {
@@ -215,11 +245,8 @@ fn extent(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics) -> (Size, Rect) {
     (size, Rect { x, y: 0.0, width: size.width - x, height: size.height })
 }
 
-/// Returns the width of `count` characters.
-fn text_width(count: usize, each: f32) -> f32 {
-    #[expect(clippy::cast_precision_loss, reason = "labels are short")]
-    let count = count as f32;
-    count * each
+fn label_width(label: &str) -> f32 {
+    CHAR_WIDTH * count(label.chars().count())
 }
 
 /// The number of messages sampled to estimate crowding. The start of a long run is taken as representative.
@@ -249,7 +276,7 @@ fn event_labels(diagram: &Diagram, metrics: Metrics, window: Rect) -> Vec<(Point
         if sign.sign == Sign::Timer && event_labels.iter().any(|(_, text, _)| *text == sign.label) {
             continue;
         }
-        let width = text_width(sign.label.chars().count(), CHAR_WIDTHS.0);
+        let width = label_width(&sign.label);
         let x = within(metrics.x(sign.at), width, window);
         let lane = metrics.y(sign.lane);
         // Labels go below the lane, unless they would overlap the previous label or a downward message.
@@ -293,7 +320,8 @@ fn labels<'a>(
         named.sort_by(|(_, one), (_, other)| one.room().total_cmp(&other.room()));
     }
     let requests: Vec<LabelRequest> = named.iter().map(|(_, label_request)| *label_request).collect();
-    let places = place(&requests, &obstacles(diagram, pen, metrics, window), placement.aside);
+    let places =
+        place(&requests, &obstacles(diagram, pen, metrics, window, placement.lanes), placement.aside);
     let mut labels = Vec::new();
     let mut rects = Vec::new();
     for ((flight, label_request), at) in named.iter().zip(places) {
@@ -305,7 +333,13 @@ fn labels<'a>(
 }
 
 /// Returns the areas that labels should avoid: lanes, loss and choice markers, and event labels.
-fn obstacles(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics, window: Rect) -> Vec<Rect> {
+fn obstacles(
+    diagram: &Diagram,
+    pen: &Pen<'_>,
+    metrics: Metrics,
+    window: Rect,
+    lanes: LaneLines,
+) -> Vec<Rect> {
     let mut obstacles = event_label_rects(diagram, metrics, window);
     for flight in &diagram.flights {
         let from = point(metrics.x(flight.sent), metrics.y(flight.from));
@@ -316,6 +350,9 @@ fn obstacles(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics, window: Rect) -
     }
     for choice in diagram.happenings.iter().filter(|happening| happening.is_choice) {
         obstacles.push(Rect { x: metrics.x(choice.at) - 3.0, y: 0.0, width: 6.0, height: window.height });
+    }
+    if lanes == LaneLines::Cover {
+        return obstacles;
     }
     for lane in 0..diagram.lanes.len() {
         // Labels may touch a lane's edge. They have a halo, and overlapping another label would be worse.
@@ -339,7 +376,7 @@ fn label_request(flight: &Flight, pen: &Pen<'_>, metrics: Metrics, window: Rect)
     let at = |x: f32| if tip.x > from.x { from.towards(tip, (x - from.x) / (tip.x - from.x)) } else { from };
     let begin: Point = if from.x < left { at(left) } else { from };
     let end: Point = if tip.x > right { at(right) } else { tip };
-    let width = text_width(flight_label(flight).chars().count(), CHAR_WIDTHS.0);
+    let width = label_width(&flight_label(flight));
     (begin.x < end.x).then_some(LabelRequest { from: begin, to: end, width, height: LABEL_HEIGHT })
 }
 

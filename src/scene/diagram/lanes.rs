@@ -5,6 +5,7 @@
 use super::Scope;
 use crate::protocol::{NodeId, NodeSet, Role, Setup};
 use crate::scene::node_slot;
+use crate::scene::stage::measure::em_width;
 
 /// A node's lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +16,15 @@ pub struct Lane {
     pub name: String,
     /// The node's palette index, if it owns ballots.
     pub owner: Option<usize>,
+}
+
+impl Lane {
+    /// Estimates the width of the widest name, in em.
+    pub(crate) fn widest_name(lanes: &[Lane]) -> f32 {
+        const BOLD_FACTOR: f32 = 1.12;
+        let widths = lanes.iter().map(|lane| lane.name.chars().map(em_width).sum());
+        BOLD_FACTOR * widths.fold(1.0, f32::max)
+    }
 }
 
 /// The user's lane order and hidden nodes.
