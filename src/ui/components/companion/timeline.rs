@@ -12,6 +12,7 @@ use crate::ui::components::common::drawing::{drawing, label_above};
 use crate::ui::components::common::offers::{buttons, menu};
 use crate::ui::components::common::words::{flag, localized_attr};
 use crate::ui::hooks::size::use_size;
+use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -43,6 +44,10 @@ pub struct TimelineProps {
 }
 
 impl TimelineProps {
+    fn menu_target(&self) -> Option<Target> {
+        self.marks.selected.filter(|_| !self.offers.is_empty())
+    }
+
     fn x(&self, step: usize) -> f32 {
         self.axis.as_ref().map_or_else(|| self.metrics.x(step), |axis| axis.x(step))
     }
@@ -84,6 +89,12 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             }
         }
     });
+    // On a small screen, the menu can open behind the playback bar or below the window's edge.
+    use_effect_with(props.menu_target(), |target| {
+        if target.is_some() {
+            dom::reveal(".time-menu .menu");
+        }
+    });
     let onscroll = {
         let dispatch = dispatch.clone();
         let first = props.first;
@@ -123,7 +134,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     html! {
         <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
             <div class="time-sheet" style={format!("--u:{};width:{width};height:{}px", decimal(metrics.unit, 3), px(size.height))}>
-                <ul class="lane-names" aria-label={localized_attr("time-lanes")}>
+                <ul class="lane-names" style={format!("--ems:{}", decimal(Lane::widest_name(&props.lanes), 2))} aria-label={localized_attr("time-lanes")}>
                     for (index, lane) in props.lanes.iter().enumerate() {
                         { lane_name(&dispatch, lane, metrics.y(index), props.marks) }
                     }
@@ -157,7 +168,7 @@ fn above_veil(props: &TimelineProps, edge: f32) -> Html {
 fn pending_menu(props: &TimelineProps) -> Html {
     /// The height of a menu with two rows, and its distance from the line.
     const HEIGHT: f32 = 110.0;
-    let Some(target) = props.marks.selected.filter(|_| !props.offers.is_empty()) else {
+    let Some(target) = props.menu_target() else {
         return Html::default();
     };
     let line = props.pieces.iter().flat_map(|piece| &piece.parts).find_map(|part| match part.shape {
@@ -208,7 +219,7 @@ fn lane_name(dispatch: &Dispatch, lane: &Lane, y: f32, marks: Marks) -> Html {
         <li key={lane.node.0}>
             <button type="button" class="lane-name" style={format!("top:{}px", px(y))} data-target={target_attribute(target)}
                 data-lit={flag(marks.lights(target))} data-owner={lane.owner.map(slot_attribute)}
-                aria-pressed={flag(marks.selects(target))}
+                aria-pressed={flag(marks.selects(target))} title={lane.name.clone()}
                 onclick={send(dispatch, ViewChange::Select(Some(target)))}>{ &lane.name }</button>
         </li>
     }

@@ -325,13 +325,15 @@ async fn presented_partition_labels_are_neither_cut_off_nor_covered_in_chromium(
     .await
 }
 
+const VISIBLE_MENU_BUTTONS: &str =
+    "[...document.querySelectorAll('.time-plot .menu button')].filter(button => {
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    const corners = [[left + 4, top + 4], [right - 4, bottom - 4]];
+    return corners.every(corner => button.contains(document.elementFromPoint(...corner)));
+}).length";
+
 #[tokio::test]
 async fn message_menu_stays_inside_the_window_in_chromium() -> Result<()> {
-    const VISIBLE: &str = "[...document.querySelectorAll('.time-plot .menu button')].filter(button => {
-        const { left, right, top, bottom } = button.getBoundingClientRect();
-        const corners = [[left + 4, top + 4], [right - 4, bottom - 4]];
-        return corners.every(corner => button.contains(document.elementFromPoint(...corner)));
-    }).length";
     first_visit("?present#/sandbox?protocol=textbook-multi-paxos&lang=de", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         page.prefer_reduced_motion().await?;
@@ -345,8 +347,45 @@ async fn message_menu_stays_inside_the_window_in_chromium() -> Result<()> {
             ))
             .await?;
             page.wait_for(".time-plot .menu").await?;
-            assert_eq!(page.evaluate(VISIBLE).await?, 4, "{viewport:?}, {steps} steps");
+            assert_eq!(page.evaluate(VISIBLE_MENU_BUTTONS).await?, 4, "{viewport:?}, {steps} steps");
         }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn message_menu_is_scrolled_out_from_behind_the_playback_bar_in_chromium() -> Result<()> {
+    visit("#/sandbox", async |page| {
+        page.resize(PHONE).await?;
+        page.key("1").await?;
+        page.wait_for(".time-plot [role=button]").await?;
+        page.evaluate(&format!("scrollBy(0, {PENDING}[0].getBoundingClientRect().top - innerHeight + 90)"))
+            .await?;
+        page.evaluate(&format!("{PENDING}[0].dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"))
+            .await?;
+        page.wait_for(".time-plot .menu").await?;
+        page.settle().await?;
+        assert_eq!(page.evaluate(VISIBLE_MENU_BUTTONS).await?, 4);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn long_lane_names_are_whole_on_a_large_projector_in_chromium() -> Result<()> {
+    const NAMED_AFTER_CITIES: &str =
+        "?present#/run/1ofoQzTtRnJhbmtmdXJ02qbS3M7C4N7ky7FZpcmdpbmlh1KbyyNzK86VRva3lvKjkRSHwLFKLRYpHwA";
+    const WHOLE_NAMES: &str = "[...document.querySelectorAll('.lane-name')]
+        .filter(name => name.scrollWidth <= name.clientWidth).map(name => name.textContent)";
+    first_visit(NAMED_AFTER_CITIES, async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        page.resize(Viewport { width: 1920, height: 1080 }).await?;
+        page.key("v").await?;
+        page.wait_for(".lane-name").await?;
+        page.settle().await?;
+        let names = page.list(WHOLE_NAMES).await?.join(" ");
+        assert_eq!(names, "A Frankfurt Singapore Virginia Sydney Tokyo");
         Ok(())
     })
     .await
