@@ -142,7 +142,9 @@ fn exported_diagram_has_room_for_the_label_of_its_last_step() {
 #[test]
 fn exported_diagram_has_room_for_wide_names() {
     // The widths in bold 15 px DejaVu Sans, and in any Chinese font.
-    for (name, width) in [("WWWWWWWW", 133.0), ("mmmmmm", 94.0), ("北京数据中心", 90.0)] {
+    for (name, width) in
+        [("WWWWWWWW", 133.0), ("mmmmmm", 94.0), ("ЮЖНОМОЩЖШЩЮ", 183.0), ("北京数据中心", 90.0)]
+    {
         let run = Run::new(cluster(&[("A", "foo")], &[name], &["l1"]));
         let picture = figure(&whole(&history(&run)));
         let right_end = picture.parts.iter().find_map(|part| match &part.shape {
