@@ -1,7 +1,7 @@
 //! The ballot search, which uses the structure of Paxos to cover more ballots and acceptors than the exhaustive search.
 //!
 //! One transition is a whole ballot (`ballot.rs`), and nodes may restart between ballots. From every state, a fresh
-//! ballot must decide with any quorum up (`progress.rs`). No message is late or duplicated.
+//! ballot must decide with any quorum up (`progress.rs`). No message is late or duplicated; `late.rs` samples such runs.
 //!
 //! States are merged by a summary that may ignore something relevant (`summary.rs`), so the search can miss a bug. It
 //! cannot invent one, because every finding is replayed on the simulator (`finding.rs`).
@@ -15,11 +15,13 @@
 mod ballot;
 mod finding;
 mod frontier;
+mod late;
 mod progress;
 mod run;
 mod summary;
 
 pub(crate) use finding::stall_after;
+pub(crate) use late::with_late_replies;
 
 use super::interface::driver::{BallotDriver, BallotRun, Signature, Start};
 use super::{Counterexample, Goal, checks};

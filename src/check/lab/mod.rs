@@ -15,6 +15,7 @@ pub use diagnosis::{Diagnosis, Mistake};
 pub use mistake::diagnose;
 pub use report::{Exhaustive, Grade, LabReport, Requirement, Status};
 
+use super::ballots::with_late_replies;
 use super::{
     BallotCoverage, BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation,
     judge, properties,
@@ -33,6 +34,11 @@ enum Part {
     /// All schedules of two ballots on three acceptors. With any fault besides delay and loss, there are too many.
     Exhaustive,
     Ballots,
+    /// Random series of ballots, with old replies between the current ones.
+    LateReplies {
+        acceptors: u8,
+        runs: u64,
+    },
     /// Random runs on clusters with these numbers of proposers and acceptors.
     Random {
         clusters: &'static [(u8, u8)],
@@ -41,13 +47,15 @@ enum Part {
 }
 
 /// The parts in order, each with its share of the time in percent. Small clusters come first, because their runs are easier to read.
-const PLAN: [(Part, u32); 6] = [
+const PLAN: [(Part, u32); 8] = [
     (Part::Progress, 5),
     (Part::Exhaustive, 10),
     (Part::Random { clusters: &[(2, 3)], runs: 2_500 }, 5),
+    (Part::LateReplies { acceptors: 3, runs: 200 }, 5),
     (Part::Ballots, 20),
     (Part::Random { clusters: &[(2, 4), (2, 5)], runs: 2_500 }, 10),
-    (Part::Random { clusters: &[(3, 3), (3, 4), (2, 5), (3, 5)], runs: 25_000 }, 50),
+    (Part::LateReplies { acceptors: 5, runs: 30 }, 5),
+    (Part::Random { clusters: &[(3, 3), (3, 4), (2, 5), (3, 5)], runs: 25_000 }, 40),
 ];
 
 /// The random search for the other safety properties, once one is violated.
@@ -85,6 +93,8 @@ enum Search {
     Progress(std::vec::IntoIter<Scenario>),
     Exhaustive(Box<World>, Finder),
     Ballots(Box<BallotSearch>),
+    /// The number of runs so far.
+    LateReplies(u64),
     Random(Box<RandomSearch>),
 }
 
@@ -179,6 +189,7 @@ impl CodeCheck {
                     BallotSearch::new(&BallotSearch::clusters(&setup), &self.goals(&setup)).into(),
                 )
             }
+            Part::LateReplies { .. } => Search::LateReplies(0),
             Part::Random { clusters, runs } => {
                 let roots: Vec<World> =
                     clusters.iter().map(|&(proposers, acceptors)| self.root(proposers, acceptors)).collect();
@@ -220,6 +231,12 @@ impl CodeCheck {
                 let states = ballots.coverage().states.min(BALLOT_STATES);
                 (!has_ended).then(|| (found, percent(states, BALLOT_STATES)))
             }
+            (Part::LateReplies { acceptors, runs }, Search::LateReplies(done)) => (*done < runs).then(|| {
+                *done += 1;
+                let root = self.root(2, acceptors);
+                let rng = &mut SeededRng::for_search(*done);
+                (with_late_replies(&root, &self.goals(root.setup()), rng), percent(*done, runs))
+            }),
             (Part::Random { runs, .. }, Search::Random(random)) => {
                 let has_ended = random.advance(1);
                 self.report.runs += 1;
