@@ -62,6 +62,7 @@ pub use protocols::synod::reach::{
     Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, problem_sheet, reach,
 };
 pub(crate) use protocols::synod::reach::{
+    parse::lacks_value,
     search::{Target, plan_within},
     witness::witness,
 };

@@ -78,6 +78,9 @@ fn doubtful_tables_are_refused_with_advice() {
         ("11\n\n12", "\"11 / 12\" or \"11 / - / 12\""),
         ("1 12 / 12 / 1", "\"[12]\" or \"[1, 2]\""),
         ("1\t2\t3\n1\t1\t1\n1\t2\t2\n1\t1\t3", "two ways"),
+        ("S1: 22 23\nS2: 22 23\nS3: 21", "\"[21]\" or \"[2, 1]\""),
+        ("8 9 / 8 9 / 11", "\"[11]\" or"),
+        ("S1, S2: 11\nS3: 12", "several servers one row"),
         ("S1: 11; S3: 12", "Label every server"),
         ("Index,S1,S2,S3\n1,1,1,1\ncurrentTerm,3,3,2", "row \"currentTerm\""),
         ("Index,S1,S2,S3\n2,2,2,2\n1,1,1,1", "row \"2\""),
@@ -91,6 +94,11 @@ fn doubtful_tables_are_refused_with_advice() {
         assert!(raft_reach_view(text).is_err_and(|error| error.contains(advice)), "{text}");
     }
     for (text, advice) in [
+        ("(2, none) (2, none) (3, y)", "no value"),
+        ("1:x 2:NULL / 1:x / -", "no value"),
+        ("A1, A2: (1,x)\nA3: (2,y)", "several servers one row"),
+        ("A1 = A2 = 1:x; A3 = 2:y", "several servers one row"),
+        ("A1 - A2: 1:x\nA3: 2:y", "several servers one row"),
         ("1:x, - 3:y", "\"1:x - 3:y\" or"),
         ("S1: 1:x 1:y\nS2: 1:x\nS3:     2:z", "empty slot"),
         ("A1 - 1:x, A2 - 1:x, A3 - 2:y", "\"1:x / 1:x / 2:y\" or"),

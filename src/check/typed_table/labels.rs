@@ -136,8 +136,22 @@ fn split_at_labels(line: &str) -> Vec<&str> {
         .collect()
 }
 
+/// Whether a line lists servers, and does not give each of them cells of its own.
+fn shares_row(line: &str) -> bool {
+    let parts = split_at_labels(without_outer_bars(line).trim());
+    let is_bare = |part: &&str| {
+        let Some((_, rest)) = split_label(part).filter(|_| !part.contains(':')) else { return false };
+        // In `A1 - A2: 1:x`, the dash makes a range.
+        rest.is_empty() || !rest.contains(char::is_alphanumeric) && line.contains(": ")
+    };
+    parts.len() > 1 && parts.iter().any(is_bare)
+}
+
 /// Returns the rows of a table whose servers have labels, or `None` if none has.
 pub(super) fn rows(lines: &[&str]) -> Result<Option<Rows>, LayoutError> {
+    if let Some(line) = lines.iter().find(|line| shares_row(line)) {
+        return Err(LayoutError::SharedRow(line.trim().to_owned()));
+    }
     let parts: Vec<&str> =
         lines.iter().flat_map(|line| split_at_labels(without_outer_bars(line).trim())).collect();
     let labels: Vec<(Name, &str)> = parts.iter().filter_map(|part| split_label(part)).collect();

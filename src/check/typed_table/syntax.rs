@@ -12,6 +12,8 @@ pub(crate) enum LayoutError {
     Ambiguous(String, String),
     /// Some servers have a label and others none, or a number is missing or repeated.
     Labels,
+    /// This line gives several servers one row, as in `A1, A2: 1:x`.
+    SharedRow(String),
     TrailingSeparator,
     /// The header has this column besides the log.
     Column(String),
@@ -37,6 +39,7 @@ impl LayoutError {
             LayoutError::Column(name) => ("table-column", vec![("name", name)]),
             LayoutError::Row(name) => ("table-row", vec![("name", name)]),
             LayoutError::Spacing(row) => ("table-spacing", vec![("row", row)]),
+            LayoutError::SharedRow(row) => ("table-shared-row", vec![("row", row)]),
             LayoutError::Labels => ("table-labels", Vec::new()),
             LayoutError::TrailingSeparator => ("reach-trailing", Vec::new()),
         }

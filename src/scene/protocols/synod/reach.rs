@@ -32,6 +32,9 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
         VoteTable::parse(text).and_then(|(table, renumbered)| Ok((vote_view(&table)?, renumbered)))
     };
     let (mut view, renumbered) = answer.map_err(|error| match error {
+        ReachError::Cell(cell) if crate::check::lacks_value(&cell) => {
+            say("reach-no-value", &[("text", cell.into())])
+        }
         ReachError::Cell(cell) if LogTable::is_meant(text) => say("logs-bad-cell", &[("text", cell.into())]),
         other => error_text(other),
     })?;

@@ -42,9 +42,11 @@ impl TermTable {
             return Err(TableError::Log(String::new()));
         }
         let table = Self::new(logs.iter().map(|log| Self::parse_log(log)).collect::<Result<_, _>>()?)?;
-        // `12` is usually two entries, but not evidently so if term 12 occurs elsewhere.
-        match logs.iter().find(|log| log.parse().is_ok_and(|term| term > 9 && table.terms().contains(&term)))
-        {
+        // `12` is two entries, but not evidently so if other logs separate their terms or have long ones.
+        let has_long_terms = table.terms().last().is_some_and(|&term| term > 9);
+        let has_separators = logs.iter().any(|log| log.contains([' ', ',']));
+        let may_be_term = |number: Term| number > 9 && (has_long_terms || has_separators && number < 100);
+        match logs.iter().find(|log| log.parse().is_ok_and(may_be_term)) {
             Some(log) => Err(TableError::Layout(LayoutError::Ambiguous(
                 format!("[{log}]"),
                 format!("{:?}", Self::parse_log(log)?),
@@ -101,11 +103,10 @@ impl TermTable {
 
     /// Formats a log for [`Self::parse_log`], without spaces.
     pub fn write_log(log: &[Term]) -> String {
-        let terms: Vec<String> = log.iter().map(Term::to_string).collect();
         match log {
             [] => "-".to_owned(),
-            _ if log.iter().all(|&term| term < 10) => terms.concat(),
-            _ => format!("[{}]", terms.join(",")),
+            _ if log.iter().all(|&term| term < 10) => log.iter().map(Term::to_string).collect(),
+            _ => bracketed(log),
         }
     }
 
@@ -161,13 +162,21 @@ impl TermTable {
     }
 }
 
+fn bracketed(log: &[Term]) -> String {
+    format!("[{}]", log.iter().map(Term::to_string).collect::<Vec<_>>().join(","))
+}
+
 fn without_brackets(text: &str) -> Option<&str> {
     text.trim().strip_prefix('[')?.strip_suffix(']')
 }
 
 impl fmt::Display for TermTable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let logs: Vec<String> = self.logs.iter().map(|log| Self::write_log(log)).collect();
+        let has_long_terms = self.logs.iter().flatten().any(|&term| term > 9);
+        let write = |log: &Vec<Term>| {
+            if has_long_terms && log.len() > 1 { bracketed(log) } else { Self::write_log(log) }
+        };
+        let logs: Vec<String> = self.logs.iter().map(write).collect();
         let needs_slashes =
             logs.iter().any(|log| log.contains('[')) || self.logs.iter().all(|log| log.len() == 1);
         f.write_str(&logs.join(if needs_slashes { " / " } else { " " }))

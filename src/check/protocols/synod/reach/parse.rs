@@ -8,6 +8,30 @@ use std::str::FromStr;
 /// The ways to write that an acceptor has no vote.
 const NO_VOTE: [&str; 9] = ["", "-", "–", "—", "⊥", "∅", "none", "nil", "null"];
 
+/// Further words that cannot be a value. With a ballot, as in `(2, empty)`, they describe a promise and no vote.
+const NO_VALUE: [&str; 13] = [
+    "empty",
+    "nothing",
+    "undefined",
+    "unset",
+    "n/a",
+    "bot",
+    "bottom",
+    "ø",
+    "ε",
+    "leer",
+    "nichts",
+    "kein",
+    "keine",
+];
+
+/// Whether a cell has a ballot, and a word for "nothing" in place of its value.
+pub(crate) fn lacks_value(cell: &str) -> bool {
+    let Some((_, value)) = cell.split_once(':') else { return false };
+    let word = value.trim_matches(['(', ')', '<', '>', '_', '*', '\\', '$']).to_lowercase();
+    NO_VOTE.contains(&word.as_str()) || NO_VALUE.contains(&word.as_str())
+}
+
 /// A vote as it is written.
 struct Written {
     round: u32,
@@ -121,7 +145,8 @@ fn vote(cell: &str) -> Option<Written> {
         || text.starts_with(['\'', '‘'])
         || text.contains([':', '"', '“', '”', '[', ']', '{', '}'])
         || text.matches('(').count() != text.matches(')').count();
-    let value = Some(Value::new(text))
-        .filter(|value| value.is_sound() && text.contains(is_letter_or_digit) && !is_stray)?;
+    let value = Some(Value::new(text)).filter(|value| {
+        value.is_sound() && text.contains(is_letter_or_digit) && !is_stray && !lacks_value(cell)
+    })?;
     Some(Written { round: number(round, VoteTable::BALLOT_MAX)?, server, value })
 }
