@@ -24,6 +24,8 @@ pub(crate) enum Erratum {
     RememberedStart,
     /// Textbook Multi-Paxos: a server with a higher ballot never learns of a reconfiguration.
     IgnoredHeartbeats,
+    /// Textbook Multi-Paxos: `reads: local` has no effect without a list of operations.
+    LoggedReads,
 }
 
 impl Erratum {
@@ -42,6 +44,7 @@ impl Erratum {
             Erratum::ListedRanks => ("ties", "listed"),
             Erratum::RememberedStart => ("wiped", "as-at-start"),
             Erratum::IgnoredHeartbeats => ("old-heartbeats", "ignored"),
+            Erratum::LoggedReads => ("unlisted-reads", "log"),
         }
     }
 
@@ -96,10 +99,13 @@ impl Setup {
             Setup::Election(config) => synod_erratum(&config.paxos),
             _ => None,
         };
+        let has_unlisted_reads =
+            matches!(self, Setup::Ladder(config) if config.reads_locally() && !config.has_operations());
         let mut released = self.clone();
         for erratum in erratum
             .into_iter()
             .chain(self.cluster().begins_after_election().then_some(Erratum::RememberedStart))
+            .chain(has_unlisted_reads.then_some(Erratum::LoggedReads))
         {
             let (key, value) = erratum.setting();
             released.cluster_mut().set(key, value).ok()?;

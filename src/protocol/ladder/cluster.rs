@@ -321,6 +321,6 @@ impl Cluster for Config {
 
     fn answered_request<'a>(&self, state: &'a Sequence) -> Option<(&'a Value, Option<Value>)> {
         let request = state.latest_first().next().filter(|_| self.replies_with_results())?;
-        Some((request, self.has_operations().then(|| self.result(state))))
+        Some((request, self.has_result(request).then(|| self.result(state))))
     }
 }

@@ -32,6 +32,7 @@ pub(in crate::protocol::ladder) struct Options {
     /// The errata that stored runs may need.
     pub ignores_old_heartbeats: bool,
     remembers_start: bool,
+    logs_unlisted_reads: bool,
 }
 
 static DEFAULTS: Options = Options {
@@ -46,6 +47,7 @@ static DEFAULTS: Options = Options {
     retires_early: false,
     ignores_old_heartbeats: false,
     remembers_start: false,
+    logs_unlisted_reads: false,
 };
 
 /// A rule that can be switched off.
@@ -97,7 +99,7 @@ impl Config {
         self.textbook.as_ref().unwrap_or(&DEFAULTS)
     }
 
-    /// Whether commands denote operations on a key–value store.
+    /// Whether the clients' generated commands denote operations on a key–value store.
     pub(crate) fn has_operations(&self) -> bool {
         !self.textbook().operations.is_empty()
     }
@@ -106,18 +108,26 @@ impl Config {
         store::operation(Application::Nothing, &self.textbook().operations, command)
     }
 
+    /// Whether a command has a result of its own. A typed one such as `Get k` needs no list of operations.
+    pub(crate) fn has_result(&self, command: &Value) -> bool {
+        self.has_operations() || self.operation(command) != Operation::Plain
+    }
+
+    pub(crate) fn reads_locally(&self) -> bool {
+        self.textbook().reads_locally && !self.textbook().logs_unlisted_reads
+    }
+
     /// The result of a state's last command.
     pub(crate) fn result(&self, state: &Sequence) -> Value {
         let mut store = Store::default();
         let ok = Value::new("ok");
-        let commands = if self.has_operations() { state.values() } else { Vec::new() };
+        let has_result = state.latest_first().next().is_some_and(|last| self.has_result(last));
+        let commands = if has_result { state.values() } else { Vec::new() };
         commands.into_iter().fold(ok, |_, command| store.apply(&self.operation(command)))
     }
 
     pub(super) fn is_local_read(&self, command: &Value) -> bool {
-        self.textbook().reads_locally
-            && self.has_operations()
-            && matches!(self.operation(command), Operation::Get(_))
+        self.reads_locally() && matches!(self.operation(command), Operation::Get(_))
     }
 
     /// Returns a command's name with its operation, if it has one: `A = Put k v`.
@@ -143,6 +153,7 @@ impl Config {
         let errata = [
             Erratum::IgnoredHeartbeats.rule(self.textbook().ignores_old_heartbeats),
             Erratum::RememberedStart.rule(self.textbook().remembers_start),
+            Erratum::LoggedReads.rule(self.textbook().logs_unlisted_reads),
         ];
         <Switch as strum::VariantArray>::VARIANTS
             .iter()
@@ -193,6 +204,7 @@ impl Config {
             }
             "old-heartbeats" => options.ignores_old_heartbeats = Erratum::IgnoredHeartbeats.parse(value)?,
             "wiped" => options.remembers_start = Erratum::RememberedStart.parse(value)?,
+            "unlisted-reads" => options.logs_unlisted_reads = Erratum::LoggedReads.parse(value)?,
             "window" => options.window = number(WINDOW_MAX)?,
             "operations" if value.is_empty() || are_operations(value) => {
                 value.clone_into(&mut options.operations);

@@ -118,7 +118,7 @@ impl CardBuilder<'_> {
         {
             let line = |label| self.line(FieldKey::Results, self.label(label));
             lines.push(match self.view.setup() {
-                Setup::Ladder(config) if !config.has_operations() => {
+                Setup::Ladder(config) if !config.has_result(command) => {
                     Line { value: Some(self.pill(command)), ..line("card-answered") }
                 }
                 Setup::Ladder(_) => {

@@ -42,7 +42,7 @@ impl Client {
         };
         let result = ctx.config.result(state);
         out.rule(Rule::TakeReply { value: value.clone(), result: result.clone(), from });
-        if ctx.config.has_operations() {
+        if ctx.config.has_result(&value) {
             out.observe(Observation::Answered(value, result));
         }
         self.remember(state, from);

@@ -220,6 +220,6 @@ impl Server {
 impl ladder::Config {
     /// The observation that a command has been requested. Only an operation has a result to check.
     pub(super) fn invocation(&self, command: protocol::Value) -> Observation {
-        if self.has_operations() { Observation::Called(command) } else { Observation::Asked(command) }
+        if self.has_result(&command) { Observation::Called(command) } else { Observation::Asked(command) }
     }
 }
