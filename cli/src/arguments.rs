@@ -55,7 +55,7 @@ pub struct Simulate {
     /// The first run's seed; each further run takes the next (default: the source's, or 1)
     #[arg(long, allow_hyphen_values = true)]
     pub seed: Option<String>,
-    /// One-way delays in ms, such as "10; S2-S3 40; S4-S5 5..15"
+    /// One-way delays in ms, such as "10; S2-S3 40; S4->S5 5..15"
     #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
     pub delays: Option<String>,
     /// Election and retry timeouts in ms, such as "150..300; S2 160"
@@ -76,7 +76,7 @@ pub struct Simulate {
     /// When proposers and clients begin, such as "0; B 15"
     #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
     pub starts: Option<String>,
-    /// When nodes crash, such as "S1 0..75"; times then count from the last crash
+    /// When nodes crash, such as "S1 0..75" or "leader 1000"; times then count from the last crash
     #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
     pub crashes: Option<String>,
     /// One of up to four settings to compare, such as "retry: random, backoff: 80"

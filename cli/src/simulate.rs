@@ -7,9 +7,9 @@ use anstream::println;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::picture::{Theme, export_chart};
 use paxoscope::protocol::Setup;
-use paxoscope::scene::measurement::{Row, conditions, question, rows};
+use paxoscope::scene::measurement::{Row, conditions, question, remarks, rows};
 use paxoscope::share::{parse_measurement, timing_error_words};
-use paxoscope::sim::{Distribution, Measurement, Outcome, Time, Timing, TimingKey};
+use paxoscope::sim::{Distribution, Ending, Measurement, Outcome, Time, Timing, TimingKey};
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -39,6 +39,9 @@ pub fn run(options: &Simulate) -> Result<()> {
         println!("{} ({} {runs} of each setting)\n", question(&measurement), options.runs);
         print_table(&rows(&measurement, &results));
         println!("\n{}", conditions(&measurement));
+        for remark in remarks(&measurement, &results) {
+            println!("{remark}");
+        }
     }
     Ok(())
 }
@@ -110,7 +113,7 @@ fn configure(measurement: &Measurement, options: &Simulate) -> Result<Measuremen
     Ok(measurement)
 }
 
-/// Writes a line for each run as it ends. An unfinished run has no time.
+/// Writes a line for each run as it ends. An unfinished run has no time, and one with nothing to measure is neither finished nor unfinished.
 fn play_into_csv(
     measurement: &Measurement,
     runs: u32,
@@ -121,9 +124,11 @@ fn play_into_csv(
     let mut csv = csv::Writer::from_writer(out);
     csv.write_record(["setting", "seed", "finished", "time_ms", "messages"])?;
     for _ in 0..runs {
-        for (label, Outcome { seed, time, messages, .. }) in labels.iter().zip(measurement.add_runs(results))
+        for (label, Outcome { seed, time, ending, messages, .. }) in
+            labels.iter().zip(measurement.add_runs(results))
         {
-            let finished = time.is_some().to_string();
+            let finished =
+                if ending == Ending::NothingToMeasure { String::new() } else { time.is_some().to_string() };
             let time = time.map(|time| time.to_string()).unwrap_or_default();
             csv.write_record([label, &seed.to_string(), &finished, &time, &messages.to_string()])?;
         }

@@ -7,7 +7,7 @@ use crate::protocol::script::Stage;
 use crate::share::{
     Route, RouteError, parse_measurement, parse_route, repaired, unescaped, unwrapped, write_route,
 };
-use crate::sim::replay::Change;
+use crate::sim::replay::Changes;
 use std::fmt;
 use std::str::FromStr;
 
@@ -25,9 +25,9 @@ pub enum Location {
     Experiment(&'static str),
     /// The student's own code for a stage of the lab, by default the first that has not passed.
     Lab(Option<Stage>),
-    /// The replay of a route's run under a change.
+    /// The replay of a route's run under some changes.
     #[doc(hidden)]
-    WhatIf(Change, Route),
+    WhatIf(Changes, Route),
 }
 
 impl Location {
@@ -49,7 +49,7 @@ impl FromStr for Location {
     fn from_str(hash: &str) -> Result<Self, RouteError> {
         if let Some(rest) = unwrapped(hash).trim_start_matches(['#', '/']).strip_prefix("what-if/")
             && let Some((change, route)) = rest.split_once('/')
-            && let Some(change) = unescaped(change).and_then(|change| Change::parse(&change))
+            && let Some(change) = unescaped(change).and_then(|change| Changes::parse(&change))
         {
             return parse_route(&format!("#/{route}")).map(|route| Self::WhatIf(change, route));
         }

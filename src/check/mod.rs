@@ -9,9 +9,11 @@
 //!    samples deeper runs.
 //! 4. `standard.rs` combines the searches, and `lab/` uses them to judge a student's code.
 //!
-//! `spec/` explores the TLA+ specification, and `logs/` decides whether given logs can occur.
+//! `spec/` explores the TLA+ specification, and `logs/` decides whether given logs can occur. `continuation/` plays
+//! a run to its end without further faults.
 
 mod ballots;
+pub(crate) mod continuation;
 #[cfg(feature = "cross-checks")]
 #[doc(hidden)]
 pub mod cross_checks;

@@ -13,7 +13,7 @@ pub struct Drawing<I = Ink> {
     pub size: Size,
     /// The scale of text and strokes, relative to their size in the style tables.
     pub unit: f32,
-    /// The clipping rectangle, if any. Only lane names are drawn outside it.
+    /// The clipping rectangle, if any. Only lane names and warnings are drawn outside it.
     pub window: Option<Rect>,
     /// The parts, ordered back to front.
     pub parts: Vec<Part<I>>,

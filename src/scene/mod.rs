@@ -51,6 +51,7 @@ pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, s
 pub(crate) use panels::caveats::shared_ballot_notice;
 #[doc(hidden)]
 pub use panels::caveats::unsafe_rules;
+pub(crate) use panels::caveats::violation_cause;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
 #[cfg(feature = "ui")]
@@ -77,6 +78,7 @@ pub use stage::arrange::Medium;
 pub(crate) use stage::arrange::stage_room;
 pub use stage::card::{Card, Dots, Line, ValuePill};
 pub use stage::label::{Label, LabelRow};
+pub(crate) use stage::measure::em_width;
 pub use stage::node::{Effect, NodeLayout};
 pub use stage::partitions::Region;
 pub use stage::place::{Point, Rect, bounded};

@@ -68,6 +68,7 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         Event::Clock(event) => match event {
             ClockEvent::Set(_) => say("event-clock-set", &[]),
             ClockEvent::Stop => say("event-clock-stop", &[]),
+            ClockEvent::At(_, event) => event_words(world, terms, event),
             ClockEvent::Wait(duration) => {
                 say("event-clock-wait", &[("time", milliseconds(duration.0).into())])
             }
@@ -204,7 +205,7 @@ pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
                 ClockEvent::Set(_) if time == Time::ZERO => "start",
                 ClockEvent::Set(_) => "set",
                 ClockEvent::Stop => "stop",
-                ClockEvent::Wait(_) => "wait",
+                ClockEvent::Wait(_) | ClockEvent::At(..) => "wait",
             };
             vec![
                 ("change", change.into()),

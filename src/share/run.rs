@@ -75,11 +75,11 @@ impl Run {
         let mut events = Vec::new();
         for id in moments {
             let moment = history.moment(id);
-            match (moment.parent, &moment.step) {
-                (Some(parent), Some(step)) => {
+            match (moment.parent, moment.event()) {
+                (Some(parent), Some(event)) => {
                     // The descendants of an omitted moment are also omitted.
                     let Some(parent) = number[parent.index()] else { continue };
-                    events.push((parent, step.event.clone()));
+                    events.push((parent, event.clone()));
                 }
                 _ => assert!(events.is_empty(), "only the initial moment has no parent"),
             }

@@ -4,7 +4,7 @@
 //! Steps that a lecture separates are separate events. For example, a proposer with a quorum of promises can crash, or
 //! receive another promise, before it sends its accept requests. Eager mode takes such steps at once.
 
-use super::ClockEvent;
+use super::{ClockEvent, Time};
 use crate::protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
 
 /// A message's id within its run, counted from 0 in send order. A duplicate gets a new id.
@@ -85,9 +85,23 @@ impl Event {
         }
     }
 
+    pub(crate) fn timestamp(&self) -> Option<Time> {
+        if let Some(ClockEvent::At(time, _)) = self.as_clock() { Some(*time) } else { None }
+    }
+
+    /// Returns the event without its timestamp.
+    pub(crate) fn bare(&self) -> &Event {
+        if let Some(ClockEvent::At(_, event)) = self.as_clock() { event } else { self }
+    }
+
+    /// Without the feature `full`, no run is timed, and the event stays as it is.
+    pub(crate) fn stamped(self, time: Time) -> Event {
+        Event::clock(ClockEvent::At(time, self.clone().into())).unwrap_or(self)
+    }
+
     /// Returns the message that the event applies to, if any.
     pub fn message(&self) -> Option<MsgId> {
-        match self {
+        match self.bare() {
             Event::Deliver(id)
             | Event::Drop(id)
             | Event::Duplicate(id)
@@ -111,7 +125,7 @@ impl Event {
 
     /// Returns the node that the event applies to, or `None` for a message or link event.
     pub fn node(&self) -> Option<NodeId> {
-        match self {
+        match self.bare() {
             Event::Request(node, _)
             | Event::Act(node, _)
             | Event::Fire(node, _)

@@ -33,20 +33,20 @@ pub use ledger::issued::{Issued, NumberBreach};
 pub use ledger::slots::{SlotBook, SlotBreach, SlotPage};
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
 #[doc(hidden)]
-pub use measurement::{Distribution, Finish, Measurement, Outcome, Sample};
+pub use measurement::{Distribution, Ending, Finish, Measurement, Outcome, Sample};
 pub use restrictions::Restrictions;
 pub(crate) use restrictions::{Ban, MoveKind};
 pub use schedule::Schedule;
 pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
-pub(crate) use schedule::routine::{completion, is_client_waiting, routine_steps};
+pub(crate) use schedule::routine::{awaits_answer, completion, is_client_waiting, routine_steps};
 #[doc(hidden)]
-pub use schedule::timed::TIMED_STEPS_MAX;
-pub(crate) use schedule::timed::WaitError;
+pub use schedule::waiting::{Cutoff, TIMED_STEPS_MAX};
+pub(crate) use schedule::waiting::{IN_FLIGHT_MAX, Waiting};
 pub use step::{Notice, Step};
+pub(crate) use timing::{BorrowedDraws, Draw, RetryPolicy, TimeRange, Victim};
 #[doc(hidden)]
 pub use timing::{ClockEvent, NetworkPreset, Time, Timing, TimingError, TimingKey};
-pub(crate) use timing::{RetryPolicy, TimeRange};
 pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,

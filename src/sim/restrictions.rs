@@ -32,6 +32,7 @@ impl MoveKind {
     }
 
     pub fn covers(self, event: &Event) -> bool {
+        let event = event.bare();
         match self {
             MoveKind::Crash => matches!(event, Event::Crash(_)),
             MoveKind::Restart => matches!(event, Event::Restart(_)),
@@ -89,7 +90,7 @@ impl Restrictions {
 
     pub(crate) fn violated_by(&self, event: &Event) -> Option<Ban> {
         // A new partition also heals the links within its groups.
-        let heals = |ban: &Ban| ban.kind == MoveKind::Heal && matches!(event, Event::Partition(_));
+        let heals = |ban: &Ban| ban.kind == MoveKind::Heal && matches!(event.bare(), Event::Partition(_));
         let applies = |ban: &Ban| ban.kind.covers(event) && (ban.node.is_none() || ban.node == event.node());
         self.0.iter().copied().find(|ban| applies(ban) || heals(ban))
     }

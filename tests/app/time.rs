@@ -200,3 +200,15 @@ fn caption_of_a_wait_names_the_step_before_a_surplus_reply() {
     let caption = state.caption(40.0);
     assert!(caption.contains("foo"), "A's proposal is missing: {caption}");
 }
+
+#[test]
+fn delivery_by_hand_keeps_its_time_when_it_is_stepped_again() {
+    let mut state = timed_sandbox();
+    state.handle(Playback::Step);
+    state.handle(Simulation::Do(Event::Deliver(world(&state).in_flight()[0].id)));
+    state.handle(Jump::Back);
+    state.handle(Playback::Step);
+    assert_eq!((world(&state).steps(), world(&state).time()), (3, Some(Time::ZERO)));
+    state.handle(Playback::Step);
+    assert_eq!(world(&state).time(), Some(Time::ms(10)));
+}

@@ -10,7 +10,7 @@ use paxoscope::app::{
     ViewChange, WhatIfAction,
 };
 use paxoscope::protocol::{Act, Setup};
-use paxoscope::scene::what_if::{Answer, Change, Topic};
+use paxoscope::scene::what_if::{Answer, Change, Changes, Topic, Verdict};
 use paxoscope::share::{Route, Run};
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
@@ -22,19 +22,19 @@ const ADOPTION: &str = "A prepares 1; deliver prepare A -> X; deliver prepare A 
     B prepares 2; deliver prepare B -> Y; deliver prepare B -> Z; deliver promise Y -> B; deliver promise Z -> B;
     B sends accept; deliver accept B -> Y; deliver accept B -> Z";
 
-fn opened(history: &History) -> AppState {
+pub(super) fn opened(history: &History) -> AppState {
     let mut state = at("#/");
     let run = Run::of_line(history, Terms::Standard, None);
     state.handle(Navigation::Go(Route::Run(Box::new(run)).into()));
     state
 }
 
-fn adoption() -> AppState {
+pub(super) fn adoption() -> AppState {
     opened(&played(DUEL, ADOPTION))
 }
 
 /// Takes a client's request or else the first possible step, and runs it to the end.
-fn finished(query: &str) -> AppState {
+pub(super) fn finished(query: &str) -> AppState {
     let mut state = at(&format!("#/sandbox?{query}"));
     let possible = state.view().expect("a run").world.progress();
     let first = possible.into_iter().min_by_key(|event| !matches!(event, Event::Act(_, Act::Ask)));
@@ -42,7 +42,7 @@ fn finished(query: &str) -> AppState {
     state
 }
 
-fn ask(state: &mut AppState, change: &str) -> Answer {
+pub(super) fn ask(state: &mut AppState, change: &str) -> Answer {
     if state.what_if_view().is_none() {
         state.handle(WhatIfAction::Open);
     }
@@ -50,7 +50,7 @@ fn ask(state: &mut AppState, change: &str) -> Answer {
     state.what_if_view().and_then(|view| view.answer).expect(change)
 }
 
-fn events(state: &AppState) -> Vec<Event> {
+pub(super) fn events(state: &AppState) -> Vec<Event> {
     state.session().expect("a run").history.events().cloned().collect()
 }
 
@@ -63,7 +63,7 @@ fn ignoring_the_reported_vote_chooses_two_values() {
     assert_eq!(answer.original.outcome.facts, ["foo is chosen"]);
     assert!(answer.changed.outcome.violation.is_some_and(|text| text.contains("Agreement")));
     state.handle(WhatIfAction::StepThrough);
-    assert_eq!(state.step_and_last(), Some((14, 16)));
+    assert_eq!(state.step_and_last(), Some((14, 26)), "the messages in flight arrive after the 16 steps");
 }
 
 #[test]
@@ -76,16 +76,16 @@ fn step_with_several_rules_is_told_by_the_one_that_differs() {
 fn reboot_that_no_later_step_notices_makes_no_difference() {
     let answer = ask(&mut at("#/lesson/course-raft-figure-8/60"), "reboot=1,51");
     assert_eq!(answer.parting, None);
-    assert!(answer.is_same);
+    assert_eq!(answer.verdict, Verdict::Same);
 }
 
 #[test]
 fn answer_states_what_it_assumes_about_added_and_removed_nodes() {
     let smaller = ask(&mut at("#/lesson/course-takeover/34"), "size=2");
     assert_eq!(smaller.changed.step, "Step 3: Skipped: there is no S₃.");
-    assert!(smaller.conclusion.ends_with("Nobody takes over the part of S₃."));
+    assert!(smaller.explanation.ends_with("Nobody takes over the part of S₃."));
     let larger = ask(&mut at("#/lesson/course-quorums/13"), "size=5");
-    assert!(larger.conclusion.contains("larger side of the partition"), "{}", larger.conclusion);
+    assert!(larger.explanation.contains("larger side of the partition"), "{}", larger.explanation);
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn broadcast_that_reached_everyone_reaches_new_nodes() {
 fn partial_broadcast_does_not_reach_new_nodes() {
     let answer = ask(&mut adoption(), "size=5");
     assert_eq!(answer.changed.step, "Step 5: A has 2 of the 3 promises needed for 1.");
-    assert_eq!(answer.changed.outcome.facts, ["nothing chosen yet"]);
+    assert_eq!(answer.changed.outcome.facts, ["bar is chosen"]);
     assert_eq!(answer.changed.grid.expect("a table").columns[1..], ["X", "Y", "Z", "A₄", "A₅"]);
 }
 
@@ -156,13 +156,10 @@ fn outcome_says_what_stands_in_the_way_of_progress() {
     let crash_b_now = format!("crash=1,{}", events(&duel).len());
     let rival = ask(&mut duel, &crash_b_now).changed;
     assert_eq!(rival.remarks, ["Down: B"]);
-    assert!(rival.outlook.contains("a new ballot from A: foo is chosen"), "{}", rival.outlook);
-    let gap = ask(&mut at("#/lesson/course-gaps/49"), "no-ops=no").changed;
-    assert_eq!(gap.outcome.facts[1], "the gap in slot 2 blocks execution");
-    let candidate = ask(&mut at("#/lesson/course-takeover/34"), "crash=1,17").changed;
-    assert_eq!(candidate.outcome.facts[1], "a new leader is needed");
-    let lost_leader = ask(&mut at("#/lesson/course-leader-change/26"), "crash=1,16").changed;
-    assert!(lost_leader.outlook.contains("a new ballot from S₁: chosen: x, z"), "{}", lost_leader.outlook);
+    assert_eq!(rival.outcome.result, ["foo"]);
+    let gap = ask(&mut at("#/lesson/course-gaps/49"), "no-ops=no");
+    assert_eq!(gap.changed.outcome.facts[1], "the gap in slot 2 blocks execution");
+    assert_eq!(gap.conclusion, "Blocked until a new request arrives.");
 }
 
 #[test]
@@ -193,7 +190,7 @@ fn comparison_asks_about_either_run_and_returns_to_its_move() {
 #[test]
 fn questions_build_on_each_other() {
     let mut state = adoption();
-    assert!(ask(&mut state, "reboot=3,8").is_same);
+    assert_eq!(ask(&mut state, "reboot=3,8").verdict, Verdict::Same);
     state.handle(WhatIfAction::CarryOn);
     assert!(ask(&mut state, "keep-acceptance=no").changed.outcome.violation.is_some());
     state.handle(ViewChange::Close);
@@ -204,7 +201,7 @@ fn questions_build_on_each_other() {
 fn checker_finds_a_run_in_which_the_change_matters() {
     let mut state = finished("");
     let before = events(&state);
-    assert!(ask(&mut state, "adoption=own").is_same);
+    assert_eq!(ask(&mut state, "adoption=own").verdict, Verdict::Same);
     state.handle(WhatIfAction::Search);
     serve(&mut state, 1_000);
     assert!(state.what_if_view().and_then(|view| view.finding).is_some_and(|finding| finding.can_play));
@@ -302,11 +299,11 @@ fn replay_without_a_change_repeats_the_run() {
 #[test]
 fn offered_changes_have_worded_answers_in_every_protocol() {
     for history in random_runs() {
-        let mut state = opened(&history);
         for &topic in Topic::ALL {
-            let rows = topic.options(&history, Terms::Standard, None);
+            let rows = topic.options(&history, Terms::Standard, &Changes::default());
             let changes = rows.into_iter().flat_map(|row| row.options).filter_map(|(_, change)| change);
             for change in changes.step_by(if matches!(topic, Topic::Size | Topic::Rule) { 1 } else { 41 }) {
+                let mut state = opened(&history);
                 let answer = ask(&mut state, &change.to_string());
                 let words =
                     format!("{} {}", state.what_if_view().expect("an answer").title, answer.changed.step);

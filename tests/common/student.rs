@@ -2,7 +2,8 @@
 
 use super::Run;
 use paxoscope::app::{
-    AppState, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation, TaskStatus,
+    AppState, ClockAction, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation,
+    TaskStatus,
 };
 use paxoscope::sim::World;
 
@@ -56,7 +57,13 @@ pub fn act(state: &mut AppState, student: Student) {
             Quiz::Answer { item, choice }.into()
         }
         None if is_task_open && student == Student::Diligent => {
-            Simulation::Do(page.course.run.events[page.session.history.position()].clone()).into()
+            let history = &page.session.history;
+            let event = page.course.run.events[history.position()].clone();
+            let (after, _) = history.world().step(&event).expect("the solution's next move");
+            match after.time().zip(history.world().time()).filter(|(then, now)| then > now) {
+                Some((then, now)) => ClockAction::Wait(then - now).into(),
+                None => Simulation::Do(event).into(),
+            }
         }
         None if state.has_point_at_stake() => Quiz::Skip.into(),
         None => Playback::Step.into(),

@@ -1,7 +1,7 @@
 //! Many timed runs, and the figures that summarize them.
 
 use paxoscope::app::Location;
-use paxoscope::scene::measurement::{conditions, rows};
+use paxoscope::scene::measurement::{conditions, remarks, rows};
 use paxoscope::share::{
     LinkError, RouteError, parse_cluster, parse_measurement, timing_error_words, write_measurement,
 };
@@ -119,5 +119,51 @@ fn comma_in_a_number_is_reported_with_that_number() {
             duel.timings[0].changed(duel.setup(), &format!("{key}: {value}, seed: 2")).expect_err(value);
         let message = timing_error_words(&error);
         assert!(message.starts_with(&format!("\"{value}\" is not a")), "{message}");
+    }
+}
+
+/// Plays 20 runs of each variant of a protocol's usual timing.
+fn compared(protocol: &str, variants: &[&str]) -> (Vec<Distribution>, String) {
+    let usual =
+        Measurement::of(&History::new(crate::common::cases::setup(protocol).into())).expect("a clock");
+    let changed = |settings: &&str| usual.timings[0].changed(usual.setup(), settings).expect("a timing");
+    let measurement = usual.with_timings(variants.iter().map(changed).collect()).expect("the timings fit");
+    let mut results = vec![Distribution::default(); variants.len()];
+    (0..20).for_each(|_| drop(measurement.add_runs(&mut results)));
+    let remarks = remarks(&measurement, &results).join(" ");
+    (results, remarks)
+}
+
+#[test]
+fn row_does_not_depend_on_its_neighbours() {
+    for (protocol, variants) in [
+        ("textbook-multi-paxos", ["crashes: S1 100", "crashes: none"]),
+        ("synod", ["retry: fixed", "timeouts: 500"]),
+    ] {
+        let alone = variants.map(|variant| compared(protocol, &[variant]).0.remove(0));
+        assert_eq!(compared(protocol, &variants).0, alone);
+    }
+}
+
+#[test]
+fn runs_with_nothing_to_measure_are_counted_apart() {
+    let (results, remarks) = compared("raft", &["crashes: S1 1000", "crashes: leader 1000"]);
+    assert!((1..20).contains(&results[0].measured()) && remarks.contains("the leader did not crash"));
+    assert_eq!(results[1].measured(), 20);
+    assert!(results.iter().all(|row| row.mean() > Some(Time::ms(75))));
+    for (protocol, crash) in [("synod", "crashes: A1 5000"), ("textbook-multi-paxos", "crashes: S2 5000")] {
+        assert!(compared(protocol, &[crash]).1.contains("Nothing to measure in 20 runs"), "{protocol}");
+    }
+}
+
+#[test]
+fn unfinished_runs_name_their_limit() {
+    for (protocol, settings, limit) in [
+        ("synod", "retry: fixed", "limit of 900 ms"),
+        ("synod", "starts: none", "nothing left to happen"),
+        ("raft", "delays: 3600 s", "1,000 messages in flight"),
+    ] {
+        let (_, remarks) = compared(protocol, &[settings]);
+        assert!(remarks.contains(limit), "{remarks}");
     }
 }

@@ -1,11 +1,12 @@
 //! The simulator: network, schedules and history.
 
 mod causality;
+mod clock;
 mod measurement;
 mod network;
 mod refusals;
 mod replay;
 mod schedules;
-mod timed;
+pub(crate) mod timed;
 mod transpose;
 mod tree;

@@ -9,13 +9,14 @@ use paxoscope::sim::{ClockEvent, Event, History, NetworkPreset, Schedule, Time, 
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
-const ONE_PROPOSER: &str = "protocol: synod\nproposers: A wants foo\nacceptors: A1 A2 A3\nlearners: none";
-const DUEL: &str =
+pub(super) const ONE_PROPOSER: &str =
+    "protocol: synod\nproposers: A wants foo\nacceptors: A1 A2 A3\nlearners: none";
+pub(super) const DUEL: &str =
     "protocol: synod\nproposers: A wants foo; B wants bar\nacceptors: A1 A2 A3\nlearners: none";
-const RAFT: &str = "protocol: raft\nservers: 3\nclients: 0";
+pub(super) const RAFT: &str = "protocol: raft\nservers: 3\nclients: 0";
 
 /// Plays a script. Returns its history, or the message of its first error.
-fn play(cluster: &str, timing: &str, script: &str) -> Result<History, String> {
+pub(super) fn play(cluster: &str, timing: &str, script: &str) -> Result<History, String> {
     let source = format!("---\ntitle: T\n{cluster}\n{timing}\n---\n## P\n```run\n{script}\n```\n");
     let lesson = parse("test", &source).map_err(|error| error.to_string())?;
     let mut history = History::new(Rc::clone(&lesson.setup));
@@ -26,7 +27,7 @@ fn play(cluster: &str, timing: &str, script: &str) -> Result<History, String> {
 }
 
 #[track_caller]
-fn end_time(cluster: &str, timing: &str, script: &str) -> Time {
+pub(super) fn end_time(cluster: &str, timing: &str, script: &str) -> Time {
     let history = play(cluster, timing, script).unwrap_or_else(|error| panic!("{error}"));
     history.world().time().expect("time is on")
 }
@@ -127,6 +128,12 @@ fn bad_settings_name_their_cause() {
         ("timeouts: 150..3600001", "too long"),
         ("delays: 0.01", "too fine"),
         ("delays: fast", "not a time"),
+        ("delays: 10\nstarts: 0...30", "not a time"),
+        ("delays: 5. ..30", "not a time"),
+        ("timeouts: 1.500..3.000", "two ways"),
+        ("timeouts: 150; S2 1.000 ms", "two ways"),
+        ("delays: 10; S1->S2 5; S1->S2 6", "second time"),
+        ("delays: 10; S1<-S2 5", "not a link"),
         ("delays: 10; S1-S9 5", "not a link"),
         ("delays: 10; S1-S1 5", "not a link"),
         ("delays: 10; S1-S2 5; S2-S1 6", "second time"),
@@ -146,6 +153,12 @@ fn bad_waits_name_their_cause() {
     for (cluster, timing, script, cause) in [
         (RAFT, "", "wait 10 ms", "time is off"),
         ("protocol: two-phase-commit", "delays: 10", "wait 10 ms", "no timed runs"),
+        (RAFT, "", "at 5 ms crash S1", "time is off"),
+        (RAFT, "delays: 10", "at 5 ms", "a time and one move"),
+        (RAFT, "delays: 10", "at 5 ms crash S1\nat 4 ms crash S2", "already shows 5 ms"),
+        (RAFT, "delays: 10", "wait until any leader; time <= 100 ms", "has run out"),
+        (RAFT, "delays: 3600 s", "wait 3600 s", "messages in flight"),
+        (ONE_PROPOSER, "delays: 10\nstarts: 0", "wait until chosen = bar", "foo"),
         (RAFT, "delays: 10", "wait 0 ms", "time of zero"),
         (RAFT, "delays: 10", "wait -1 ms", "negative"),
         (RAFT, "delays: 10", "wait 4000 s", "too long"),
@@ -165,7 +178,7 @@ fn is_later(due: &Event, world: &World) -> bool {
 }
 
 /// A timed run with occasional pauses, and events that are chosen as if by hand.
-fn disturbed_run(cluster: &str, seed: u64) -> History {
+pub(crate) fn disturbed_run(cluster: &str, seed: u64) -> History {
     let setup = Rc::new(setup(cluster));
     let mut rng = Rng::new(seed);
     let timing = Timing::usual(&setup).on(NetworkPreset::Lossy, &setup).with_seed(seed);
@@ -176,7 +189,8 @@ fn disturbed_run(cluster: &str, seed: u64) -> History {
         let index = usize::try_from(rng.below(by_hand.len() as u64)).expect("the index fits");
         let event = match (rng.below(16), Schedule::InOrder.next(history.world())) {
             (0, Some(due)) if is_later(&due, history.world()) => Event::Clock(ClockEvent::Wait(Time(1))),
-            (1, _) | (_, None) => by_hand[index].clone(),
+            (1, _) | (_, None) => history.world().by_hand(by_hand[index].clone()),
+            (2, Some(due)) => history.world().by_hand(due),
             (_, Some(due)) => due,
         };
         let before = history.world().time();

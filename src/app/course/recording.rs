@@ -46,8 +46,9 @@ impl AppState {
     pub(in crate::app) fn record_solved_task(&mut self, task: Graded) {
         if let Some(page) = self.scored_lesson() {
             let setup = &page.course.lesson.setup;
-            let moves =
-                page.moves(task).map(|(step, _)| write_event(serde_json::json!({}), setup, &step.event));
+            let moves = page
+                .moves(task)
+                .map(|(step, world)| write_event(serde_json::json!({}), setup, world.event_of(step)));
             self.record(task, Answer::Run(moves.collect()), true);
         }
         self.record_progress();

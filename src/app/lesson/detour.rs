@@ -80,7 +80,8 @@ impl LessonPage {
         let world = self.session.history.world();
         let same = |event: &Event| Move::of(event, world).as_ref() == Some(&scripted);
         let translations = world.in_flight().iter().map(|packet| scripted.event.with_message(packet.id));
-        translations.chain([scripted.event.clone()]).find(|event| same(event) && world.check(event).is_ok())
+        let mut candidates = translations.chain([scripted.event.clone()]);
+        candidates.find(|event| same(event) && world.check(event).is_ok()).map(|event| world.by_hand(event))
     }
 
     fn scripted_move(&self, event: usize) -> Option<Move<'_>> {
@@ -138,7 +139,7 @@ fn is_equivalent(a: &World, b: &World) -> bool {
         messages
     }
     let is_same_node = |node| a.fields(node) == b.fields(node) && a.timers_of(node) == b.timers_of(node);
-    (a.down(), a.cuts()) == (b.down(), b.cuts())
+    (a.down(), a.cuts(), a.time()) == (b.down(), b.cuts(), b.time())
         && messages(a) == messages(b)
         && a.setup().nodes().all(is_same_node)
 }

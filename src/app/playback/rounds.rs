@@ -29,9 +29,13 @@ impl AppState {
             while !events.is_empty() && problem.is_none() {
                 // Keep to a lesson's own order if it has these events next.
                 let next = session.next_event();
-                let event =
-                    events.remove(events.iter().position(|event| Some(event) == next.as_ref()).unwrap_or(0));
-                problem = session.act(&event).err();
+                let event = events.remove(
+                    events
+                        .iter()
+                        .position(|event| Some(event) == next.as_ref().map(Event::bare))
+                        .unwrap_or(0),
+                );
+                problem = session.act_by_hand(&event).err();
             }
             session.history.came_from(from);
         });
@@ -48,11 +52,11 @@ impl AppState {
         let restrictions = self.restrictions();
         self.move_cursor(|session| {
             let from = session.history.cursor();
-            problem = first.and_then(|event| session.act(&event).err());
+            problem = first.and_then(|event| session.act_by_hand(&event).err());
             if problem.is_none() {
                 let events = completion(session.history.world());
                 let mut allowed = events.iter().take_while(|event| !restrictions.forbid(event));
-                problem = allowed.find_map(|event| session.act(event).err());
+                problem = allowed.find_map(|event| session.act_by_hand(event).err());
             }
             session.history.came_from(from);
         });

@@ -64,8 +64,7 @@ impl Session {
     /// Returns the event of the next step: the next one on the current branch, or else the scheduler's choice.
     pub fn next_event(&self) -> Option<Event> {
         let after = self.history.line().get(self.history.position() + 1);
-        let known =
-            after.and_then(|&id| self.history.moment(id).step.as_ref().map(|step| step.event.clone()));
+        let known = after.and_then(|&id| self.history.moment(id).event().cloned());
         known.or_else(|| {
             let world = self.history.world();
             let event = self.player.next(world)?;
@@ -96,6 +95,11 @@ impl Session {
         self.history.act(event)?;
         self.drop_stale_selection();
         Ok(())
+    }
+
+    /// Applies an event without advancing the clock.
+    pub(in crate::app) fn act_by_hand(&mut self, event: &Event) -> Result<(), NotEnabled> {
+        self.act(&self.history.world().by_hand(event.clone()))
     }
 
     /// Moves the cursor to a position on the current branch.

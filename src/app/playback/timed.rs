@@ -4,7 +4,7 @@
 
 use crate::app::{AppState, Page, Problem};
 use crate::scene::{FRAME_MS, Flow, Micros, pace};
-use crate::sim::{ClockEvent, Event, Schedule, Time, Timing, WaitError, World};
+use crate::sim::{ClockEvent, Event, Schedule, Time, Timing, Waiting, World};
 use crate::text::say;
 use std::rc::Rc;
 
@@ -101,7 +101,9 @@ impl AppState {
         match action {
             ClockAction::TogglePanel if world.time().is_some() => self.extension_mut().is_clock_open ^= true,
             ClockAction::TogglePanel if self.offers_time() => {
-                self.act_on_clock(ClockAction::Set(Timing::usual(world.setup()).into()));
+                let timing =
+                    world.last_timing().cloned().unwrap_or_else(|| Timing::usual(world.setup()).into());
+                self.act_on_clock(ClockAction::Set(timing));
                 self.extension_mut().is_clock_open = true;
             }
             ClockAction::TogglePanel => {}
@@ -132,14 +134,15 @@ impl AppState {
     fn wait(&mut self, duration: Time) {
         self.extension_mut().is_clock_open = false;
         self.catch_up_with_playhead();
-        let mut events = match self.session().map(|session| session.history.world().wait(duration)) {
-            Some(Ok(events)) => events,
-            Some(Err(WaitError::TooManySteps(_))) => {
-                self.problem = Some(Problem::Refused(say("clock-wait-too-long", &[]).into()));
-                return;
-            }
-            _ => return,
+        let Some(mut waiting) = self.session().and_then(|session| Waiting::new(session.history.world()))
+        else {
+            return;
         };
+        if waiting.run_to(waiting.now() + duration).is_err() {
+            self.problem = Some(Problem::Refused(say("clock-wait-too-long", &[]).into()));
+            return;
+        }
+        let mut events = waiting.events;
         if let Some(last) = self.page.shown_lesson().and_then(|page| page.first_to_end_task(&events)) {
             events.truncate(last + 1);
         }

@@ -46,7 +46,14 @@ impl AppState {
         }
     }
 
+    /// Makes a move by hand, which happens now.
     pub(in crate::app) fn act(&mut self, event: &Event) {
+        if let Some(event) = self.session().map(|session| session.history.world().by_hand(event.clone())) {
+            self.apply_event(&event);
+        }
+    }
+
+    pub(super) fn apply_event(&mut self, event: &Event) {
         self.pause();
         let check = self.session().map_or(Ok(()), |session| session.history.world().check(event));
         if let Err(reason) = check {

@@ -50,7 +50,8 @@ impl AppState {
         };
         // The next step may be a proposer's local step, which leaves nothing to predict.
         let arrivals = session.history.world().in_flight().iter().map(|packet| Event::Deliver(packet.id));
-        let mut events = selected.into_iter().chain(session.next_event()).chain(arrivals);
+        let next = session.next_event().map(|event| event.bare().clone());
+        let mut events = selected.into_iter().chain(next).chain(arrivals);
         let found = events.find_map(|event| prediction(&session.history, session.terms, &event));
         let at = session.history.cursor();
         self.pause();
@@ -70,7 +71,15 @@ impl AppState {
         if choice < guess.prediction.answers.len() {
             (guess.given, guess.is_told) = (Some(choice), true);
             let event = guess.prediction.event.clone();
-            self.act(&event);
+            // A prediction of the next step takes that step, at its own time.
+            match self
+                .session()
+                .and_then(crate::app::Session::next_event)
+                .filter(|next| *next.bare() == event)
+            {
+                Some(next) => self.apply_event(&next),
+                None => self.act(&event),
+            }
             if let Some((at, guess)) =
                 self.session().map(|session| session.history.cursor()).zip(self.guess.as_mut())
             {
@@ -104,7 +113,7 @@ impl AppState {
         let (session, guess) = self.session().zip(self.guess.as_ref())?;
         let event = &guess.prediction.event;
         let is_open = !guess.is_told && guess.at == session.history.cursor();
-        (is_open && session.next_event().as_ref() != Some(event)).then(|| event.clone())
+        (is_open && session.next_event().as_ref().map(Event::bare) != Some(event)).then(|| event.clone())
     }
 
     /// Closes the question after an action moves to another moment. A step taken without an answer reveals the answer.

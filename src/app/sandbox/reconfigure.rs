@@ -6,7 +6,7 @@ use crate::protocol::{Setup, saturating_u32};
 use crate::scene::what_if::skipped_steps;
 use crate::sim::History;
 use crate::sim::replay::Replay;
-use crate::text::say;
+use crate::text::{milliseconds, say};
 use std::rc::Rc;
 
 /// The last change of settings.
@@ -58,7 +58,10 @@ impl AppState {
         let Reconfiguration { original, replay } = self.reconfiguration()?;
         let count = saturating_u32(replay.steps.len());
         let kept = count - saturating_u32(replay.skipped().count());
-        let summary = say("cluster-replayed", &[("kept", kept.into()), ("count", count.into())]);
+        let summary = match replay.history.world().time() {
+            Some(time) => say("cluster-replayed-timed", &[("time", milliseconds(time.0).into())]),
+            None => say("cluster-replayed", &[("kept", kept.into()), ("count", count.into())]),
+        };
         Some((summary, skipped_steps(original, replay, self.session()?.terms)))
     }
 }

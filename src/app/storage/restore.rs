@@ -67,7 +67,7 @@ fn merge_branches(history: &mut History, other: &History) -> Option<()> {
     for id in (1..u32::try_from(other.len()).ok()?).map(MomentId) {
         let moment = other.moment(id);
         let parent = ids[moment.parent?.index()];
-        ids.push(history.reach(parent, &moment.step.as_ref()?.event).ok()?);
+        ids.push(history.reach(parent, moment.event()?).ok()?);
     }
     for (id, name) in other.names() {
         let moment = ids[id.index()];

@@ -1,9 +1,10 @@
 //! *What if…*: a detour from a slide or a run, which Escape ends.
 //!
 //! The detour has two screens. One asks the question and compares the outcomes. The other is the ordinary sandbox, in
-//! which the lecturer steps through the replay and carries on. A further question starts from there.
+//! which the lecturer steps through the replay and carries on. Further changes add to the earlier ones.
 
 mod origin;
+mod question;
 mod view;
 
 pub use view::WhatIfView;
@@ -14,12 +15,12 @@ use super::{
     Sandbox, Session, Simulation, Transfer, ViewChange,
 };
 use crate::check::Bounds;
-use crate::scene::what_if::{Change, Topic};
+use crate::scene::what_if::{Change, Changes, Topic};
 use crate::share::{Route, Run, write_link};
 use crate::sim::History;
-use crate::sim::replay::Replay;
 use crate::text::{Terms, say};
 use origin::Origin;
+use question::{Question, Subject};
 use std::rc::Rc;
 
 /// A request about the detour.
@@ -32,11 +33,13 @@ pub enum WhatIfAction {
     OpenCompared(ComparedProtocol),
     /// Lists a topic's changes.
     Show(Topic),
-    /// Replays the run under a change.
+    /// Replays the run under one more change.
     Ask(Change),
+    /// Takes back the change with this index in [`WhatIfView::clauses`].
+    Remove(usize),
     /// Shows the replay on the stage, at the first step that differs.
     StepThrough,
-    /// Shows the replay on the stage, at its end.
+    /// Shows the replay on the stage, after the last of the original steps.
     CarryOn,
     /// Has the checker search for a violation under the change.
     Search,
@@ -63,39 +66,11 @@ enum Screen {
     Stage,
 }
 
-/// The run that a question is about.
-#[derive(Debug)]
-struct Subject {
-    run: History,
-    terms: Terms,
-    /// `None` if the run is too long for a link.
-    route: Option<Route>,
-    is_secret: bool,
-}
-
 #[derive(Clone, Debug)]
 pub(super) struct WhatIf {
     origin: Rc<Origin>,
-    subject: Rc<Subject>,
-    asked: Option<Rc<(Change, Replay)>>,
+    question: Question,
     screen: Screen,
-}
-
-impl Subject {
-    fn of(page: &Page, is_secret: bool) -> Option<Self> {
-        let session = page.session()?;
-        let mut run = session.history.clone();
-        run.leave_line();
-        let route = match page {
-            Page::Lesson(lesson)
-                if run.cursor() == lesson.course.moment(lesson.stop) && lesson.course.is_in_catalogue() =>
-            {
-                Some(page.route())
-            }
-            _ => linked(&run, session.terms).map(Route::Run),
-        };
-        Some(Subject { run, terms: session.terms, route, is_secret })
-    }
 }
 
 /// Returns a history's line, if it fits into a link.
@@ -154,7 +129,11 @@ impl AppState {
             Request::Simulation(
                 Simulation::Rebuild(_) | Simulation::Reconfigure(_) | Simulation::Climb { .. },
             ) => {
-                self.extension_mut().what_if.iter_mut().for_each(|what_if| what_if.asked = None);
+                if let Some((subject, what_if)) =
+                    Subject::of(&self.page).zip(self.extension_mut().what_if.as_mut())
+                {
+                    what_if.question = Question::about(subject);
+                }
                 return false;
             }
             _ => return false,
@@ -191,7 +170,16 @@ impl AppState {
             WhatIfAction::Open => self.open_what_if(),
             WhatIfAction::OpenCompared(protocol) => self.begin_what_if(self.compared_subject(protocol)),
             WhatIfAction::Show(topic) => self.show_what_if(Screen::Options(topic)),
-            WhatIfAction::Ask(change) => self.ask_what_if(change),
+            WhatIfAction::Ask(change) => {
+                self.ask_what_if(&change.to_string(), |question| question.with(&change));
+            }
+            WhatIfAction::Remove(index) => {
+                let clause =
+                    self.what_if().and_then(|what_if| what_if.question.clauses().into_iter().nth(index));
+                if let Some(clause) = clause {
+                    self.ask_what_if(&clause, |question| question.without(index));
+                }
+            }
             WhatIfAction::StepThrough => self.stage_replay(true),
             WhatIfAction::CarryOn => self.stage_replay(false),
             WhatIfAction::Search => self.search_under_change(),
@@ -218,14 +206,12 @@ impl AppState {
         if self.is_asking_what_if() {
             return self.act_in_what_if(WhatIfAction::Leave);
         }
-        let subject = Subject::of(&self.page, self.keeps_secret());
+        let subject = Subject::of(&self.page);
         self.begin_what_if(subject.or_else(|| self.compared_subject(ComparedProtocol::Raft)));
     }
 
     fn compared_subject(&self, protocol: ComparedProtocol) -> Option<Subject> {
-        let run = self.compared_run(protocol)?;
-        let route = linked(&run, Terms::Standard).map(Route::Run);
-        Some(Subject { run, terms: Terms::Standard, route, is_secret: false })
+        Some(Subject::new(self.compared_run(protocol)?, Terms::Standard))
     }
 
     fn begin_what_if(&mut self, subject: Option<Subject>) {
@@ -233,42 +219,49 @@ impl AppState {
         self.pause();
         let origin =
             self.what_if().map_or_else(|| Rc::new(Origin::of(self)), |what_if| Rc::clone(&what_if.origin));
-        let topic = if subject.run.position() == 0 { Topic::Size } else { Topic::Lose };
-        self.extension_mut().what_if =
-            Some(WhatIf { origin, subject: Rc::new(subject), asked: None, screen: Screen::Options(topic) });
+        let question = match self.what_if() {
+            Some(what_if) => what_if.question.followed_by(subject),
+            None => Question::about(subject),
+        };
+        let topic = if question.subject.run.position() == 0 { Topic::Size } else { Topic::Lose };
+        self.extension_mut().what_if = Some(WhatIf { origin, question, screen: Screen::Options(topic) });
     }
 
-    fn ask_what_if(&mut self, change: Change) {
+    /// Edits the question, and shows its answer. `change` names the edit if it is refused.
+    fn ask_what_if(&mut self, change: &str, edit: impl FnOnce(&Question) -> Option<Question>) {
         let Some(what_if) = &mut self.extension_mut().what_if else { return };
-        let Some(replay) = Replay::under(&what_if.subject.run, &change) else {
-            let change = crate::share::shortened(&change.to_string());
+        let Some(question) = edit(&what_if.question) else {
+            let change = crate::share::shortened(change);
             return self.alert(Alert::Warning(say("what-if-not-applicable", &[("change", change.into())])));
         };
-        what_if.asked = Some(Rc::new((change, replay)));
-        what_if.screen = Screen::Answer;
+        let last_topic = what_if.question.changes.iter().last().map_or(Topic::Lose, Topic::of);
+        what_if.screen =
+            if question.changes.is_empty() { Screen::Options(last_topic) } else { Screen::Answer };
+        what_if.question = question;
         self.problem = None;
     }
 
     /// Opens the link to an answer.
-    pub(super) fn open_answer(&mut self, change: Change, route: &Route) {
+    pub(super) fn open_answer(&mut self, changes: Changes, route: &Route) {
         self.go(route);
         // The open page may have gone on from the link's run.
         let Ok(page) = self.open(route) else { return };
-        self.begin_what_if(Subject::of(&page, self.keeps_secret()));
-        self.ask_what_if(change);
+        self.begin_what_if(Subject::of(&page));
+        self.ask_what_if(&changes.to_string(), |question| question.under(changes));
     }
 
     /// The address of the answer on the screen.
     pub(super) fn what_if_location(&self) -> Option<Location> {
         let what_if = self.what_if().filter(|open| open.screen != Screen::Stage)?;
-        Some(Location::WhatIf(what_if.asked.as_ref()?.0.clone(), what_if.subject.route.clone()?))
+        let Question { subject, changes, .. } = &what_if.question;
+        let route = subject.route.clone().filter(|_| !changes.is_empty())?;
+        Some(Location::WhatIf(changes.clone(), route))
     }
 
     fn stage_replay(&mut self, is_at_difference: bool) {
-        let Some(WhatIf { origin, subject, asked: Some(asked), .. }) = self.what_if().cloned() else {
-            return;
-        };
-        let (_, replay) = &*asked;
+        let Some(WhatIf { origin, question, .. }) = self.what_if().cloned() else { return };
+        let Some(replay) = question.replay() else { return };
+        let subject = &question.subject;
         let mut history = replay.history.clone();
         if let Some(step) = replay.first_difference(&subject.run).filter(|_| is_at_difference) {
             history.seek(step.position);
@@ -287,13 +280,12 @@ impl AppState {
     }
 
     fn search_under_change(&mut self) {
-        let Some(topic) =
-            self.what_if().and_then(|what_if| what_if.asked.as_ref()).map(|asked| Topic::of(&asked.0))
-        else {
+        let Some(what_if) = self.what_if().filter(|what_if| !what_if.question.changes.is_empty()) else {
             return;
         };
+        let changes_cluster = what_if.question.changes.settings().next().is_some();
         self.stage_replay(true);
-        if let Topic::Rule | Topic::Size = topic {
+        if changes_cluster {
             self.run_preset();
         } else {
             // A fault matters only from the step that it changes.

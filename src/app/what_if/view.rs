@@ -1,17 +1,21 @@
 //! What the detour's screens show.
 
-use super::{Screen, Subject};
+use super::Screen;
 use crate::app::{AppState, FindingView};
 use crate::scene::what_if::{Answer, OptionRow, Topic, question};
 use crate::text::say;
-use std::rc::Rc;
 
 /// The screen with the question. It has either options or an answer.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct WhatIfView {
     pub title: String,
-    pub topic: Topic,
+    /// The changes in force, as the title words them.
+    pub clauses: Vec<String>,
+    /// Whether the run on the left already includes the first changes.
+    pub builds_on_earlier: bool,
+    /// The topic whose options are listed.
+    pub topic: Option<Topic>,
     pub options: Vec<OptionRow>,
     pub answer: Option<Answer>,
     /// The answer's URL fragment.
@@ -24,24 +28,21 @@ impl AppState {
     #[doc(hidden)]
     pub fn what_if_view(&self) -> Option<WhatIfView> {
         let what_if = self.what_if()?;
-        let &Subject { ref run, terms, is_secret, .. } = &*what_if.subject;
-        let asked = what_if.asked.as_deref();
-        let (topic, options, answer) = match what_if.screen {
+        let question = &what_if.question;
+        let topic = match what_if.screen {
             Screen::Stage => return None,
-            Screen::Options(topic) => {
-                (topic, topic.options(run, terms, asked.map(|(change, _)| change)), None)
-            }
-            Screen::Answer | Screen::Search => {
-                let (change, replay) = asked?;
-                (Topic::of(change), Vec::new(), Some(Answer::new(run, replay, terms, !is_secret)))
-            }
+            Screen::Options(topic) => Some(topic),
+            Screen::Answer | Screen::Search => None,
         };
+        let list =
+            |topic: Topic| topic.options(&question.subject.run, question.subject.terms, &question.changes);
+        let options = topic.map(list).unwrap_or_default();
+        let answer = if topic.is_none() { question.answer() } else { None };
         let has_search = what_if.screen == Screen::Search;
         Some(WhatIfView {
-            title: self
-                .what_if_question()
-                .filter(|_| answer.is_some())
-                .unwrap_or_else(|| say("command-what-if", &[])),
+            title: self.what_if_question().unwrap_or_else(|| say("command-what-if", &[])),
+            clauses: question.clauses(),
+            builds_on_earlier: question.builds_on_earlier(),
             topic,
             options,
             answer,
@@ -52,9 +53,8 @@ impl AppState {
     }
 
     pub(crate) fn what_if_question(&self) -> Option<String> {
-        let what_if = self.what_if()?;
-        let (change, _) = what_if.asked.as_deref()?;
-        Some(question(&what_if.subject.run, what_if.subject.terms, change))
+        let clauses = self.what_if()?.question.clauses();
+        (!clauses.is_empty()).then(|| question(&clauses))
     }
 
     /// The label of the button that ends the detour, or returns from the sandbox to a lesson.
@@ -71,12 +71,10 @@ impl AppState {
 
     /// Names the steps of the original run that the replay skips at the moment on the stage.
     pub(in crate::app) fn skipped_here(&self) -> Option<String> {
-        let (_, replay) = self.what_if()?.asked.as_deref()?;
         let history = &self.session()?.history;
-        let position = history.position();
-        let is_on_replay = position <= replay.history.position()
-            && Rc::ptr_eq(history.world(), &replay.history.at(position).world);
-        let mut skipped = replay.skipped().filter(|step| is_on_replay && step.position == position);
+        let question = &self.what_if()?.question;
+        let replay = question.replay().filter(|_| question.is_shown_by(history))?;
+        let mut skipped = replay.skipped().filter(|step| step.position == history.position());
         let first = skipped.next()?.original.to_string().into();
         Some(match skipped.last() {
             Some(last) => {

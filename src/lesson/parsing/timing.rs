@@ -16,6 +16,7 @@ pub(super) fn start_clock(
     setup: &Setup,
     entries: &[TimingEntry],
 ) -> Result<(), LessonError> {
+    crate::lesson::script::timeline::connect(parts);
     let Some(first) = entries.first() else { return Ok(()) };
     let mut timing = Timing::plain(setup);
     for TimingEntry { key, value, place } in entries {

@@ -12,7 +12,7 @@ use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
 use crate::sim::{BallotLog, Event, SharedBallot, Step, World};
-use crate::text::Notation;
+use crate::text::{Notation, say};
 use std::rc::Rc;
 
 /// The maximum number of steps in a lesson.
@@ -65,27 +65,27 @@ pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
     if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
 }
 
-/// Like [`run()`], but an expectation that format version 1 did not check is only a warning, so stored lessons still open.
+/// Like [`run()`], but an expectation or retry that format version 1 did not check is only a warning, so stored lessons still open.
 pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
     let items = lesson.parts.iter().flat_map(|part| &part.items);
     let lines = items.flat_map(Item::lines);
     let was_unchecked =
         |line: &&Line| matches!(&line.order, Order::Expect(fact) if fact.was_unchecked(&lesson.setup));
+    let Player { run, failures, unmatched_retries, .. } = with_search_budget(|| play(lesson));
     let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
-    let (run, failures) = examine(lesson);
     // Version 1 let an expectation pass that cannot match.
     let vacuous = if failures.is_empty() { Vec::new() } else { vacuous::check(lesson, &run) };
     match failures.iter().find(|failure| !unchecked.contains(&failure.line) && !vacuous.contains(failure)) {
         Some(error) => Err(error.clone()),
-        None => Ok((run, failures.into_iter().next())),
+        None => Ok((run, unmatched_retries.into_iter().chain(failures).next())),
     }
 }
 
 /// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
 /// not enabled.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
-    let Player { run, failures, .. } = with_search_budget(|| play(lesson));
-    (run, failures)
+    let Player { run, failures, unmatched_retries, .. } = with_search_budget(|| play(lesson));
+    (run, [unmatched_retries, failures].concat())
 }
 
 /// Plays a lesson, and returns the lines that pass but probably do not mean what the author intended.
@@ -102,6 +102,7 @@ fn play(lesson: &Lesson) -> Player<'_> {
         weight: 0,
         ballots: BallotLog::default(),
         failures: Vec::new(),
+        unmatched_retries: Vec::new(),
         warnings: Vec::new(),
     };
     for (index, part) in lesson.parts.iter().enumerate() {
@@ -128,6 +129,7 @@ struct Player<'a> {
     weight: usize,
     ballots: BallotLog,
     failures: Vec<LessonError>,
+    unmatched_retries: Vec<LessonError>,
     warnings: Vec<LessonError>,
 }
 
@@ -219,11 +221,15 @@ impl Player<'_> {
     fn apply_command(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
         let impossible = |why: String| place.error("lesson-impossible", &[("why", why.into())]);
         let events = command.events(&self.notation, &self.world).map_err(impossible)?;
+        if let Some(text) = command.unmatched_retry(&self.world) {
+            self.unmatched_retries.push(impossible(say("lesson-retries-nothing", &[("text", text.into())])));
+        }
         self.steps.clear();
         for event in events {
             let step = self.world.apply(&event);
-            let step =
-                step.map_err(|why| impossible(refusal::explain(&self.notation, &self.world, &event, why)))?;
+            let step = step.map_err(|why| {
+                impossible(refusal::explain(&self.notation, &self.world, event.bare(), why))
+            })?;
             self.weight += self.world.in_flight().len();
             if self.weight > WEIGHT_MAX as usize || self.run.events.len() >= EVENTS_MAX as usize {
                 return Err(place.error(

@@ -1,10 +1,14 @@
-//! The commands `wait` and `set`.
+//! The commands `wait` and `set`. `timeline.rs` has the command `at`.
 
 use crate::lesson::LessonError;
 use crate::lesson::source::Span;
-use crate::sim::{ClockEvent, Event, Step, TIMED_STEPS_MAX, Time, Timing, TimingError, WaitError, World};
+use crate::sim::{
+    ClockEvent, Cutoff, Event, IN_FLIGHT_MAX, Step, TIMED_STEPS_MAX, Time, Timing, TimingError, Waiting,
+    World,
+};
 use crate::text::{Notation, say};
 use std::fmt::Debug;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// A command that concerns the clock.
@@ -25,11 +29,18 @@ pub enum ClockCommand {
 pub struct Until {
     pub(super) text: String,
     pub(super) condition: Rc<dyn Condition>,
+    /// The times that the condition allows.
+    pub(super) times: RangeInclusive<Time>,
 }
 
 /// Expectations implement this. They are built on commands, so a command cannot name their type.
 pub(super) trait Condition: Debug {
     fn holds(&self, notation: &Notation<'_>, world: &World, steps: &[Step]) -> bool;
+
+    /// Describes what holds instead.
+    fn contradiction(&self, notation: &Notation<'_>, world: &World) -> String;
+
+    fn is_only_about_time(&self) -> bool;
 }
 
 impl PartialEq for Until {
@@ -39,6 +50,35 @@ impl PartialEq for Until {
 }
 
 impl Eq for Until {}
+
+impl Until {
+    pub(super) fn events(&self, notation: &Notation<'_>, mut waiting: Waiting) -> Result<Vec<Event>, String> {
+        if self.condition.holds(notation, &waiting.world, &[]) {
+            return Err(say("wait-already-so", &[]));
+        }
+        let Err(cutoff) = self.wait(notation, &mut waiting) else { return Ok(waiting.events) };
+        let found = self.condition.contradiction(notation, &waiting.world);
+        Err(say("wait-failed", &[("why", explain(cutoff, &waiting).into()), ("found", found.into())]))
+    }
+
+    fn wait(&self, notation: &Notation<'_>, waiting: &mut Waiting) -> Result<(), Cutoff> {
+        let earliest = *self.times.start();
+        loop {
+            // The condition may come to hold between two events, just because its time has come.
+            let stops_for_time = waiting.now() < earliest
+                && (self.condition.is_only_about_time() || waiting.due_by(earliest).is_err());
+            let step = if stops_for_time {
+                waiting.run_to(earliest)?;
+                None
+            } else {
+                Some(waiting.step_by(*self.times.end())?)
+            };
+            if self.condition.holds(notation, &waiting.world, step.as_slice()) {
+                return Ok(());
+            }
+        }
+    }
+}
 
 pub(in crate::lesson) fn invalid(place: Span<'_>, error: &TimingError) -> LessonError {
     place.error(error.key(), &[("text", error.text.as_str().into())])
@@ -71,48 +111,53 @@ impl ClockCommand {
             return Err(say("timing-protocol", &[("text", notation.setup.key().into())]));
         }
         match self {
-            ClockCommand::Wait(duration) => world.wait(*duration).map_err(explain),
-            ClockCommand::WaitUntil(Until { condition, .. }) => {
-                if condition.holds(notation, world, &[]) {
-                    return Err(say("wait-already-so", &[]));
-                }
-                world.wait_until(|world, step| condition.holds(notation, world, &[step])).map_err(explain)
-            }
-            ClockCommand::Set(settings) => {
-                let timing = current_timing(world).changed(notation.setup, settings);
-                let timing = timing.map_err(|error| say(error.key(), &[("text", error.text.into())]))?;
-                Ok(vec![Event::Clock(ClockEvent::Set(Rc::new(timing)))])
-            }
-            ClockCommand::Stop if world.time().is_none() => Err(explain(WaitError::TimeIsOff)),
-            ClockCommand::Stop => Ok(vec![Event::Clock(ClockEvent::Stop)]),
+            ClockCommand::Wait(duration) => wait_for(*duration, waiting(world)?),
+            ClockCommand::WaitUntil(until) => until.events(notation, waiting(world)?),
+            ClockCommand::Set(settings) => set(current_timing(world).changed(notation.setup, settings)),
+            ClockCommand::Stop => waiting(world).map(|_| vec![Event::Clock(ClockEvent::Stop)]),
         }
     }
+}
+
+pub(super) fn waiting(world: &World) -> Result<Waiting, String> {
+    Waiting::new(world).ok_or_else(|| say("wait-time-off", &[]))
+}
+
+pub(super) fn wait_for(duration: Time, mut waiting: Waiting) -> Result<Vec<Event>, String> {
+    waiting.run_to(waiting.now() + duration).map_err(|cutoff| explain(cutoff, &waiting))?;
+    Ok(waiting.events)
+}
+
+pub(super) fn set(timing: Result<Timing, TimingError>) -> Result<Vec<Event>, String> {
+    let timing = timing.map_err(|error| say(error.key(), &[("text", error.text.into())]))?;
+    Ok(vec![Event::Clock(ClockEvent::Set(Rc::new(timing)))])
 }
 
 fn current_timing(world: &World) -> Timing {
-    world.timing().map_or_else(|| Timing::plain(world.setup()), |timing| Timing::clone(timing))
+    world.last_timing().map_or_else(|| Timing::plain(world.setup()), |timing| Timing::clone(timing))
 }
 
-pub(super) fn explain(error: WaitError) -> String {
-    match error {
-        WaitError::TimeIsOff => say("wait-time-off", &[]),
-        WaitError::TooManySteps(time) => {
-            say("wait-too-long", &[("steps", TIMED_STEPS_MAX.into()), ("time", time.to_string().into())])
-        }
-        WaitError::Standstill(time) => say("wait-standstill", &[("time", time.to_string().into())]),
+pub(super) fn explain(cutoff: Cutoff, waiting: &Waiting) -> String {
+    let time = ("time", waiting.now().to_string().into());
+    match cutoff {
+        Cutoff::Time => say("wait-too-late", &[]),
+        Cutoff::Steps => say("wait-too-long", &[("steps", TIMED_STEPS_MAX.into()), time]),
+        Cutoff::Messages => say("wait-too-many-messages", &[("count", IN_FLIGHT_MAX.into()), time]),
+        Cutoff::Standstill => say("wait-standstill", &[time]),
     }
 }
 
-/// Returns the script line for a clock event.
-pub(super) fn script_line(world: &World, event: &ClockEvent) -> String {
-    match event {
+/// Returns the script line for an event that concerns only the clock.
+pub(super) fn script_line(world: &World, event: &ClockEvent) -> Option<String> {
+    Some(match event {
         ClockEvent::Set(timing) => match timing.changes_from(&current_timing(world), world.setup()) {
             changes if changes.is_empty() => "set time: on".to_owned(),
             changes => format!("set {changes}"),
         },
         ClockEvent::Stop => "set time: off".to_owned(),
         ClockEvent::Wait(duration) => format!("wait {duration} ms"),
-    }
+        ClockEvent::At(..) => return None,
+    })
 }
 
 /// Returns one `wait` for the first events, and their number, if the clock has chosen them.
@@ -123,7 +168,12 @@ pub(super) fn wait_line(world: &World, events: &[&Event]) -> Option<(String, usi
     let mut longest = None;
     for (count, event) in (1..).zip(events.iter().take(TIMED_STEPS_MAX as usize)) {
         let is_pause = matches!(event.as_clock(), Some(ClockEvent::Wait(_)));
-        if !is_pause && after.due_time(event).is_none() {
+        let fits = match after.next_due() {
+            Some((time, _)) if is_pause => Some(time) > after.time_of(event),
+            Some((_, due)) => due == **event,
+            None => is_pause,
+        };
+        if !fits {
             break;
         }
         after.apply(event).ok()?;

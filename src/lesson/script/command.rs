@@ -34,10 +34,14 @@ pub enum Command {
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
     #[cfg(feature = "full")]
     Wipe(NodeId),
-    /// Repeats a node's latest request with this text. A request in [`Command::Happen`] is a new one.
+    /// Repeats the latest request with this text. A request in [`Command::Happen`] is a new one.
     #[cfg(feature = "full")]
     #[doc(hidden)]
     Retry(NodeId, Value),
+    /// Gives a node a request without a sequence number, so that only its text identifies it.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Submit(NodeId, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
     #[cfg(feature = "full")]
     Together,
@@ -45,6 +49,25 @@ pub enum Command {
     #[cfg(feature = "full")]
     #[doc(hidden)]
     Clock(super::clock::ClockCommand),
+    /// Runs the clock to a time, and then another command.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    At(Box<Appointment>),
+    /// A command with the meaning that it had in the first release with a clock.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    UnderFirstClock(Box<Command>),
+}
+
+/// A command with its time. See `timeline.rs`.
+#[cfg(feature = "full")]
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Appointment {
+    pub(super) time: crate::sim::Time,
+    pub(super) command: Command,
+    /// The deliveries and losses on the timeline's later lines.
+    pub(super) later_arrivals: rpds::List<Command>,
 }
 
 /// A kind of local step that applies to one of a node's requests.
@@ -144,6 +167,29 @@ impl Command {
         notation: &Notation<'_>,
         world: &World,
     ) -> Result<Vec<Event>, String> {
+        let events = self.bare_events(notation, world)?;
+        Ok(match (self, world.time()) {
+            #[cfg(feature = "full")]
+            (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) => events,
+            (_, Some(now)) => world.all_at(now, events),
+            (_, None) => events,
+        })
+    }
+
+    /// Returns the text of a retry that repeats no request. It runs nonetheless, so that stored lessons still open.
+    #[allow(unused_variables, reason = "depends on the feature")]
+    pub(in crate::lesson) fn unmatched_retry(&self, world: &World) -> Option<&str> {
+        match self {
+            #[cfg(feature = "full")]
+            Command::Retry(node, value) => {
+                Some(value.as_str()).filter(|text| world.retried_request(*node, text).is_none())
+            }
+            _ => None,
+        }
+    }
+
+    /// Like [`Command::events`], but a move by hand has no timestamp yet.
+    pub(super) fn bare_events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
             Command::MoveEvery(verb, kind) => {
                 let is_selected = |packet: &&Rc<Packet>| {
@@ -161,6 +207,10 @@ impl Command {
             Command::Together => return Ok(Vec::new()),
             #[cfg(feature = "full")]
             Command::Clock(command) => return command.events(notation, world),
+            #[cfg(feature = "full")]
+            Command::At(appointment) => return appointment.events(notation, world),
+            #[cfg(feature = "full")]
+            Command::UnderFirstClock(command) => return command.events_under_first_clock(notation, world),
             Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
             Command::Given(_) => return Err(say("lesson-given-late", &[])),
             Command::Multicast(command, to) => {
@@ -194,14 +244,24 @@ impl Command {
             #[cfg(feature = "full")]
             Command::Happen(Event::Request(node, value)) => Ok(world.new_request(*node, value.as_str())),
             #[cfg(feature = "full")]
-            Command::Retry(node, value) => Ok(world.retried_request(*node, value.as_str())),
+            Command::Retry(node, value) if let Some(retry) = world.retried_request(*node, value.as_str()) => {
+                Ok(retry)
+            }
+            #[cfg(feature = "full")]
+            Command::Retry(node, _) if world.retries_only_by_timer() => Ok(Event::Fire(*node, Timer::Retry)),
+            #[cfg(feature = "full")]
+            Command::Retry(node, value) | Command::Submit(node, value) => {
+                Ok(world.submission(*node, value.clone()))
+            }
             Command::Happen(event) => Ok(event.clone()),
             #[cfg(feature = "full")]
             Command::Reboot(node) => Ok(Event::Restart(*node)),
             #[cfg(feature = "full")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
             #[cfg(feature = "full")]
-            Command::Together | Command::Clock(_) => unreachable!("these commands resolve to a list"),
+            Command::Together | Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_) => {
+                unreachable!("these commands resolve to a list")
+            }
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
                 unreachable!("these commands resolve to several events")
             }
@@ -235,7 +295,7 @@ impl Command {
                     }
                 }
             }
-            Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
+            Command::Move(verb, pattern) => match pattern.find_for_move(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
                     let count = saturating_u32(found.len());

@@ -1,11 +1,13 @@
-//! The meanings that `wants` and `given` had in earlier releases. A stored lesson may hold only with one of them.
+//! The meanings that `wants`, `given` and the clock had in earlier releases. A stored lesson may hold only with one of them.
 
+use super::clock::{self, ClockCommand, Until};
 use super::command::Command;
 use super::expect::claim::facts::expects_to_lead;
 use super::expect::claim::protocols::{Proofs, proofs};
 use super::line::Order;
 use crate::lesson::{Claim, Expectation, Item, Lesson, LessonError, Wish};
-use crate::sim::Event;
+use crate::sim::{Event, Time, Timing, Waiting, World};
+use crate::text::Notation;
 
 #[derive(Clone, Copy)]
 enum Meaning {
@@ -14,6 +16,8 @@ enum Meaning {
     AllLeadersStay,
     /// Requests with the same text are one request.
     SameTextRetries,
+    /// See [`Command::events_under_first_clock`].
+    FirstClock,
 }
 
 /// The readings to try, from the smallest departure to the largest.
@@ -31,10 +35,48 @@ pub(in crate::lesson) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonErr
         let warnings = meanings.iter().map(|meaning| meaning.restore(&mut earlier)).collect::<Option<_>>()?;
         Some((earlier, warnings))
     };
-    let mut readings: Vec<_> =
-        READINGS.into_iter().filter(|_| lesson.setup.cluster().numbers_requests()).filter_map(read).collect();
+    let of_requests = READINGS.into_iter().filter(|_| lesson.setup.cluster().numbers_requests());
+    let of_clock = fits_first_clock(lesson).then_some(&[Meaning::FirstClock][..]);
+    let mut readings: Vec<_> = of_requests.chain(of_clock).filter_map(read).collect();
     readings.dedup_by(|later, earlier| later.0.parts == earlier.0.parts);
     readings
+}
+
+/// Whether a lesson is timed, and has no `at` line, which the first clock lacked.
+fn fits_first_clock(lesson: &Lesson) -> bool {
+    let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
+    let mut commands =
+        lines.flat_map(|line| if let Order::Do(commands) = &line.order { &commands[..] } else { &[] });
+    let is_timed = commands.clone().any(|command| match command {
+        Command::Given(events) => events.iter().any(|event| event.as_clock().is_some()),
+        other => matches!(other, Command::Clock(_)),
+    });
+    is_timed && !commands.any(|command| matches!(command, Command::At(_)))
+}
+
+impl Command {
+    /// Resolves a command as the first clock did. A move by hand advanced the clock if it was due next, `set` replaced whole
+    /// lists, and `wait until` ended only at an event. No node crashed twice, and no new leader announced itself.
+    pub(super) fn events_under_first_clock(
+        &self,
+        notation: &Notation<'_>,
+        world: &World,
+    ) -> Result<Vec<Event>, String> {
+        let setup = notation.setup;
+        let waiting =
+            || clock::waiting(world).map(|waiting| Waiting { scheduler: World::implied_next, ..waiting });
+        match self {
+            Command::Clock(ClockCommand::Wait(duration)) => clock::wait_for(*duration, waiting()?),
+            Command::Clock(ClockCommand::WaitUntil(until)) => {
+                Until { times: Time::ZERO..=*until.times.end(), ..until.clone() }.events(notation, waiting()?)
+            }
+            Command::Clock(ClockCommand::Set(settings)) => {
+                let timing = world.timing().cloned().unwrap_or_else(|| Timing::plain(setup).into());
+                clock::set(timing.reset(setup, settings).and_then(|timing| timing.changed(setup, settings)))
+            }
+            _ => self.bare_events(notation, world),
+        }
+    }
 }
 
 /// Whether a failure is a claim about who can be elected. Leaders that stayed in office made such claims come out wrong,
@@ -70,14 +112,17 @@ impl Meaning {
         let key = match self {
             Meaning::LastLeaderStays | Meaning::AllLeadersStay => "lesson-given-leaders-stay",
             Meaning::SameTextRetries => "lesson-same-text-retries",
+            Meaning::FirstClock => "lesson-first-clock",
         };
         Some(first?.error(key, &[]))
     }
 
     fn rewritten(self, command: &Command) -> Option<Command> {
         match (self, command) {
+            (Meaning::FirstClock, Command::Given(_) | Command::Together | Command::Retry(..)) => None,
+            (Meaning::FirstClock, _) => Some(Command::UnderFirstClock(command.clone().into())),
             (Meaning::SameTextRetries, Command::Happen(Event::Request(node, value))) => {
-                Some(Command::Retry(*node, value.clone()))
+                Some(Command::Submit(*node, value.clone()))
             }
             (_, Command::Multicast(inner, to)) => {
                 Some(Command::Multicast(self.rewritten(inner)?.into(), *to))

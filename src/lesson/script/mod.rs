@@ -14,3 +14,5 @@ pub(super) mod synonyms;
 pub(super) mod syntax;
 #[cfg(feature = "full")]
 pub(super) mod earlier;
+#[cfg(feature = "full")]
+pub(super) mod timeline;

@@ -71,6 +71,24 @@ impl Pattern {
         }
     }
 
+    /// Returns the messages for a move. Unlike an expectation, whose meaning stored lessons depend on, a move also
+    /// understands the notation of exams: `prepare(2)` or `accept(2, x)`.
+    pub(super) fn find_for_move<'w>(&self, notation: &Notation<'_>, world: &'w World) -> Vec<&'w Rc<Packet>> {
+        let found = self.find_in(notation, world);
+        match self.without_brackets() {
+            Some(plain) if found.is_empty() => plain.find_in(notation, world),
+            _ => found,
+        }
+    }
+
+    fn without_brackets(&self) -> Option<Pattern> {
+        let (_, arguments) = self.request.as_ref()?.as_str().strip_suffix(')')?.split_once('(')?;
+        let (round, value) = arguments.split_once(',').unzip();
+        let round = round.unwrap_or(arguments).trim().parse().ok()?;
+        let request = value.map(|value| Value::new(value.trim()));
+        Some(Pattern { number: Some(Number { round, proposer: None }), request, ..self.clone() })
+    }
+
     fn has_fields(&self, message: &Message) -> bool {
         let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
         message.kind() == self.kind

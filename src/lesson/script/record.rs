@@ -32,8 +32,7 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
     let heading = |at: usize| names.get(&line[at].index()).map(|name| sanitize_title(name));
     let mut part = heading(0).unwrap_or_else(|| say("record-part", &[]));
     let world = |position: usize| &history.at(position).world;
-    let events: Vec<&Event> =
-        line.iter().filter_map(|&id| Some(&history.moment(id).step.as_deref()?.event)).collect();
+    let events: Vec<&Event> = line.iter().filter_map(|&id| history.moment(id).event()).collect();
     // The cursor may be at an earlier moment than the end of the branch.
     let mut script_lines = Vec::new();
     let mut at = 0;
@@ -68,6 +67,16 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
 #[cfg(not(feature = "full"))]
 fn wait_line(_: &World, _: &[&Event]) -> Option<(String, usize)> {
     None
+}
+
+/// Prefixes a move's line with its time, if the move advances the clock.
+fn with_time(world: &World, event: &Event, line: String) -> String {
+    match world.time_of(event) {
+        Some(time) if Some(time) > world.time() && event.bare().as_clock().is_none() => {
+            format!("at {time} ms {line}")
+        }
+        _ => line,
+    }
 }
 
 fn write_part(text: &mut String, title: &str, script_lines: &[String]) {
@@ -133,10 +142,11 @@ impl Recorder<'_> {
     /// Returns the script line that causes exactly this event in this state.
     fn script_line(&self, world: &World, event: &Event) -> Option<String> {
         let name = |node: NodeId| self.notation.setup.name(node);
-        let line = match event {
+        let line = match event.bare() {
             #[cfg(feature = "full")]
-            Event::Request(node, value) if *event != world.new_request(*node, value.as_str()) => {
-                format!("{} retries {value}", name(*node))
+            request @ Event::Request(node, value) if *request != world.new_request(*node, value.as_str()) => {
+                let is_retry = world.retried_request(*node, value.as_str()).as_ref() == Some(request);
+                format!("{} {} {value}", name(*node), if is_retry { "retries" } else { "submits" })
             }
             Event::Request(node, value) => format!("{} wants {value}", name(*node)),
             // Scripts cannot name round 0, so the line asks for the node's next ballot.
@@ -150,7 +160,7 @@ impl Recorder<'_> {
             #[cfg(feature = "full")]
             Event::Wipe(node) => format!("wipe {}", name(*node)),
             #[cfg(feature = "full")]
-            Event::Clock(event) => super::clock::script_line(world, event),
+            Event::Clock(event) => super::clock::script_line(world, event)?,
             Event::Cut(link) => format!("cut {} - {}", name(link.low), name(link.high)),
             Event::Mend(link) => format!("mend {} - {}", name(link.low), name(link.high)),
             Event::Heal => "heal".to_owned(),
@@ -165,7 +175,7 @@ impl Recorder<'_> {
             Event::Hold(id) => return self.message_line(world, Verb::Hold, *id, event),
             Event::Release(id) => return self.message_line(world, Verb::Release, *id, event),
         };
-        self.resolves_to(world, &line, &[event]).then_some(line)
+        Some(with_time(world, event, line)).filter(|line| self.resolves_to(world, line, &[event]))
     }
 
     fn action_text(&self, world: &World, node: NodeId, act: Act) -> Option<String> {
@@ -202,19 +212,20 @@ impl Recorder<'_> {
         }
         patterns
             .into_iter()
-            .map(|description| format!("{} {description}", verb.key()))
+            .map(|description| with_time(world, event, format!("{} {description}", verb.key())))
             .find(|line| self.resolves_to(world, line, &[event]))
     }
 
     /// Returns one line for the first of these events, if they deliver or drop a round of messages, and their number.
     fn round_line(&self, world: &World, events: &[&Event]) -> Option<(String, usize)> {
         let id = events[0].message()?;
-        let verb = [Verb::Deliver, Verb::Drop].into_iter().find(|verb| verb.event(id) == *events[0])?;
+        let verb =
+            [Verb::Deliver, Verb::Drop].into_iter().find(|verb| verb.event(id) == *events[0].bare())?;
         let first = world.packet(id)?;
         let kind = first.message.kind();
         let packet_in_round = |event: &&Event| {
             let packet = world.packet(event.message()?)?;
-            let is_alike = verb.event(packet.id) == **event && packet.message.kind() == kind;
+            let is_alike = verb.event(packet.id) == *event.bare() && packet.message.kind() == kind;
             is_alike.then_some(packet)
         };
         let round: Vec<_> = events.iter().map_while(packet_in_round).collect();

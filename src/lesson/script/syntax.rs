@@ -29,6 +29,10 @@ pub(in crate::lesson) fn commands(
     {
         return Ok(vec![Command::Clock(command?)]);
     }
+    #[cfg(feature = "full")]
+    if first == "at" && notation.setup.node_named(&first).is_none() {
+        return appointments(notation, rest);
+    }
     // A node may be called `reboot` or `wipe`.
     let is_name = ["reboot", "wipe"].contains(&first.as_str()) && notation.setup.node_named(&first).is_some();
     if let Some(command) = fault(&first).filter(|_| !is_name) {
@@ -45,6 +49,26 @@ pub(in crate::lesson) fn commands(
         _ => return Ok(vec![addressed_action(notation, text)?]),
     };
     Ok(vec![Command::Happen(event)])
+}
+
+/// Parses the text after `at`, such as `7 ms deliver prepare P -> A`.
+#[cfg(feature = "full")]
+fn appointments(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
+    const PUNCTUATION: [char; 2] = [':', ','];
+    let (number, rest) = text.word();
+    let (unit, after_unit) = rest.word();
+    let has_unit =
+        ["ms", "s"].contains(&unit.text.trim_end_matches(PUNCTUATION)) && !number.text.contains('s');
+    let (unit, line) = if has_unit { (unit.text, after_unit) } else { ("", rest) };
+    let time = crate::sim::Time::parse([number.text, unit].concat().trim_end_matches(PUNCTUATION));
+    let time = time.map_err(|error| super::clock::invalid(number, &error))?;
+    if line.text.is_empty() || ["at", "wait", "expect"].iter().any(|word| line.word().0.is(word)) {
+        return Err(text.error("lesson-at-needs-move", &[]));
+    }
+    let appointment =
+        |command| super::command::Appointment { time, command, later_arrivals: rpds::List::new() };
+    let commands = commands(notation, line)?.into_iter();
+    Ok(commands.map(|command| Command::At(appointment(command).into())).collect())
 }
 
 /// Returns the command for a keyword that names a node's crash or recovery.
@@ -72,13 +96,13 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         return pattern::node(notation, name).map(command);
     }
     #[cfg(feature = "full")]
-    if verb == "retries" && notation.setup.cluster().numbers_requests() && !object.text.is_empty() {
+    if ["retries", "submits"].contains(&verb)
+        && notation.setup.cluster().numbers_requests()
+        && !object.text.is_empty()
+    {
         let node = pattern::node(notation, name)?;
-        return Ok(match notation.setup {
-            // Its client would give any request a new number.
-            crate::protocol::Setup::Pmmc(_) => Command::Happen(Event::Fire(node, Timer::Retry)),
-            _ => Command::Retry(node, Value::new(object.text)),
-        });
+        let command = if verb == "submits" { Command::Submit } else { Command::Retry };
+        return Ok(command(node, Value::new(object.text)));
     }
     if !["prepares", "sends", "wants", "asks"].contains(&verb) && About::named(verb).is_none() {
         return Err(text.quoting_error("lesson-unknown-line"));

@@ -49,9 +49,11 @@ impl<'a> Chart<'a> {
             height: size.height - top - 1.4 * LINE * unit,
         };
         // An unfinished run's curve goes on to the limit.
+        let limits = || measurement.timings.iter().map(|timing| measurement.limit(timing));
         let slowest =
-            |results: &Distribution| Some(results.percentile(100)?.time.unwrap_or(measurement.limit()));
-        let slowest = results.iter().filter_map(slowest).max().unwrap_or(measurement.limit());
+            |(runs, limit): (&Distribution, Time)| Some(runs.percentile(100)?.time.unwrap_or(limit));
+        let slowest =
+            results.iter().zip(limits()).filter_map(slowest).max().or(limits().max()).unwrap_or_default();
         let stride =
             Time::from_ticks(slowest.ticks() * f64::from(72.0 * unit / plot.width.max(1.0))).rounded_up();
         Chart { measurement, results, size, unit, plot, end: slowest.max(stride), stride }
@@ -67,12 +69,19 @@ impl<'a> Chart<'a> {
         self.plot.bottom() - self.plot.height * runs as f32 / of.max(1) as f32
     }
 
+    /// A curve with unfinished runs stops at its limit, because nothing is known beyond that.
+    fn end_of(&self, timing: usize) -> Time {
+        let limit = self.measurement.limit(&self.measurement.timings[timing]);
+        if self.results[timing].unfinished() > 0 { limit } else { self.end }
+    }
+
     /// An unfinished run stands at the end of its curve.
-    fn position(&self, distribution: &Distribution, sample: Sample) -> Point {
-        let finished = distribution.runs() - distribution.unfinished();
+    fn position(&self, timing: usize, sample: Sample) -> Point {
+        let distribution = &self.results[timing];
+        let finished = distribution.measured() - distribution.unfinished();
         Point {
-            x: self.x(sample.time.unwrap_or(self.end)),
-            y: self.y(sample.rank.min(finished), distribution.runs()),
+            x: self.x(sample.time.unwrap_or_else(|| self.end_of(timing))),
+            y: self.y(sample.rank.min(finished), distribution.measured()),
         }
     }
 
@@ -83,7 +92,7 @@ impl<'a> Chart<'a> {
             distribution.samples().map(move |sample| ChartPoint {
                 timing,
                 sample,
-                at: self.position(distribution, sample),
+                at: self.position(timing, sample),
             })
         });
         let distance = |point: &ChartPoint| crate::scene::drawing::distance(point.at, pointer);
@@ -91,9 +100,10 @@ impl<'a> Chart<'a> {
     }
 
     pub fn title(&self) -> String {
-        let key = match self.measurement.finish() {
-            Finish::Decision => "measure-axis-decision",
-            Finish::Election => "measure-axis-election",
+        let key = match self.measurement.common_finish() {
+            Some(Finish::Decision) => "measure-axis-decision",
+            Some(Finish::Election) => "measure-axis-election",
+            None => "measure-axis-mixed",
         };
         say(key, &[])
     }
@@ -101,8 +111,8 @@ impl<'a> Chart<'a> {
     pub fn drawing(&self) -> Drawing<ExportInk> {
         let mut parts = self.axes();
         parts.extend(self.legend());
-        for (index, distribution) in self.results.iter().enumerate().filter(|(_, result)| result.runs() > 0) {
-            parts.push(Part::inked(Shape::Polygon(self.curve(distribution)), ExportInk::Curve(index)));
+        for index in (0..self.results.len()).filter(|&index| self.results[index].measured() > 0) {
+            parts.push(Part::inked(Shape::Polygon(self.curve(index)), ExportInk::Curve(index)));
         }
         Drawing { size: self.size, unit: self.unit, window: None, parts }
     }
@@ -147,10 +157,10 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns the corners of a staircase. Steps that are narrower than a pixel are merged.
-    fn curve(&self, distribution: &Distribution) -> Vec<Point> {
+    fn curve(&self, timing: usize) -> Vec<Point> {
         let mut corners = vec![Point { x: self.plot.x, y: self.plot.bottom() }];
         let mut height = self.plot.bottom();
-        for at in distribution.samples().map(|sample| self.position(distribution, sample)) {
+        for at in self.results[timing].samples().map(|sample| self.position(timing, sample)) {
             let is_new_pixel = corners.len() == 1 || corners.last().is_some_and(|last| at.x - last.x >= 1.0);
             if is_new_pixel {
                 corners.push(Point { x: at.x, y: height });
@@ -161,7 +171,7 @@ impl<'a> Chart<'a> {
             corners.push(Point { x, y: at.y });
             height = at.y;
         }
-        corners.push(Point { x: self.x(self.end), y: height });
+        corners.push(Point { x: self.x(self.end_of(timing)), y: height });
         corners
     }
 }

@@ -7,7 +7,10 @@ pub(crate) use chart::Chart;
 pub(crate) use chart::ChartPoint;
 
 use crate::protocol::{Role, Setup};
-use crate::sim::{Distribution, Finish, Measurement, NetworkPreset, RetryPolicy, Sample, Timing, TimingKey};
+use crate::sim::{
+    Cutoff, Distribution, Finish, IN_FLIGHT_MAX, Measurement, NetworkPreset, RetryPolicy, Sample,
+    TIMED_STEPS_MAX, Timing, TimingKey,
+};
 use crate::text::{grouped, milliseconds, say, tenths};
 use strum::VariantArray as _;
 
@@ -91,6 +94,43 @@ pub fn rows(measurement: &Measurement, results: &[Distribution]) -> Vec<Row> {
     measurement.timings.iter().enumerate().map(row).collect()
 }
 
+/// Says for each timing which runs had nothing to measure, and what stopped the unfinished ones.
+pub fn remarks(measurement: &Measurement, results: &[Distribution]) -> Vec<String> {
+    let about = |(timing, distribution): (&Timing, &Distribution)| {
+        let unmeasured = distribution.runs() - distribution.measured();
+        let key = match measurement.finish(timing) {
+            Finish::Election => "measure-leader-survives",
+            Finish::Decision => "measure-nothing-to-decide",
+        };
+        let unmeasured = (unmeasured > 0).then(|| say(key, &[("runs", runs_text(unmeasured).into())]));
+        let stopped = distribution.cutoffs().iter().map(|(&cutoff, &count)| {
+            let reason = cutoff_text(cutoff, measurement, timing);
+            say("measure-stopped", &[("runs", runs_text(count).into()), ("reason", reason.into())])
+        });
+        let sentences = unmeasured.into_iter().chain(stopped).collect::<Vec<_>>().join(" ");
+        match measurement.timings.len() {
+            _ if sentences.is_empty() => None,
+            1 => Some(sentences),
+            _ => Some(format!("{}: {sentences}", label(measurement, timing))),
+        }
+    };
+    measurement.timings.iter().zip(results).filter_map(about).collect()
+}
+
+fn runs_text(count: u32) -> String {
+    say("measure-runs", &[("count", count.into()), ("number", grouped(count.into()).into())])
+}
+
+fn cutoff_text(cutoff: Cutoff, measurement: &Measurement, timing: &Timing) -> String {
+    let limit = match cutoff {
+        Cutoff::Time => milliseconds(measurement.limit(timing).0),
+        Cutoff::Steps => grouped(TIMED_STEPS_MAX.into()),
+        Cutoff::Messages => grouped(IN_FLIGHT_MAX.into()),
+        Cutoff::Standstill => String::new(),
+    };
+    say("cutoff", &[("kind", <&str>::from(cutoff).into()), ("limit", limit.into())])
+}
+
 pub(crate) fn time_text(sample: Sample) -> String {
     sample.time.map_or_else(|| say("measure-not-finished", &[]), |time| milliseconds(time.0))
 }
@@ -98,10 +138,11 @@ pub(crate) fn time_text(sample: Sample) -> String {
 /// The question that a measurement answers.
 pub fn question(measurement: &Measurement) -> String {
     let is_duel = measurement.setup().first_slot().is_none() && measurement.setup().proposers().count() > 1;
-    let key = match measurement.finish() {
-        Finish::Election => "measure-election",
-        Finish::Decision if is_duel => "measure-duel",
-        Finish::Decision => "measure-decision",
+    let key = match measurement.common_finish() {
+        Some(Finish::Election) => "measure-election",
+        Some(Finish::Decision) if is_duel => "measure-duel",
+        Some(Finish::Decision) => "measure-decision",
+        None => "measure-mixed",
     };
     say(key, &[])
 }
@@ -118,7 +159,12 @@ pub fn conditions(measurement: &Measurement) -> String {
     let shared = TimingKey::all().filter(|key| !labelled.contains(key) && is_notable(*key));
     let shared = describe_all(measurement.setup(), first, &shared.collect::<Vec<_>>());
     let has_crash = measurement.timings.iter().any(|timing| timing.crashes.ranges().next().is_some());
-    let limit = [("limit", milliseconds(measurement.limit().0).into())];
+    let mut limits: Vec<String> =
+        measurement.timings.iter().map(|timing| milliseconds(measurement.limit(timing).0)).collect();
+    if limits.iter().all(|limit| *limit == limits[0]) {
+        limits.truncate(1);
+    }
+    let limit = [("limit", limits.join(" / ").into())];
     let limit = say(if has_crash { "measure-limit-after-crash" } else { "measure-limit" }, &limit);
     let mut sentences = vec![shared.join(" · "), super::changed_rules(measurement.setup())];
     if measurement.opening_steps() > 0 {
@@ -141,7 +187,12 @@ fn labelled_keys(measurement: &Measurement) -> Vec<TimingKey> {
 
 fn label(measurement: &Measurement, timing: &Timing) -> String {
     let parts = describe_network(measurement.setup(), timing, labelled_keys(measurement));
-    if parts.is_empty() { retry_text(timing.retry) } else { parts.join(", ") }
+    let setting = if parts.is_empty() { retry_text(timing.retry) } else { parts.join(", ") };
+    match measurement.finish(timing) {
+        _ if measurement.common_finish().is_some() => setting,
+        Finish::Election => say("measure-until-election", &[("setting", setting.into())]),
+        Finish::Decision => say("measure-until-decision", &[("setting", setting.into())]),
+    }
 }
 
 /// Describes the settings in which a timing differs from the previous one.
@@ -181,6 +232,9 @@ fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
     let value = match key {
         TimingKey::Starts if !has_starters => return None,
         TimingKey::Backoff if timing.retry == RetryPolicy::Fixed => return None,
+        TimingKey::Crashes if timing.crashes.exceptions.is_empty() => {
+            return Some(say("measure-no-crash", &[]));
+        }
         TimingKey::Retry => return Some(retry_text(timing.retry)),
         TimingKey::Heartbeat => timing.heartbeat().to_string(),
         TimingKey::Backoff => timing.backoff().to_string(),

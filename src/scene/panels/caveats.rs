@@ -1,8 +1,8 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
-use crate::check::{Bounds, Coverage, Milestone, checks};
+use crate::check::{Bounds, Coverage, Milestone, checks, judge, properties};
 use crate::protocol::{Numbering, Setup};
-use crate::scene::rule_name;
+use crate::scene::{View, rule_name};
 use crate::sim::{BallotLog, History};
 use crate::text::Label as _;
 use crate::text::{has, say};
@@ -145,6 +145,24 @@ pub fn unsafe_rules(setup: &Setup) -> String {
     let quorums = setup.quorums().filter(|quorums| !quorums.meet()).map(|_| say("unsafe-quorums", &[]));
     let reasons = bugs.chain(rules).chain(quorums).collect::<Vec<_>>().join("; ");
     if reasons.is_empty() { reasons } else { say("unsafe-notice", &[("reasons", reasons.into())]) }
+}
+
+/// If a property is violated, names the unsafe rules or the broken assumption that allow that.
+pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
+    let rules = unsafe_rules(view.setup());
+    let shares_ballot = view.setup().first_slot().is_none()
+        && view.setup().numbering() == Numbering::Plain
+        && view.world.ledger().issued.twins.is_some();
+    let cause = if view.world.has_lost_disk() {
+        format!("{rules} {}", say("unsafe-disk", &[])).trim().to_owned()
+    } else if rules.is_empty() && shares_ballot {
+        say("unsafe-ballot", &[])
+    } else {
+        rules
+    };
+    let is_violated = |&property| judge(property, view.world).is_violated();
+    (!cause.is_empty() && !view.is_secret && properties(view.setup()).iter().any(is_violated))
+        .then_some(cause)
 }
 
 /// Names every rule in which a cluster differs from its protocol; empty if there is none.

@@ -1,15 +1,16 @@
 //! Compares a run with its replay: the first step that differs, the reason, and both outcomes.
 
-use super::outcome::{Outcome, run_to_end};
+use super::outcome::{Outcome, violated};
 use super::steps::{describe_both, describe_last_fault, skipped_steps};
-use crate::check::{judge, properties};
+use super::verdict::{Played, Verdict, compare};
+use crate::check::continuation::Completed;
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::stage::card::card;
 use crate::scene::tables::grid::plain_grid;
-use crate::scene::{Grid, GridKind, GridWindow, View, safety, slots_used};
+use crate::scene::{Grid, GridKind, GridWindow, View, safety, slots_used, violation_cause};
 use crate::sim::replay::Replay;
 use crate::sim::{Event, History};
-use crate::text::{Terms, say};
+use crate::text::{Terms, milliseconds, say};
 
 const BALLOTS_SHOWN: usize = 4;
 
@@ -20,8 +21,11 @@ pub struct Answer {
     pub changed: Side,
     /// The original run's first step that goes differently.
     pub parting: Option<usize>,
-    pub is_same: bool,
+    pub verdict: Verdict,
+    /// The verdict as a sentence.
     pub conclusion: String,
+    /// Who retries, and what the replay assumes about added or removed nodes.
+    pub explanation: String,
     /// The first skipped steps, each with its reason.
     pub skipped: Vec<String>,
     pub skipped_count: usize,
@@ -40,56 +44,58 @@ pub struct Side {
     pub outcome: Outcome,
     /// The outcome's facts, or its violation if the facts do not show it.
     pub headline: String,
-    /// How a property is violated, and which nodes are down.
+    /// How and why a property is violated, which nodes are down, and what the run waits for.
     pub remarks: Vec<String>,
-    /// Says where the run leads without further faults. Empty if neither run leads anywhere new.
-    pub outlook: String,
-    eventual: Outcome,
 }
 
 impl Side {
-    fn new(history: &History, terms: Terms, step: String, columns: usize, looks_ahead: bool) -> Self {
+    /// Describes the state at the cursor.
+    fn new(history: &History, terms: Terms, step: String, columns: usize) -> Self {
         let view = View::of(history, terms);
         let is_log = GridKind::of(view.setup()) == Some(GridKind::Log);
         let grid = table(history, terms, columns);
         let nodes =
             view.setup().nodes().filter(|_| grid.is_none()).map(|node| node_line(&view, node)).collect();
         let outcome = Outcome::of(&view);
-        let (end, retrier) = if looks_ahead { run_to_end(view.world) } else { (view.world.clone(), None) };
-        let eventual = Outcome::of(&View { world: &end, before: None, step: None, ..view });
-        let new_violation = eventual.violation.iter().filter(|_| eventual.violation != outcome.violation);
-        let facts: Vec<&str> = eventual.facts.iter().chain(new_violation).map(String::as_str).collect();
-        let args = [
-            ("outcome", facts.join(" · ").into()),
-            ("node", view.notation().nodes(retrier.into_iter()).into()),
-        ];
-        let outlook = view
-            .setup()
-            .say(if retrier.is_some() { "what-if-outlook-retry" } else { "what-if-outlook" }, &args);
-        let violated = safety(&view).properties.into_iter().find(|property| !property.holds);
+        let failing = safety(&view).properties.into_iter().find(|property| !property.holds);
         // A log grid marks the nodes that are down.
         let down = Some(view.world.down()).filter(|down| !down.is_empty() && !is_log);
         let down =
             down.map(|down| say("what-if-down", &[("nodes", view.notation().nodes(down.iter()).into())]));
-        let remarks = violated.map(|property| property.reason).into_iter().chain(down).collect();
-        let moment = say("what-if-final", &[]);
+        let remarks = [failing.map(|property| property.reason), violation_cause(&view), down]
+            .into_iter()
+            .flatten()
+            .collect();
+        let moment = match view.world.time() {
+            Some(time) => say("what-if-at-time", &[("time", milliseconds(time.0).into())]),
+            None => say("what-if-final", &[]),
+        };
         let headline = outcome.facts.join(" · ");
-        Side { step, moment, grid, nodes, outcome, headline, remarks, outlook, eventual }
+        Side { step, moment, grid, nodes, outcome, headline, remarks }
     }
 
-    /// Shows the first state with a violation, for a run whose later steps have covered it up.
+    /// Shows the first state with a violation instead, for a run whose later steps have covered it up.
     fn show_violation(&mut self, history: &History, terms: Terms, columns: usize) {
-        let Some(violation) = self.outcome.violation.clone() else { return };
-        self.headline = violation;
-        let is_violated = |&position: &usize| {
-            let world = &history.at(position).world;
-            properties(world.setup()).iter().any(|&property| judge(property, world).is_violated())
+        let is_violated = |&position: &usize| violated(&history.at(position).world).is_some();
+        let Some(position) = (0..=history.position()).find(is_violated) else { return };
+        let mut earlier = history.clone();
+        earlier.seek(position);
+        let then = Side::new(&earlier, terms, self.step.clone(), columns);
+        *self = Side {
+            moment: say("what-if-at-violation", &[]),
+            headline: then.outcome.violation.clone().unwrap_or_default(),
+            outcome: Outcome { violation: then.outcome.violation.clone(), ..self.outcome.clone() },
+            ..then
         };
-        if let Some(position) = (0..history.position()).find(is_violated).filter(|_| self.grid.is_some()) {
-            let mut earlier = history.clone();
-            earlier.seek(position);
-            self.grid = table(&earlier, terms, columns);
-            self.moment = say("what-if-at-violation", &[]);
+    }
+
+    fn played<'a>(&'a self, run: &Completed, history: &'a History, terms: Terms) -> Played<'a> {
+        Played {
+            history,
+            replayed: run.replay.history.position(),
+            ending: run.ending,
+            outcome: &self.outcome,
+            terms,
         }
     }
 }
@@ -117,46 +123,48 @@ fn node_line(view: &View<'_>, node: NodeId) -> String {
 }
 
 impl Answer {
-    /// While the class has a question open, the answer must not look ahead.
-    pub(crate) fn new(run: &History, replay: &Replay, terms: Terms, looks_ahead: bool) -> Self {
+    pub(crate) fn new(without: &Completed, with: &Completed, terms: Terms) -> Self {
+        let run = &without.replay.history;
+        let replay = &with.replay;
         let parting = replay.first_difference(run);
         let [before, after] = match parting {
             Some(step) => describe_both(run, replay, step, terms),
             None => [String::new(), describe_last_fault(replay, terms).unwrap_or_default()],
         };
-        let columns = slots_used(run.world()).max(slots_used(replay.history.world())).max(2);
-        let mut original = Side::new(run, terms, before, columns, looks_ahead);
-        let mut changed = Side::new(&replay.history, terms, after, columns, looks_ahead);
-        if original.outcome.violation.is_none() && original.outcome.facts == changed.outcome.facts {
-            changed.show_violation(&replay.history, terms, columns);
+        let [original_end, changed_end] = [without, with].map(Completed::whole);
+        let columns = slots_used(original_end.world()).max(slots_used(changed_end.world())).max(2);
+        let side = |replayed: &History, end: &History, step| {
+            let mut side = Side::new(end, terms, step, columns);
+            if side.outcome.violation.is_none() && violated(replayed.world()).is_some() {
+                side.show_violation(end, terms, columns);
+            }
+            side
+        };
+        let mut original = side(run, &original_end, before);
+        let mut changed = side(&replay.history, &changed_end, after);
+        let is_new_violation = original.outcome.violation.is_none() && changed.outcome.violation.is_some();
+        if is_new_violation && original.outcome.result == changed.outcome.result {
+            changed.show_violation(&changed_end, terms, columns);
         }
-        let has_news = |side: &Side| {
-            side.outcome.facts != side.eventual.facts
-                || side.outcome.violation.is_none() && side.eventual.violation.is_some()
-        };
-        if !has_news(&original) && !has_news(&changed) {
-            original.outlook.clear();
-            changed.outlook.clear();
-        }
-        let ends_alike = original.eventual == changed.eventual;
-        let verdict = match (original.outcome == changed.outcome, ends_alike) {
-            (true, true) => "what-if-same",
-            (false, true) => "what-if-same-later",
-            (true, false) => "what-if-differs-later",
-            (false, false) => "what-if-differs",
-        };
-        let place = match parting {
-            Some(step) => say("what-if-parts", &[("step", step.original.to_string().into())]),
-            None => say("what-if-never-parts", &[]),
-        };
-        let mut conclusion = vec![place, say(verdict, &[])];
-        conclusion.extend(membership_note(run, replay, terms, original.outcome != changed.outcome));
+        let both =
+            [original.played(without, &original_end, terms), changed.played(with, &changed_end, terms)];
+        let (verdict, conclusion, mut explanation) = compare(&both[0], &both[1]);
+        explanation.extend(membership_note(
+            run,
+            replay,
+            terms,
+            matches!(verdict, Verdict::Different | Verdict::SameAfterRetry),
+        ));
+        let [original_status, changed_status] = both.map(|played| played.status());
+        original.remarks.extend(original_status);
+        changed.remarks.extend(changed_status.filter(|status| *status != conclusion));
         Answer {
             original,
             changed,
             parting: parting.map(|step| step.original),
-            is_same: ends_alike,
-            conclusion: conclusion.join(" "),
+            verdict,
+            conclusion,
+            explanation: explanation.join(" "),
             skipped: skipped_steps(run, replay, terms),
             skipped_count: replay.skipped().count(),
         }
@@ -173,7 +181,13 @@ fn membership_note(run: &History, replay: &Replay, terms: Terms, has_other_outco
         let nodes = View::of(run, terms).notation().nodes(removed.iter());
         return Some(say("what-if-removed-nodes", &[("nodes", nodes.into())]));
     }
-    let is_split = run.events().any(|event| matches!(event, Event::Partition(_)));
+    let is_split = run.steps().any(|(_, step)| matches!(step.event, Event::Partition(_)));
+    // The clock treats a new node like any other.
+    if let Some(timing) = run.world().timing().filter(|_| !is_split) {
+        let has_exceptions = !timing.delays.exceptions.is_empty() || !timing.timeouts.exceptions.is_empty();
+        return (changed.size() > original.size() && has_exceptions)
+            .then(|| say("what-if-new-nodes-timed", &[]));
+    }
     let key = if is_split { "what-if-new-nodes-split" } else { "what-if-new-nodes" };
     (changed.size() > original.size() && (is_split || has_other_outcome)).then(|| say(key, &[]))
 }

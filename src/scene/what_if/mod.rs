@@ -5,10 +5,12 @@ mod options;
 mod outcome;
 mod question;
 mod steps;
+mod verdict;
 
-pub use crate::sim::replay::Change;
+pub use crate::sim::replay::{Change, Changes};
 pub use answer::{Answer, Side};
 pub use options::{OptionRow, Topic};
 pub use outcome::Outcome;
-pub(crate) use question::question;
+pub(crate) use question::{clause, question};
 pub(crate) use steps::skipped_steps;
+pub use verdict::Verdict;

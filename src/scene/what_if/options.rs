@@ -4,9 +4,9 @@ use crate::protocol::{NodeId, Setup};
 use crate::scene::controls::rounds::{messages_of_chip, round_name};
 use crate::scene::panels::caveats::NOT_RULES;
 use crate::scene::{View, event_words, rule_name};
-use crate::sim::replay::{Change, SIZE};
+use crate::sim::replay::{Change, Changes, SIZE};
 use crate::sim::{Event, History, Packet, RoundId};
-use crate::text::{Terms, has, plural_role, say};
+use crate::text::{Terms, has, milliseconds, plural_role, say};
 
 /// The number of recent steps that a fault can be placed in. For an earlier one, the user goes back first.
 const STEPS_MAX: usize = 300;
@@ -50,14 +50,15 @@ impl Topic {
         say(&format!("what-if-topic-{}", <&str>::from(self)), &[])
     }
 
-    /// Lists the topic's changes to a run. Sizes build on the `current` change, so that both quorums can differ.
-    pub fn options(self, run: &History, terms: Terms, current: Option<&Change>) -> Vec<OptionRow> {
+    /// Lists the topic's changes to a run. Each adds to the `current` ones.
+    pub fn options(self, run: &History, terms: Terms, current: &Changes) -> Vec<OptionRow> {
+        let setup = current.cluster(run).unwrap_or_else(|| Setup::clone(run.world().setup()));
         let mut rows = match self {
             Topic::Lose => losses(run, terms),
-            Topic::Crash => crashes(run, terms, Change::Crash),
-            Topic::Reboot => crashes(run, terms, Change::Reboot),
-            Topic::Size => sizes(run, current.filter(|change| Topic::of(change) == Topic::Size)),
-            Topic::Rule => rules(run),
+            Topic::Crash => crashes(run, &setup, terms, Change::Crash),
+            Topic::Reboot => crashes(run, &setup, terms, Change::Reboot),
+            Topic::Size => sizes(run, &setup, current),
+            Topic::Rule => rules(run, &setup, current),
         };
         rows.retain(|row| row.options.iter().any(|(_, change)| change.is_some()));
         rows
@@ -109,11 +110,21 @@ pub(super) fn numbered(step: usize, text: &str) -> String {
 }
 
 /// Returns a row for each moment, newest first.
-fn crashes(run: &History, terms: Terms, change: fn(NodeId, usize) -> Change) -> Vec<OptionRow> {
+fn crashes(
+    run: &History,
+    cluster: &Setup,
+    terms: Terms,
+    change: fn(NodeId, usize) -> Change,
+) -> Vec<OptionRow> {
     let view = View::of(run, terms);
     let row = |after: usize, label: String| {
         let world = &run.at(after).world;
-        let chip = |node| (view.notation().node(node), (!world.is_down(node)).then(|| change(node, after)));
+        let is_up = |node| !world.is_down(node) && cluster.node_named(view.setup().name(node)).is_some();
+        let label = match world.time() {
+            Some(time) => format!("{} · {label}", milliseconds(time.0)),
+            None => label,
+        };
+        let chip = |node| (view.notation().node(node), is_up(node).then(|| change(node, after)));
         OptionRow { label, options: view.setup().nodes().map(chip).collect() }
     };
     let earlier = run.steps().rev().take(STEPS_MAX).map(|(position, step)| {
@@ -133,24 +144,15 @@ fn crashes(run: &History, terms: Terms, change: fn(NodeId, usize) -> Change) -> 
     [row(run.position(), say("what-if-now", &[]))].into_iter().chain(earlier).collect()
 }
 
-fn sizes(run: &History, current: Option<&Change>) -> Vec<OptionRow> {
-    let original = run.world().setup();
-    let setup = current.and_then(|change| change.cluster(run)).unwrap_or_else(|| Setup::clone(original));
-    let kept = if let Some(Change::Settings(settings)) = current { &settings[..] } else { &[] };
+fn sizes(run: &History, setup: &Setup, current: &Changes) -> Vec<OptionRow> {
     let role = setup.replicated_role();
     let size = setup.with_role(role).count();
     let row = |key: &str, name: String, now: usize, most: usize| {
         let option = |number: usize| {
-            // Another size starts with the run's own quorums again.
-            let mut settings: Vec<_> =
-                kept.iter().filter(|(other, _)| other != key && key != SIZE).cloned().collect();
-            settings.push((key.to_owned(), number.to_string()));
-            (
-                number.to_string(),
-                Some(Change::Settings(settings)).filter(|change| {
-                    number != now && change.cluster(run).is_some_and(|changed| changed != **original)
-                }),
-            )
+            let change = Change::Settings(vec![(key.to_owned(), number.to_string())]);
+            let is_new =
+                number != now && current.with(&change).cluster(run).is_some_and(|changed| changed != *setup);
+            (number.to_string(), is_new.then_some(change))
         };
         let label = say("what-if-instead", &[("name", name.into()), ("now", now.to_string().into())]);
         OptionRow { label, options: (1..=most).map(option).collect() }
@@ -164,12 +166,11 @@ fn sizes(run: &History, current: Option<&Change>) -> Vec<OptionRow> {
     rows
 }
 
-fn rules(run: &History) -> Vec<OptionRow> {
-    let setup = run.world().setup();
+fn rules(run: &History, setup: &Setup, current: &Changes) -> Vec<OptionRow> {
     let row = |(key, now): (&str, String)| {
         let option = |option: &&str| {
             let change = Change::Settings(vec![(key.to_owned(), (*option).to_owned())]);
-            change.cluster(run).map(|_| (option_name(setup, key, option), Some(change)))
+            current.with(&change).cluster(run).map(|_| (option_name(setup, key, option), Some(change)))
         };
         let options = setup.cluster().options(key).iter().filter(|option| **option != now);
         OptionRow { label: setting_name(setup, key), options: options.filter_map(option).collect() }

@@ -1,23 +1,24 @@
 //! What a run has achieved, in terms that do not depend on the size of its cluster.
 
-use crate::protocol::log_entry::Status;
-use crate::protocol::{Act, NodeId, NodeSet, Outcome as Decision, Set, Timer, Value};
+use crate::check::continuation::{able_leaders, settled_commands};
+use crate::check::{Property, judge, properties};
+use crate::protocol::{NodeSet, Outcome as Decision, Set, Value};
 use crate::scene::{View, safety};
-use crate::sim::{Event, World, completion};
-use crate::text::say;
+use crate::sim::World;
+use crate::text::{Label as _, say};
 
 /// The number of a log's last slots that are listed.
 const SLOTS_SHOWN: usize = 4;
 
-/// Two runs have the same outcome if these are equal.
+/// The state in which a run ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The first property that is violated.
     pub violation: Option<String>,
     /// What is chosen or decided, who knows it, and who leads.
     pub facts: Vec<String>,
-    /// All settled commands, of which the facts list only the last.
-    log: Vec<(u32, Value)>,
+    /// The chosen values, the decisions, or the requests in the order of the log. Two runs end alike if these are equal.
+    pub result: Vec<String>,
 }
 
 impl Outcome {
@@ -46,34 +47,35 @@ impl Outcome {
             view.setup().cluster().elects().then(|| leaders_summary(view)),
             safety.standstill.map(|standstill| standstill.short),
         ];
-        let violated = safety.properties.into_iter().find(|property| !property.holds);
         Outcome {
-            violation: violated.map(|property| format!("{} {}", say("property-broken", &[]), property.label)),
+            violation: violated(view.world)
+                .map(|property| format!("{} {}", say("property-broken", &[]), property.label())),
             facts: facts.into_iter().flatten().collect(),
-            log,
+            result: result_of(view.world),
         }
     }
 }
 
-/// Returns each slot's chosen commands or, in a protocol without quorums, those that some node has executed.
-fn settled_commands(world: &World) -> Vec<(u32, Value)> {
-    let setup = world.setup();
-    let Some(first) = setup.first_slot() else { return Vec::new() };
-    let last = setup.nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
-    let slots = &world.ledger().slots;
-    let commands = |slot: u32| -> Set<Value> {
-        if setup.quorums().is_none() {
-            let entries = setup.nodes().filter_map(|node| world.node(node).log_entry(setup, node, slot));
-            return entries
-                .filter(|entry| entry.status == Status::Executed)
-                .map(|entry| entry.command)
-                .collect();
-        }
-        let chosen =
-            slots.page(slot).into_iter().flat_map(|page| &page.chosen).map(|proposal| &proposal.value);
-        chosen.chain(slots.committed(slot).map(|(_, command)| command)).cloned().collect()
+/// Returns the first safety property that is violated.
+pub(super) fn violated(world: &World) -> Option<Property> {
+    const OF_PROGRESS: [Property; 3] = [Property::NonBlocking, Property::Durability, Property::OneLeader];
+    let mut of_safety =
+        properties(world.setup()).iter().copied().filter(|property| !OF_PROGRESS.contains(property));
+    of_safety.find(|&property| judge(property, world).is_violated())
+}
+
+/// No-ops do not count, nor does a request that is chosen a second time, because neither is executed.
+pub(super) fn result_of(world: &World) -> Vec<String> {
+    let ledger = world.ledger();
+    let mut values: Vec<Value> = match world.setup().first_slot() {
+        Some(_) => settled_commands(world).into_iter().map(|(_, command)| command).collect(),
+        None => ledger.all_chosen().map(|proposal| proposal.value.clone()).collect(),
     };
-    (first..=last).flat_map(|slot| commands(slot).into_iter().map(move |command| (slot, command))).collect()
+    let mut seen = Set::default();
+    values.retain(|value| !world.setup().cluster().is_filler(value) && seen.insert(value.clone()));
+    let decisions = [(Decision::Commit, "COMMIT"), (Decision::Abort, "ABORT")].into_iter();
+    let decided = decisions.filter(|&(decision, _)| ledger.deciders(decision).next().is_some());
+    values.iter().map(Value::to_string).chain(decided.map(|(_, name)| name.to_owned())).collect()
 }
 
 /// Returns the first open slot below a settled one.
@@ -81,23 +83,6 @@ fn first_gap(view: &View<'_>, log: &[(u32, Value)]) -> Option<u32> {
     let settled: Set<u32> = log.iter().map(|(slot, _)| *slot).collect();
     let mut slots = view.setup().first_slot()?..log.last()?.0;
     slots.find(|slot| !settled.contains(slot)).filter(|_| view.setup().quorums().is_some())
-}
-
-/// Returns the leaders, without those whose ballot can no longer get a quorum.
-fn able_leaders(world: &World) -> NodeSet {
-    let setup = world.setup();
-    let can_win = |&leader: &NodeId| {
-        let own = world.node(leader).promised().or(world.node(leader).last_ballot(leader));
-        let Some((own, quorums)) = own.zip(setup.quorums()) else { return true };
-        let is_open = |&voter: &NodeId| {
-            world
-                .node(voter)
-                .promised()
-                .is_none_or(|promised| setup.numbering().compare(promised, own).is_le())
-        };
-        quorums.voters.iter().filter(is_open).count() >= quorums.accept as usize
-    };
-    world.leaders().iter().filter(can_win).collect()
 }
 
 fn leaders_summary(view: &View<'_>) -> String {
@@ -108,52 +93,24 @@ fn leaders_summary(view: &View<'_>) -> String {
     say("leaders", &[("count", able.len().into()), ("nodes", view.notation().nodes(able.iter()).into())])
 }
 
-/// Runs a state to its end without faults. If it then lacks a chosen value or, with a log, a leader, some node starts a
-/// new ballot; it is returned too.
-pub(super) fn run_to_end(start: &World) -> (World, Option<NodeId>) {
-    /// The first retries may still be below a rival's ballot.
-    const RETRIES_MAX: usize = 8;
-    let setup = start.setup();
-    let has_log = setup.first_slot().is_some();
-    let finish = |world: &mut World| {
-        for event in completion(world) {
-            world.apply(&event).expect("these events have just been played");
-        }
-    };
-    let is_settled = |world: &World| {
-        if has_log { !able_leaders(world).is_empty() } else { !world.ledger().chosen.is_empty() }
-    };
-    let new_ballot = |world: &World, node| {
-        let prepare = world.offered_acts(node).find(|act| matches!(act, Act::Prepare { .. }));
-        let timeout =
-            Some(Event::Fire(node, Timer::Detector)).filter(|event| has_log && world.check(event).is_ok());
-        timeout.or(prepare.map(|act| Event::Act(node, act)))
-    };
-    let mut end = start.clone();
-    finish(&mut end);
-    let is_open = !is_settled(&end) && end.steps() > 0 && (!has_log || setup.quorums().is_some());
-    for proposer in setup.proposers().filter(|_| is_open) {
-        let mut world = end.clone();
-        for _ in 0..RETRIES_MAX {
-            let Some(event) = new_ballot(&world, proposer) else { break };
-            world.apply(&event).expect("the step is enabled");
-            finish(&mut world);
-            if is_settled(&world) {
-                return (world, Some(proposer));
-            }
-        }
-    }
-    (end, None)
-}
-
 fn log_summary(view: &View<'_>, log: &[(u32, Value)]) -> String {
     let setup = view.setup();
     let hidden = log.len().saturating_sub(SLOTS_SHOWN);
     // Without gaps or conflicts, the order says it all.
     let is_plain = log.iter().zip(setup.first_slot().unwrap_or(0)..).all(|((slot, _), next)| *slot == next);
+    let is_safe = setup.quorums().is_some() && violated(view.world).is_none();
     let entry = |(slot, command): &(u32, Value)| {
+        // Without a violation, a request that is chosen twice is executed once.
+        let is_repeat = is_safe
+            && !setup.cluster().is_filler(command)
+            && log.iter().any(|(earlier, other)| earlier < slot && other == command);
+        let command = if is_repeat {
+            say("what-if-repeat", &[("value", command.as_str().into())])
+        } else {
+            command.to_string()
+        };
         let slot = setup.say("grid-slot", &[("slot", slot.to_string().into())]);
-        if is_plain { command.to_string() } else { format!("{command} ({slot})") }
+        if is_plain { command } else { format!("{command} ({slot})") }
     };
     let entries: Vec<String> =
         (hidden > 0).then(|| "…".to_owned()).into_iter().chain(log[hidden..].iter().map(entry)).collect();

@@ -1,4 +1,4 @@
-//! Words a change as a question.
+//! Words changes as a question.
 
 use super::options::{option_name, setting_name};
 use crate::protocol::{NodeSet, Setup, saturating_u32};
@@ -6,14 +6,27 @@ use crate::scene::controls::rounds::round_name;
 use crate::scene::{View, rule_name};
 use crate::sim::replay::{Change, SIZE};
 use crate::sim::{History, Packet};
-use crate::text::{Label as _, Terms, plural_role, say};
+use crate::text::{Label as _, Terms, milliseconds, plural_role, say};
 
-pub(crate) fn question(run: &History, terms: Terms, change: &Change) -> String {
+pub(crate) fn question(clauses: &[String]) -> String {
+    format!("{} {}?", say("what-if-question", &[]), clauses.join(&conjunction()))
+}
+
+fn conjunction() -> String {
+    format!(" {} ", say("what-if-and", &[]))
+}
+
+/// Words a change, as in "A had crashed before step 5".
+pub(crate) fn clause(run: &History, terms: Terms, change: &Change) -> String {
     let view = View::of(run, terms);
     let names = |nodes: NodeSet| view.notation().nodes(nodes.iter()).into();
     let fault = |key, node, after: usize| {
-        let step = if after == run.position() { 0 } else { saturating_u32(after + 1) };
-        say(key, &[("node", view.notation().node(node).into()), ("step", step.into())])
+        let moment = match run.at(after).world.time() {
+            _ if after == run.position() => "now".to_owned(),
+            Some(time) => say("what-if-when-time", &[("time", milliseconds(time.0).into())]),
+            None => say("what-if-when-step", &[("step", saturating_u32(after + 1).into())]),
+        };
+        say(key, &[("node", view.notation().node(node).into()), ("moment", moment.into())])
     };
     match change {
         Change::Lose(messages) => {
@@ -32,8 +45,7 @@ pub(crate) fn question(run: &History, terms: Terms, change: &Change) -> String {
         &Change::Reboot(node, after) => fault("what-if-rebooted", node, after),
         Change::Settings(settings) => {
             let clauses = settings.iter().map(|(key, value)| setting_clause(view.setup(), key, value));
-            let joined = clauses.reduce(|a, b| say("groups-apart", &[("a", a.into()), ("b", b.into())]));
-            say("what-if-question", &[("clause", joined.unwrap_or_default().into())])
+            clauses.collect::<Vec<_>>().join(&conjunction())
         }
     }
 }

@@ -5,7 +5,7 @@ use crate::protocol::{NodeId, Rule};
 use crate::scene::{StepGroup, View, caption, event_words};
 use crate::sim::replay::{Fate, Replay, ReplayedStep};
 use crate::sim::{History, NotEnabled};
-use crate::text::{Label as _, Terms, say};
+use crate::text::{Label as _, Terms, milliseconds, say};
 
 /// The length of two lines in half of a slide.
 const STEP_CHARS_MAX: usize = 105;
@@ -38,7 +38,7 @@ pub(crate) fn skipped_steps(run: &History, replay: &Replay, terms: Terms) -> Vec
     let describe = |&step: &ReplayedStep| {
         let event = &run.at(step.original).step.as_ref()?.event;
         let event = event_words(&run.at(step.original - 1).world, terms, event);
-        Some(numbered(step.original, &format!("{event} ({})", obstacle(run, step, terms))))
+        Some(numbered(step.original, &format!("{event} ({})", obstacle(run, replay, step, terms))))
     };
     replay.skipped().take(SKIPPED_LISTED_MAX).filter_map(describe).collect()
 }
@@ -82,15 +82,30 @@ fn describe_replayed(run: &History, replay: &Replay, step: ReplayedStep, terms: 
         }
         return text;
     }
+    if step.fate == Fate::NotDue {
+        return format!("{}.", obstacle(run, replay, step, terms));
+    }
     let key = if step.fate == Fate::Delayed { "what-if-delayed" } else { "what-if-skipped" };
-    say(key, &[("reason", obstacle(run, step, terms).into())])
+    say(key, &[("reason", obstacle(run, replay, step, terms).into())])
 }
 
 /// Says why a step could not be taken in its turn.
-fn obstacle(run: &History, step: ReplayedStep, terms: Terms) -> String {
+fn obstacle(run: &History, replay: &Replay, step: ReplayedStep, terms: Terms) -> String {
     let about = |key, node| say(key, &[("node", View::of(run, terms).notation().node(node).into())]);
     let actor = run.at(step.original).step.as_ref().and_then(|taken| taken.event.node());
+    let replayed = &replay.history.at(step.position).world;
+    let is_down = |node| {
+        replayed.setup().node_named(run.world().setup().name(node)).is_some_and(|same| replayed.is_down(same))
+    };
     match step.fate {
+        Fate::NotDue if let Some(node) = actor.filter(|&node| is_down(node)) => {
+            about("what-if-node-down", node)
+        }
+        Fate::NotDue => {
+            let time = run.at(step.original).world.time().unwrap_or_default();
+            say("what-if-not-due", &[("time", milliseconds(time.0).into())])
+        }
+        Fate::ClientBusy => say("what-if-client-busy", &[]),
         Fate::NodeAbsent(node) => about("what-if-absent", node),
         Fate::Refused(NotEnabled::NodeIsDown) if let Some(node) = actor => about("what-if-node-down", node),
         Fate::NeverSent => say("what-if-never-sent", &[]),

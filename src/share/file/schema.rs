@@ -231,10 +231,17 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
     if let Some(id) = event.node() {
         json["node"] = node(id);
     }
-    if let Event::Request(_, value) = event
-        && let Some(number) = value.sequence_number()
+    if let Some(time) = event.timestamp() {
+        json["ticks"] = json!(time.0);
+    }
+    let event = event.bare();
+    if let Event::Request(receiver, value) = event
+        && let Some((issuer, number)) = value.request_id()
     {
         json["sequence"] = json!(number);
+        if issuer != *receiver {
+            json["issuer"] = node(issuer);
+        }
     }
     let (key, value) = match event {
         Event::Request(_, value) => ("value", json!(value.as_str())),
@@ -260,7 +267,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
         Event::Clock(event) => match event {
             ClockEvent::Set(timing) => ("timing", json!(timing.changes_from(&Timing::default(), setup))),
             ClockEvent::Wait(duration) => ("duration", json!(format!("{duration} ms"))),
-            ClockEvent::Stop => return json,
+            ClockEvent::Stop | ClockEvent::At(..) => return json,
         },
     };
     json[key] = value;
@@ -302,12 +309,21 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
             ClockEvent::Set(_) => "set-timing",
             ClockEvent::Wait(_) => "wait",
             ClockEvent::Stop => "stop-clock",
+            ClockEvent::At(_, event) => event_key(event),
         },
     }
 }
 
 /// Reads an event without checking that it is enabled.
 pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
+    let event = read_bare_event(json, setup)?;
+    Ok(match optional(json, "ticks", as_number)? {
+        Some(ticks) => event.stamped(Time(ticks)),
+        None => event,
+    })
+}
+
+fn read_bare_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
     let named = |value: &Json| setup.node_named(value.as_str()?);
     let node = || member(json, "node", named);
     let message = || member(json, "message", as_number).map(MsgId);
@@ -322,7 +338,8 @@ pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember>
     Ok(match json.get("event").and_then(Json::as_str).unwrap_or_default() {
         "request" => {
             let value = member(json, "value", |value| short_text(value, Value::LENGTH_MAX))?;
-            Event::Request(node()?, Value::issued_by(node()?, optional(json, "sequence", as_number)?, &value))
+            let issuer = optional(json, "issuer", named)?.unwrap_or(node()?);
+            Event::Request(node()?, Value::issued_by(issuer, optional(json, "sequence", as_number)?, &value))
         }
         "prepare" => Event::Act(node()?, Act::Prepare { round: member(json, "number", as_number)? }),
         "send-accept" => Event::Act(node()?, Act::SendAccept),

@@ -91,7 +91,7 @@ impl BitWriter {
 }
 
 /// A reader for the output of [`BitWriter`].
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct BitReader<'a> {
     bytes: &'a [u8],
     at: usize,

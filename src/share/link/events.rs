@@ -26,6 +26,10 @@ mod kind {
     /// A request with a sequence number.
     pub const NUMBERED_REQUEST: u64 = 14;
     pub const CLOCK: u64 = 15;
+    /// The time since the last event, which the event that happens then follows.
+    pub const TIMESTAMP: u64 = 16;
+    /// A numbered request that is retried at another node.
+    pub const FOREIGN_REQUEST: u64 = 17;
     /// The width of a kind code, in bits.
     pub const WIDTH: u32 = 5;
 }
@@ -63,10 +67,16 @@ fn timer_code(timer: Timer) -> u64 {
 
 /// Writes an event that is enabled in `world`.
 pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
+    if let Some(time) = event.timestamp() {
+        bits.bits(kind::TIMESTAMP, 2 + kind::WIDTH);
+        bits.number((time - world.time().unwrap_or_default()).0, 0);
+    }
+    let event = event.bare();
     let mut kind = |kind: u64| bits.bits(kind, 2 + kind::WIDTH);
     match event {
         Event::Deliver(_) => bits.bit(true),
         Event::Act(..) => bits.bits(1, 2),
+        Event::Request(id, value) if foreign_issuer(*id, value).is_some() => kind(kind::FOREIGN_REQUEST),
         Event::Request(_, value) if value.request_id().is_some() => kind(kind::NUMBERED_REQUEST),
         Event::Request(..) => kind(kind::REQUEST),
         Event::Drop(_) => kind(kind::DROP),
@@ -96,6 +106,9 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     match event {
         Event::Request(id, value) => {
             node(bits, *id);
+            if let Some(issuer) = foreign_issuer(*id, value) {
+                node(bits, issuer);
+            }
             if let Some(number) = value.sequence_number() {
                 bits.number(number.into(), 1);
             }
@@ -122,6 +135,10 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     }
 }
 
+fn foreign_issuer(receiver: NodeId, command: &Value) -> Option<NodeId> {
+    command.request_id().map(|(issuer, _)| issuer).filter(|&issuer| issuer != receiver)
+}
+
 /// The codes of the clock's events.
 mod clock {
     pub const WAIT: u64 = 0;
@@ -140,6 +157,7 @@ fn write_clock_event(bits: &mut BitWriter, setup: &Setup, event: &ClockEvent) {
             write_timing(bits, setup, timing);
         }
         ClockEvent::Stop => bits.number(clock::STOP, 0),
+        ClockEvent::At(..) => unreachable!("an enabled event has at most one timestamp"),
     }
 }
 
@@ -157,8 +175,8 @@ pub(super) fn write_timing(bits: &mut BitWriter, setup: &Setup, timing: &Timing)
 }
 
 pub(super) fn read_timing(bits: &mut BitReader<'_>, setup: &Setup) -> Result<Timing, LinkError> {
-    /// The most characters of a timing. That is enough for a delay on every link of the largest cluster.
-    const TIMING_MAX: usize = 10_000;
+    /// The most characters of a timing. That is enough for the borrowed draws of a long replay.
+    const TIMING_MAX: usize = 4_000_000;
     Timing::default().changed(setup, &bits.mixed(TIMING_MAX)?).map_err(|_| LinkError::Newer)
 }
 
@@ -216,6 +234,16 @@ fn default_round(world: &World, node: NodeId) -> Option<u32> {
 }
 
 pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
+    let mut ahead = bits.clone();
+    if ahead.bits(2 + kind::WIDTH).ok() != Some(kind::TIMESTAMP) {
+        return read_bare_event(bits, world);
+    }
+    *bits = ahead;
+    let time = world.time().ok_or(LinkError::Damaged)? + Time(bits.number(0)?);
+    Ok(read_bare_event(bits, world)?.stamped(time))
+}
+
+fn read_bare_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
     if bits.bit()? {
         return Ok(Event::Deliver(read_message(bits, world)?));
     }
@@ -224,10 +252,11 @@ pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Even
     }
     Ok(match bits.bits(kind::WIDTH)? {
         kind::REQUEST => Event::Request(read_node(bits, world)?, Value::new(&bits.text(Value::LENGTH_MAX)?)),
-        kind::NUMBERED_REQUEST => {
-            let client = read_node(bits, world)?;
+        code @ (kind::NUMBERED_REQUEST | kind::FOREIGN_REQUEST) => {
+            let receiver = read_node(bits, world)?;
+            let issuer = if code == kind::FOREIGN_REQUEST { read_node(bits, world)? } else { receiver };
             let number = u32::try_from(bits.number(1)?).map_err(|_| LinkError::Damaged)?;
-            Event::Request(client, Value::issued_by(client, Some(number), &bits.text(Value::LENGTH_MAX)?))
+            Event::Request(receiver, Value::issued_by(issuer, Some(number), &bits.text(Value::LENGTH_MAX)?))
         }
         kind::DROP => Event::Drop(read_message(bits, world)?),
         kind::DUPLICATE => Event::Duplicate(read_message(bits, world)?),

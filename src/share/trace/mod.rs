@@ -21,9 +21,10 @@ pub fn write_events(run: &Run) -> String {
     let packets = |packets: &[std::rc::Rc<Packet>]| {
         packets.iter().map(|packet| packet_json(setup, packet)).collect::<Json>()
     };
+    let line = run.line().unwrap_or_default();
     let event = |(number, step): (u32, &Step)| {
         let place = causality.place(number).map_or(Json::Null, |node| json!(setup.name(node)));
-        let mut event = write_event(json!({ "step": number }), setup, &step.event);
+        let mut event = write_event(json!({ "step": number }), setup, line[number as usize - 1]);
         let rule = |(node, rule): &(NodeId, crate::protocol::Rule)| json!({ "node": setup.name(*node), "rule": rule.key() });
         event["at"] = place;
         event["received"] = step.consumed.as_ref().map(|packet| packet_json(setup, packet)).into();

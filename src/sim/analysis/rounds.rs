@@ -50,7 +50,7 @@ impl History {
     /// round.
     pub(crate) fn continues_round(&self, next: &Event) -> bool {
         let Some(last) = &self.current().step else { return false };
-        match (&last.event, next) {
+        match (&last.event, next.bare()) {
             (_, Event::Deliver(id) | Event::Drop(id)) => last
                 .consumed
                 .as_ref()

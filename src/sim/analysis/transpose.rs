@@ -26,8 +26,9 @@ pub fn transpose(history: &History, setup: &Rc<Setup>) -> Transposed {
     pairs.add(start.in_flight(), other.world().in_flight());
     for (position, step) in history.steps() {
         let before = &history.at(position - 1).world;
-        let translated =
-            translate_event(&step.event, before, other.world(), |id| pairs.ids.get(&id).copied());
+        let is_timed = other.world().time().is_some();
+        let event = history.at(position).event().filter(|_| is_timed).unwrap_or(&step.event);
+        let translated = translate_event(event, before, other.world(), |id| pairs.ids.get(&id).copied());
         match translated.filter(|event| other.act(event).is_ok()) {
             Some(_) => {
                 let done = other.moment(other.cursor()).step.clone();
@@ -80,10 +81,11 @@ pub(crate) fn translate_event(
 ) -> Option<Event> {
     let node = |id: NodeId| target.setup().node_named(source.setup().name(id));
     let link = |link: &Link| Some(Link::new(node(link.low)?, node(link.high)?));
-    Some(match event {
+    let translated = match event.bare() {
         Event::Request(id, value) => {
             let number = value.sequence_number().filter(|_| target.setup().cluster().numbers_requests());
-            Event::Request(node(*id)?, Value::issued_by(node(*id)?, number, value.as_str()))
+            let issuer = value.request_id().map_or(*id, |(client, _)| client);
+            Event::Request(node(*id)?, Value::issued_by(node(issuer)?, number, value.as_str()))
         }
         Event::Act(id, act) => {
             let request_value = source.node(*id).act_value(source.setup(), *id, *act).and_then(|value| {
@@ -96,22 +98,26 @@ pub(crate) fn translate_event(
         | Event::Drop(id)
         | Event::Duplicate(id)
         | Event::Hold(id)
-        | Event::Release(id) => event.with_message(message(*id)?),
+        | Event::Release(id) => event.bare().with_message(message(*id)?),
         Event::Fire(id, timer) => Event::Fire(node(*id)?, *timer),
         Event::Crash(id) => Event::Crash(node(*id)?),
         Event::Restart(id) => Event::Restart(node(*id)?),
         #[cfg(feature = "full")]
         Event::Wipe(id) => Event::Wipe(node(*id)?),
         #[cfg(feature = "full")]
-        Event::Clock(crate::sim::ClockEvent::Set(timing)) => {
-            Event::Clock(crate::sim::ClockEvent::Set(timing.renamed(node).into()))
-        }
+        Event::Clock(crate::sim::ClockEvent::Set(timing)) => Event::Clock(crate::sim::ClockEvent::Set(
+            timing.renamed(node).adapted(source.setup(), target.setup()).into(),
+        )),
         #[cfg(feature = "full")]
         Event::Clock(_) => event.clone(),
         Event::Cut(cut) => Event::Cut(link(cut)?),
         Event::Mend(cut) => Event::Mend(link(cut)?),
         Event::Partition(groups) => partition(groups, source, target),
         Event::Heal => Event::Heal,
+    };
+    Some(match event.timestamp() {
+        Some(time) => translated.stamped(time),
+        None => translated,
     })
 }
 

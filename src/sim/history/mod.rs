@@ -37,6 +37,13 @@ pub struct Moment {
     pub children: Vec<MomentId>,
 }
 
+impl Moment {
+    /// The event that leads here from the parent. Unlike the step's, it includes any timestamp.
+    pub(crate) fn event(&self) -> Option<&Event> {
+        Some(self.world.event_of(self.step.as_ref()?))
+    }
+}
+
 /// A tree of moments with a cursor.
 ///
 /// The *line* is the path from the root through the cursor to the end of the most recently followed branch. Stepping
@@ -140,11 +147,17 @@ impl History {
             self.follow(child);
             return Ok(child);
         }
-        let id = self.grow(cursor, event)?;
+        let (world, step) = self.world().step(event)?;
+        Ok(self.push(world, step))
+    }
+
+    /// Adds a step that has been taken from the current state, and moves the cursor to its result.
+    pub(in crate::sim) fn push(&mut self, world: World, step: Step) -> MomentId {
+        let id = self.add_child(self.cursor(), world, step);
         self.line.truncate(self.position + 1);
         self.line.push(id);
         self.set_position(self.position + 1);
-        Ok(id)
+        id
     }
 
     /// Returns the child that `event` leads to from `parent`, creating it if necessary. The line and cursor do not
@@ -157,6 +170,10 @@ impl History {
     /// change. Used to load stored trees.
     pub fn grow(&mut self, parent: MomentId, event: &Event) -> Result<MomentId, NotEnabled> {
         let (world, step) = self.moment(parent).world.step(event)?;
+        Ok(self.add_child(parent, world, step))
+    }
+
+    fn add_child(&mut self, parent: MomentId, world: World, step: Step) -> MomentId {
         let id = MomentId(u32::try_from(self.moments.len()).expect("fewer than four billion moments"));
         let moment = Moment {
             parent: Some(parent),
@@ -165,12 +182,11 @@ impl History {
             children: Vec::new(),
         };
         self.moments.push(moment);
-        Ok(id)
+        id
     }
 
     fn child_by(&self, parent: MomentId, event: &Event) -> Option<MomentId> {
-        let has_event =
-            |id: &&MomentId| self.moment(**id).step.as_ref().is_some_and(|step| step.event == *event);
+        let has_event = |id: &&MomentId| self.moment(**id).event() == Some(event);
         self.moment(parent).children.iter().find(has_event).copied()
     }
 
@@ -319,6 +335,6 @@ impl History {
 
     /// Returns the events from the root to the cursor.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
-        self.steps().map(|(_, step)| &step.event)
+        (1..=self.position).filter_map(|position| self.at(position).event())
     }
 }

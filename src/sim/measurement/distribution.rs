@@ -1,7 +1,7 @@
 //! The distribution of the times of many runs. It has an entry for each time, not for each run, so its size is bounded.
 
-use super::Outcome;
-use crate::sim::Time;
+use super::{Ending, Outcome};
+use crate::sim::{Cutoff, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -10,7 +10,11 @@ use std::collections::BTreeMap;
 pub struct Distribution {
     finished: BTreeMap<Time, Bin>,
     unfinished: Option<Bin>,
-    runs: u32,
+    /// The number of unfinished runs for each reason.
+    cutoffs: BTreeMap<Cutoff, u32>,
+    /// The runs with nothing to measure. No figure includes them.
+    unmeasured: u32,
+    measured: u32,
     messages: u64,
 }
 
@@ -34,18 +38,35 @@ pub struct Sample {
 
 impl Distribution {
     pub fn add(&mut self, outcome: Outcome) {
+        match outcome.ending {
+            Ending::Finished => {}
+            Ending::Unfinished(cutoff) => *self.cutoffs.entry(cutoff).or_default() += 1,
+            Ending::NothingToMeasure => {
+                self.unmeasured += 1;
+                return;
+            }
+        }
         let empty = Bin { runs: 0, seed: outcome.seed };
         let bin = match outcome.time {
             Some(time) => self.finished.entry(time).or_insert(empty),
             None => self.unfinished.get_or_insert(empty),
         };
         bin.runs += 1;
-        self.runs += 1;
+        self.measured += 1;
         self.messages += u64::from(outcome.messages);
     }
 
     pub fn runs(&self) -> u32 {
-        self.runs
+        self.measured + self.unmeasured
+    }
+
+    /// The number of runs that had something to measure, whether or not they finished.
+    pub fn measured(&self) -> u32 {
+        self.measured
+    }
+
+    pub fn cutoffs(&self) -> &BTreeMap<Cutoff, u32> {
+        &self.cutoffs
     }
 
     pub fn unfinished(&self) -> u32 {
@@ -63,7 +84,7 @@ impl Distribution {
 
     /// Returns a percentile by the nearest-rank method. Unfinished runs count as the slowest.
     pub fn percentile(&self, percent: u32) -> Option<Sample> {
-        let rank = (u64::from(self.runs) * u64::from(percent)).div_ceil(100);
+        let rank = (u64::from(self.measured) * u64::from(percent)).div_ceil(100);
         self.samples().find(|sample| u64::from(sample.rank) >= rank)
     }
 
@@ -80,7 +101,7 @@ impl Distribution {
 
     /// Divides by the number of runs, and rounds to the nearest.
     fn per_run(&self, total: u64) -> Option<u64> {
-        let runs = u64::from(self.runs);
+        let runs = u64::from(self.measured);
         (total + runs / 2).checked_div(runs)
     }
 }

@@ -5,8 +5,8 @@ mod examples;
 
 pub use distribution::{Distribution, Sample};
 
-use super::{ClockEvent, Event, History, TIMED_STEPS_MAX, Time, TimeRange, Timing, World};
-use crate::protocol::{Act, NodeSet, Phase, Setup, saturating_u32};
+use super::{ClockEvent, Cutoff, Event, History, Time, TimeRange, Timing, Victim, Waiting, World};
+use crate::protocol::{Act, NodeSet, Phase, Set, Setup, Value, saturating_u32};
 use std::rc::Rc;
 
 /// A starting state, and the timings to compare on it.
@@ -31,6 +31,16 @@ pub enum Finish {
     Election,
 }
 
+/// How a run ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ending {
+    Finished,
+    Unfinished(Cutoff),
+    /// After the last crash, the leader was still in office, or nothing was left to decide.
+    NothingToMeasure,
+}
+
 /// The result of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -38,6 +48,7 @@ pub struct Outcome {
     pub seed: u64,
     /// The time since the last planned crash, or else since the start. `None` if the run did not finish.
     pub time: Option<Time>,
+    pub ending: Ending,
     /// The messages that the servers sent each other.
     pub messages: u32,
     pub steps: u32,
@@ -59,14 +70,17 @@ impl Measurement {
     pub fn with_omissions(history: &History) -> Option<(Self, usize)> {
         let mut omitted = 0;
         let setup = history.world().setup();
-        let mut timing =
-            history.world().timing().map_or_else(|| Timing::usual(setup), |timing| Timing::clone(timing));
+        let mut timing = history
+            .world()
+            .last_timing()
+            .map_or_else(|| Timing::usual(setup), |timing| Timing::clone(timing));
         let mut opening = Vec::new();
         let mut has_clock_run = false;
         for (position, step) in history.steps() {
             let before = &history.at(position - 1).world;
-            let time = before.time_of(&step.event).unwrap_or_default();
-            let is_by_hand = before.due_time(&step.event).is_none();
+            let event = history.at(position).world.event_of(step);
+            let time = before.time_of(event).unwrap_or_default();
+            let is_by_hand = !before.is_due(event);
             has_clock_run |= time > Time::ZERO || !is_by_hand;
             match step.event {
                 _ if step.event.as_clock().is_some() => {}
@@ -115,23 +129,22 @@ impl Measurement {
     }
 
     /// A log protocol is timed until its next leader, unless it has one that stays up.
-    pub fn finish(&self) -> Finish {
-        let stays_up = |leader| self.timings.iter().any(|timing| timing.crashes.get(leader).is_none());
+    pub fn finish(&self, timing: &Timing) -> Finish {
+        let is_spared = |victim| timing.crashes.get(victim).is_none();
+        let stays_up = |leader| is_spared(Victim::Node(leader)) && is_spared(Victim::Leader);
         let has_leader = self.start.leaders().iter().any(stays_up);
         if has_leader || self.setup().first_slot().is_none() { Finish::Decision } else { Finish::Election }
     }
 
-    /// By default, a run may take as long as 30 attempts of the slowest timing.
-    pub fn limit(&self) -> Time {
-        const ATTEMPTS: u64 = 30;
-        let longest = |timing: &Timing| {
-            let latest_start = timing.starts.ranges().map(|range| range.max).max().unwrap_or_default();
-            let longest_delay = timing.delays.ranges().map(|range| range.max).max().unwrap_or_default();
-            let attempt = (timing.longest_timeout() + timing.backoff_after(1).max).max(longest_delay);
-            attempt.times(ATTEMPTS).max(latest_start.times(2))
-        };
-        self.limit
-            .unwrap_or_else(|| self.timings.iter().map(longest).max().unwrap_or_default().min(Time::MAX))
+    /// The event that ends the runs of every timing, if it is the same.
+    pub(crate) fn common_finish(&self) -> Option<Finish> {
+        let first = self.finish(&self.timings[0]);
+        self.timings.iter().all(|timing| self.finish(timing) == first).then_some(first)
+    }
+
+    /// The time after which a run with this timing counts as unfinished.
+    pub fn limit(&self, timing: &Timing) -> Time {
+        self.limit.unwrap_or_else(|| timing.patience())
     }
 
     /// Returns the history up to the moment at which the clock starts with a timing. The timed scheduler continues it.
@@ -161,29 +174,69 @@ impl Measurement {
     /// Plays the run that a timing and its seed give.
     pub fn play(&self, timing: &Timing) -> Outcome {
         let mut world = self.start.clone();
-        let mut outcome = Outcome { seed: timing.seed, time: None, messages: 0, steps: 0 };
         let turn_on = Event::clock(ClockEvent::Set(Rc::new(timing.clone())));
         turn_on.and_then(|event| world.apply(&event).ok()).expect("the timing fits the cluster");
-        let crash_times = world.setup().nodes().filter_map(|node| world.timetable()?.crash_of(node));
-        let origin = crash_times.max().unwrap_or_default();
-        let end = origin + self.limit();
-        let finish = self.finish();
-        while outcome.time.is_none()
-            && outcome.steps < TIMED_STEPS_MAX
-            && let Some((now, event)) = world.next_due().filter(|(time, _)| *time <= end)
-        {
-            let leaders: NodeSet = world.leaders();
-            let step = world.apply(&event).expect("an event that is due is enabled");
+        let mut run = Waiting::new(&world).expect("time is on");
+        let time = self.time_to_finish(timing, &mut run);
+        let ending = match time {
+            Ok(Some(_)) => Ending::Finished,
+            Ok(None) => Ending::NothingToMeasure,
+            Err(cutoff) => Ending::Unfinished(cutoff),
+        };
+        Outcome {
+            seed: timing.seed,
+            time: time.ok().flatten(),
+            ending,
+            messages: run.world.costs().messages - self.start.costs().messages,
+            steps: saturating_u32(run.events.len()),
+        }
+    }
+
+    /// Returns the time from the last crash to the finish, or `None` if there is nothing to measure.
+    fn time_to_finish(&self, timing: &Timing, run: &mut Waiting) -> Result<Option<Time>, Cutoff> {
+        let limit = self.limit(timing);
+        while run.world.awaits_crash() {
+            run.step_by(timing.crashes.longest() + limit)?;
+        }
+        let origin = run.now();
+        let finish = self.finish(timing);
+        while finish.is_needed(&run.world, timing) {
+            let leaders: NodeSet = run.world.leaders();
+            let step = run.step_by(origin + limit)?;
             let is_finished = match finish {
                 Finish::Decision => step.chosen > 0,
-                Finish::Election => {
-                    now >= origin && world.leaders().iter().any(|node| !leaders.contains(node))
-                }
+                Finish::Election => !run.world.leaders().is_subset(leaders),
             };
-            outcome.time = is_finished.then_some(now - origin);
-            outcome.steps += 1;
+            if is_finished {
+                return Ok(Some(run.now() - origin));
+            }
         }
-        outcome.messages = world.costs().messages - self.start.costs().messages;
-        outcome
+        Ok(None)
+    }
+}
+
+impl Finish {
+    /// Whether the cluster lacks a working leader, or has something to decide.
+    fn is_needed(self, world: &World, timing: &Timing) -> bool {
+        let setup = world.setup();
+        let ledger = world.ledger();
+        match self {
+            Finish::Election => {
+                let lacks_quorum = setup.quorums().is_some_and(|quorums| {
+                    quorums.voters.len() - quorums.voters.intersection(world.down()).len() < quorums.accept
+                });
+                lacks_quorum || world.running_victim(Victim::Leader).is_none()
+            }
+            Finish::Decision if setup.first_slot().is_none() => ledger.chosen.is_empty(),
+            Finish::Decision => {
+                let chosen: Set<&Value> = ledger.all_chosen().map(|proposal| &proposal.value).collect();
+                let will_ask =
+                    |node| timing.starts.get(node).is_some() && world.acts(node).contains(&Act::Ask);
+                // A client that waits for a reply may have another request.
+                ledger.slots.asked.iter().any(|request| !chosen.contains(&request))
+                    || setup.nodes().any(will_ask)
+                    || super::is_client_waiting(world)
+            }
+        }
     }
 }

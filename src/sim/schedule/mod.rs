@@ -8,6 +8,7 @@ pub(super) mod random;
 pub(super) mod routine;
 pub(super) mod timed;
 pub(super) mod turn;
+pub(super) mod waiting;
 
 use super::{Event, RandomSchedule, World};
 use crate::protocol::{Link, NodeId, Timer};

@@ -2,7 +2,7 @@
 //! them is stored and shared like any other.
 
 use super::{first_timer, has_news, spontaneous};
-use crate::protocol::{Act, FieldKey, FieldValue, Role, Timer};
+use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Role, Timer};
 use crate::sim::{Event, World};
 
 /// The maximum number of events that one gesture applies.
@@ -67,10 +67,14 @@ fn first_act(world: &World, is_wanted: impl Fn(Act) -> bool) -> Option<Event> {
 }
 
 pub(crate) fn is_client_waiting(world: &World) -> bool {
-    let clients = world
-        .setup()
-        .nodes()
-        .filter(|&node| world.setup().role(node) == Role::Client && !world.is_down(node));
-    let mut fields = clients.flat_map(|client| world.fields(client));
-    fields.any(|field| field.key == FieldKey::WaitsFor && matches!(field.value, FieldValue::Value(Some(_))))
+    world.setup().with_role(Role::Client).any(|client| awaits_answer(world, client))
+}
+
+/// Whether a node is a running client with an unanswered request.
+pub(crate) fn awaits_answer(world: &World, node: NodeId) -> bool {
+    let is_request =
+        |field: &Field| field.key == FieldKey::WaitsFor && matches!(field.value, FieldValue::Value(Some(_)));
+    world.setup().role(node) == Role::Client
+        && !world.is_down(node)
+        && world.fields(node).iter().any(is_request)
 }

@@ -1,37 +1,61 @@
 //! The timed scheduler, which chooses the event that is due first.
 //!
 //! Events with the same time happen in this order: planned crashes, the nodes' own steps, deliveries in the order of
-//! sending, and timeouts. Within each kind, the node that is listed first goes first.
+//! sending, timeouts, and a new leader's first heartbeat. Within each kind, the node that is listed first goes first.
 
-use crate::protocol::{Act, NodeId};
+use crate::protocol::{Act, NodeId, Timer};
 use crate::sim::world::timetable::Timetable;
-use crate::sim::{ClockEvent, Event, Step, Time, World};
-
-/// The most steps that one wait, or one run of a measurement, may take.
-#[doc(hidden)]
-pub const TIMED_STEPS_MAX: u32 = 20_000;
-
-/// The reason why a wait does not end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum WaitError {
-    TimeIsOff,
-    /// [`TIMED_STEPS_MAX`] steps lead only to this time.
-    TooManySteps(Time),
-    /// Nothing is due after this time.
-    Standstill(Time),
-}
+use crate::sim::{Event, Time, Victim, World};
 
 impl World {
     /// Returns the event that is due first, and its time. Returns `None` if time is off or nothing is due.
     pub(crate) fn next_due(&self) -> Option<(Time, Event)> {
         let timetable = self.timetable()?;
+        let crashes = timetable.planned_crashes.iter().filter_map(|&(victim, time)| {
+            Some((time.max(timetable.now), Event::Crash(self.running_victim(victim)?)))
+        });
+        // The followers' timers have been running since the prepare, so a whole interval of silence could depose a leader.
+        let announcement =
+            timetable.unannounced.map(|leader| (timetable.now, Event::Fire(leader, Timer::Heartbeat)));
+        let implied = self.implied_next();
+        let first = crashes.chain(implied.clone()).chain(announcement).min_by_key(|(time, _)| *time);
+        if first == implied { first } else { first.map(|(time, event)| (time, self.at(time, event))) }
+    }
+
+    /// Whether a planned crash is still to come.
+    pub(crate) fn awaits_crash(&self) -> bool {
+        let mut planned = self.timetable().into_iter().flat_map(|timetable| &timetable.planned_crashes);
+        planned.any(|&(victim, _)| victim == Victim::Leader || self.running_victim(victim).is_some())
+    }
+
+    /// Whether a proposer or client is going to begin by itself.
+    pub(crate) fn awaits_start(&self) -> bool {
+        let mut running = self.setup().nodes().filter(|&node| !self.is_down(node));
+        self.timetable().is_some_and(|timetable| running.any(|node| self.own_step(timetable, node).is_some()))
+    }
+
+    /// Returns the node that a crash would hit now.
+    pub(crate) fn running_victim(&self, victim: Victim) -> Option<NodeId> {
+        match victim {
+            Victim::Node(node) => Some(node).filter(|&node| !self.is_down(node)),
+            Victim::Leader => self.leaders().iter().find(|&leader| !self.is_deposed(leader)),
+        }
+    }
+
+    /// Returns the one event that moves the clock without a timestamp, and its time. It is almost always the one that is due.
+    ///
+    /// Stored runs get their times from this choice, so it must never change. New rules belong in [`World::next_due`].
+    pub(crate) fn implied_next(&self) -> Option<(Time, Event)> {
+        let timetable = self.timetable()?;
         let running = || self.setup().nodes().filter(|&node| !self.is_down(node));
         let crashes = running()
             .filter(|&node| !timetable.crashed.contains(node))
-            .filter_map(|node| Some((timetable.crash_of(node)?, Event::Crash(node))));
+            .filter_map(|node| Some((timetable.crash_of(Victim::Node(node))?, Event::Crash(node))));
         let own_steps = running().filter_map(|node| self.own_step(timetable, node));
         let transits = self.in_flight().iter().zip(&timetable.transits);
-        let messages = transits.filter(|(packet, _)| !packet.is_held).map(|(packet, transit)| {
+        let moving = transits.filter(|(packet, _)| !packet.is_held);
+        let first_transit = moving.min_by_key(|(_, transit)| transit.due().max(timetable.now));
+        let first_message = first_transit.map(|(packet, transit)| {
             (transit.due(), if transit.is_lost { Event::Drop(packet.id) } else { Event::Deliver(packet.id) })
         });
         let timeouts = timetable
@@ -43,7 +67,7 @@ impl World {
         let first_timeout = timeouts.map(not_before_now).min();
         crashes
             .chain(own_steps)
-            .chain(messages)
+            .chain(first_message)
             .map(not_before_now)
             .chain(first_timeout)
             .min_by_key(|(time, _)| *time)
@@ -58,50 +82,5 @@ impl World {
             _ => timetable.now,
         };
         Some((time, self.with_unused_ballot(Event::Act(node, act))))
-    }
-
-    /// Returns the events with which this much time passes, including those at its very end.
-    pub(crate) fn wait(&self, duration: Time) -> Result<Vec<Event>, WaitError> {
-        let end = self.time().ok_or(WaitError::TimeIsOff)? + duration;
-        let mut waiting = Waiting { world: self.clone(), events: Vec::new() };
-        while let Some((_, event)) = waiting.world.next_due().filter(|(time, _)| *time <= end) {
-            waiting.apply(event)?;
-        }
-        let rest = end - waiting.now();
-        waiting.events.extend(Event::clock(ClockEvent::Wait(rest)).filter(|_| rest > Time::ZERO));
-        Ok(waiting.events)
-    }
-
-    /// Returns the events up to the first after which `is_over` holds.
-    pub(crate) fn wait_until(&self, is_over: impl Fn(&World, Step) -> bool) -> Result<Vec<Event>, WaitError> {
-        self.time().ok_or(WaitError::TimeIsOff)?;
-        let mut waiting = Waiting { world: self.clone(), events: Vec::new() };
-        while let Some((_, event)) = waiting.world.next_due() {
-            let step = waiting.apply(event)?;
-            if is_over(&waiting.world, step) {
-                return Ok(waiting.events);
-            }
-        }
-        Err(WaitError::Standstill(waiting.now()))
-    }
-}
-
-struct Waiting {
-    world: World,
-    events: Vec<Event>,
-}
-
-impl Waiting {
-    fn now(&self) -> Time {
-        self.world.time().unwrap_or_default()
-    }
-
-    fn apply(&mut self, event: Event) -> Result<Step, WaitError> {
-        if self.events.len() >= TIMED_STEPS_MAX as usize {
-            return Err(WaitError::TooManySteps(self.now()));
-        }
-        let step = self.world.apply(&event).expect("an event that is due is enabled");
-        self.events.push(event);
-        Ok(step)
     }
 }

@@ -3,15 +3,18 @@
 //! A timing belongs to the run and not to its cluster. An event turns it on, so it can change during a run, and protocols
 //! and searches never see it. `world/timetable.rs` applies it.
 
+mod draws;
 mod presets;
 mod settings;
 mod time;
 
+pub(crate) use draws::{BorrowedDraws, Draw};
 pub use presets::NetworkPreset;
 pub use settings::TimingKey;
 pub use time::Time;
 pub(crate) use time::TimeRange;
 
+use super::Event;
 use crate::protocol::{Link, NodeId, Setup};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -20,7 +23,7 @@ const USUAL_DELAY: TimeRange = TimeRange::exactly(Time::ms(10));
 /// The election timeouts that the Raft paper recommends (§9.3).
 const USUAL_TIMEOUT: TimeRange = TimeRange { min: Time::ms(150), max: Time::ms(300) };
 
-/// An event that concerns only the clock.
+/// An event that concerns the clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum ClockEvent {
@@ -30,13 +33,15 @@ pub enum ClockEvent {
     Stop,
     /// Lets time pass in which nothing happens.
     Wait(Time),
+    /// An event with a timestamp. It needs one only if it would otherwise happen at another time.
+    At(Time, Rc<Event>),
 }
 
 /// The settings of a timed run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timing {
     /// The time that a message takes, one way.
-    pub(crate) delays: Table<Link>,
+    pub(crate) delays: Table<Path>,
     /// The duration of a node's election, retry and retransmission timers.
     pub(crate) timeouts: Table<NodeId>,
     pub(crate) heartbeat: Option<Time>,
@@ -46,8 +51,34 @@ pub struct Timing {
     pub(crate) backoff: Option<Time>,
     /// The time at which a proposer or client begins by itself. One without such a time waits to be told.
     pub(crate) starts: Table<NodeId>,
-    pub(crate) crashes: Table<NodeId>,
+    pub(crate) crashes: Table<Victim>,
     pub(crate) seed: u64,
+    /// Only a replay has any. They take effect when time is turned on, and are not among the clock's settings afterwards.
+    pub(crate) draws: BorrowedDraws,
+}
+
+/// The messages that a delay applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Path {
+    BothWays(Link),
+    OneWay { from: NodeId, to: NodeId },
+}
+
+/// The node that a planned crash hits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Victim {
+    Node(NodeId),
+    /// Whichever server leads at that time, or else the next one to lead.
+    Leader,
+}
+
+impl Path {
+    fn link(self) -> Link {
+        match self {
+            Path::BothWays(link) => link,
+            Path::OneWay { from, to } => Link::new(from, to),
+        }
+    }
 }
 
 /// A default range of times, with exceptions for some links or nodes.
@@ -94,6 +125,14 @@ impl<K: Ord + Copy> Table<K> {
         self.default.into_iter().chain(self.exceptions.values().copied())
     }
 
+    pub fn longest(&self) -> Time {
+        self.ranges().map(|range| range.max).max().unwrap_or_default()
+    }
+
+    fn varies(&self) -> bool {
+        self.ranges().any(|range| range.min < range.max)
+    }
+
     fn renamed(&self, rename: impl Fn(K) -> Option<K>) -> Self {
         let exceptions = self.exceptions.iter().filter_map(|(key, range)| Some((rename(*key)?, *range)));
         Table { default: self.default, exceptions: exceptions.collect() }
@@ -112,6 +151,7 @@ impl Default for Timing {
             starts: Table::of(None),
             crashes: Table::of(None),
             seed: 1,
+            draws: BorrowedDraws::default(),
         }
     }
 }
@@ -122,7 +162,8 @@ impl Timing {
         if from == to {
             return TimeRange::exactly(Time::ZERO);
         }
-        self.delays.get(Link::new(from, to)).unwrap_or(USUAL_DELAY)
+        let one_way = self.delays.exceptions.get(&Path::OneWay { from, to }).copied();
+        one_way.or(self.delays.get(Path::BothWays(Link::new(from, to)))).unwrap_or(USUAL_DELAY)
     }
 
     pub(crate) fn timeout(&self, node: NodeId) -> TimeRange {
@@ -169,6 +210,23 @@ impl Timing {
         TimeRange { min: Time::ZERO, max: max.min(Time::MAX) }
     }
 
+    /// The time after which a run counts as unfinished: that of 30 attempts.
+    pub(crate) fn patience(&self) -> Time {
+        const ATTEMPTS: u64 = 30;
+        let attempt = (self.longest_timeout() + self.backoff_after(1).max).max(self.delays.longest());
+        attempt.times(ATTEMPTS).max(self.starts.longest().times(2)).min(Time::MAX)
+    }
+
+    /// Whether a draw can come out in more than one way.
+    pub(crate) fn is_random(&self, draw: Draw) -> bool {
+        match draw {
+            Draw::Message(_) => self.delays.varies() || self.loss > 0,
+            Draw::Timeout(..) => self.timeouts.varies() || self.retry != RetryPolicy::Fixed,
+            Draw::Start(_) => self.starts.varies(),
+            Draw::Crash(_) => self.crashes.varies(),
+        }
+    }
+
     #[must_use]
     pub fn with_seed(&self, seed: u64) -> Timing {
         Timing { seed, ..self.clone() }
@@ -176,11 +234,19 @@ impl Timing {
 
     /// Returns the same timing for another cluster. `rename` gives a node's id there, if it has one.
     pub(crate) fn renamed(&self, rename: impl Fn(NodeId) -> Option<NodeId>) -> Timing {
+        let path = |path| match path {
+            Path::BothWays(link) => Some(Path::BothWays(Link::new(rename(link.low)?, rename(link.high)?))),
+            Path::OneWay { from, to } => Some(Path::OneWay { from: rename(from)?, to: rename(to)? }),
+        };
+        let victim = |victim| match victim {
+            Victim::Node(node) => rename(node).map(Victim::Node),
+            Victim::Leader => Some(Victim::Leader),
+        };
         Timing {
-            delays: self.delays.renamed(|link| Some(Link::new(rename(link.low)?, rename(link.high)?))),
+            delays: self.delays.renamed(path),
             timeouts: self.timeouts.renamed(&rename),
             starts: self.starts.renamed(&rename),
-            crashes: self.crashes.renamed(&rename),
+            crashes: self.crashes.renamed(victim),
             ..self.clone()
         }
     }
@@ -209,6 +275,9 @@ enum Mistake {
     Zero,
     Huge,
     TooFine,
+    Thousands,
+    NoLeader,
+    Draws,
     Reversed,
     UnknownKey,
     UnknownNode,
@@ -237,6 +306,9 @@ impl TimingError {
             Mistake::Zero => "timing-zero",
             Mistake::Huge => "timing-huge",
             Mistake::TooFine => "timing-too-fine",
+            Mistake::Thousands => "timing-thousands",
+            Mistake::NoLeader => "timing-no-leader",
+            Mistake::Draws => "timing-bad-draws",
             Mistake::Reversed => "timing-reversed",
             Mistake::UnknownKey => "timing-unknown-key",
             Mistake::UnknownNode => "timing-unknown-node",

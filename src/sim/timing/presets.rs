@@ -1,6 +1,6 @@
 //! Ready-made timings.
 
-use super::{RetryPolicy, Table, Time, TimeRange, Timing};
+use super::{Path, RetryPolicy, Table, Time, TimeRange, Timing};
 use crate::protocol::{Link, NodeId, Setup, Timer};
 
 /// A kind of network, with timeouts that suit it.
@@ -26,6 +26,17 @@ impl Timing {
             timing.timeouts = Table::of(Some(TimeRange::exactly(timing.shortest_timeout())));
         }
         timing
+    }
+
+    /// Follows a cluster whose election timeouts have been made equal, or random again.
+    pub(crate) fn adapted(self, from: &Setup, to: &Setup) -> Timing {
+        let varies = |setup| Timing::plain(setup).timeouts.varies();
+        if varies(from) == varies(to) {
+            return self;
+        }
+        let min = self.shortest_timeout();
+        let max = if varies(to) { min.times(2).min(Time::MAX) } else { min };
+        Timing { timeouts: Table::of(Some(TimeRange { min, max })), ..self }
     }
 
     /// The timing with which the sandbox starts. Proposers duel until their backoff separates them.
@@ -63,7 +74,7 @@ enum Continent {
 }
 
 /// Deals each role's nodes to the continents in turn. The delays are round figures for such distances.
-fn continents(setup: &Setup) -> Table<Link> {
+fn continents(setup: &Setup) -> Table<Path> {
     use Continent::{America, Asia, Europe};
     const ATLANTIC: TimeRange = range(40, 40);
     let home = |node: NodeId| {
@@ -76,6 +87,6 @@ fn continents(setup: &Setup) -> Table<Link> {
         (Europe, Asia) | (Asia, Europe) => range(120, 120),
         _ => range(2, 2),
     };
-    let delays = setup.links().into_iter().map(|link| (link, delay(link)));
+    let delays = setup.links().into_iter().map(|link| (Path::BothWays(link), delay(link)));
     Table { default: Some(ATLANTIC), exceptions: delays.filter(|(_, delay)| *delay != ATLANTIC).collect() }
 }

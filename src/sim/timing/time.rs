@@ -23,6 +23,9 @@ impl Time {
     /// Parses `300`, `7.5 ms` or `2 s`.
     pub fn parse(text: &str) -> Result<Time, TimingError> {
         let (number, decimals) = split_unit(text.trim());
+        if decimals == 1 && may_group_thousands(number) {
+            return Err(Mistake::Thousands.in_text(text));
+        }
         let time = fixed_point(number, decimals).map_err(|mistake| mistake.in_text(text))?;
         if Time(time) > Time::MAX { Err(Mistake::Huge.in_text(text)) } else { Ok(Time(time)) }
     }
@@ -56,6 +59,14 @@ impl Time {
         let mut series = (0..18).flat_map(|power| [1, 2, 5].map(|digit| Time(digit * 10_u64.pow(power))));
         series.find(|round| *round >= self).unwrap_or(self)
     }
+}
+
+/// In much of the world, `1.500` is fifteen hundred.
+fn may_group_thousands(number: &str) -> bool {
+    let Some((whole, fraction)) = number.split_once('.') else { return false };
+    whole.parse::<u32>().is_ok_and(|whole| whole > 0)
+        && fraction.len() == 3
+        && fraction.parse::<u32>().is_ok()
 }
 
 /// Splits off the unit. Returns the number, and how many of its decimals a tenth of a millisecond has.
@@ -130,6 +141,10 @@ impl TimeRange {
         let Some((min, max)) = separated.filter(|(min, _)| !min.trim().is_empty()) else {
             return Time::parse(text).map(TimeRange::exactly);
         };
+        // The third dot of `0...30` is not a decimal point.
+        if min.trim_end().ends_with('.') || max.trim_start().starts_with('.') {
+            return Err(Mistake::NotANumber.in_text(text));
+        }
         // In `1..2 s`, the unit applies to both ends.
         let is_in_seconds = split_unit(max.trim()).1 > 1 && !min.trim().ends_with('s');
         let min = if is_in_seconds { Time::parse(&format!("{min} s")) } else { Time::parse(min) };

@@ -60,7 +60,10 @@ impl World {
             #[cfg(feature = "full")]
             Event::Wipe(node) => self.check_down(*node),
             #[cfg(feature = "full")]
-            Event::Clock(event) => refuse_unless(self.allows_clock_event(event), NotEnabled::TimerNotSet),
+            Event::Clock(clock) => {
+                refuse_unless(self.allows_clock_event(clock), NotEnabled::TimerNotSet)?;
+                event.timestamp().map_or(Ok(()), |_| self.check(event.bare()))
+            }
             Event::Deliver(id) | Event::Drop(id) | Event::Duplicate(id) => {
                 self.check_message(*id).map(|_| ())
             }
@@ -96,7 +99,10 @@ impl World {
     fn check_request(&self, node: NodeId, value: &Value) -> Result<(), NotEnabled> {
         self.check_up(node)?;
         refuse_unless(self.node(node).takes_requests(), NotEnabled::TakesNoRequests)?;
-        let may_number = |(client, _)| client == node && self.setup().cluster().numbers_requests();
+        let may_number = |(client, _)| {
+            self.setup().cluster().numbers_requests()
+                && (client == node || self.retryable_at(node).any(|request| request == value))
+        };
         refuse_unless(value.is_sound() && value.request_id().is_none_or(may_number), NotEnabled::BadValue)?;
         refuse_unless(self.node(node).understands(value), NotEnabled::NoVote)
     }

@@ -12,13 +12,14 @@ pub(super) mod timetable;
 mod clock;
 mod parts;
 mod requests;
+mod timestamps;
 
 pub use parts::Parts;
 
 use super::analysis::costs::CostBook;
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
-use super::{Costs, Divergence, Event, Ledger, MsgId, NotEnabled};
+use super::{Costs, Divergence, Event, Ledger, MsgId, NotEnabled, Timing};
 use crate::protocol::script::Variable;
 use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
@@ -46,6 +47,8 @@ pub struct World {
     clock: Clock,
     /// `None` while time is off.
     timetable: Option<Box<Timetable>>,
+    /// The settings with which time was last turned off.
+    stopped_timing: Option<Rc<Timing>>,
     costs: CostBook,
     ledger: Rc<Ledger>,
     divergence: Divergence,
@@ -98,6 +101,7 @@ impl World {
             turn: Turn::default(),
             clock: Clock::default(),
             timetable: None,
+            stopped_timing: None,
             costs: CostBook::default(),
             ledger: Rc::default(),
             divergence: Divergence::default(),
@@ -258,6 +262,7 @@ impl World {
     pub fn apply(&mut self, event: &Event) -> Result<Step, NotEnabled> {
         self.check(event)?;
         self.advance_time(event);
+        let event = event.bare();
         self.steps += 1;
         let receiver = event.message().and_then(|id| self.packet(id)).map(|packet| packet.to);
         let round = self.turn.round;
@@ -299,7 +304,7 @@ impl World {
                 self.change_links(event, &mut step);
             }
         }
-        self.update_timetable(event);
+        self.update_timetable(&step);
         step.chosen = self.ledger.chosen.len() - chosen_before;
         Ok(step)
     }

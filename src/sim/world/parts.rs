@@ -48,6 +48,7 @@ impl World {
             turn,
             clock: Clock::default(),
             timetable: None,
+            stopped_timing: None,
             costs,
             ledger,
             divergence: Divergence::default(),
@@ -59,6 +60,8 @@ impl World {
         let id = MsgId(self.messages_sent);
         self.messages_sent += 1;
         self.in_flight.push(Rc::new(Packet { id, copy_of: Some(packet.id), ..packet.clone() }));
+        // Searches ignore time.
+        self.timetable = None;
         self.apply(&Event::Deliver(id)).expect("the copy is in flight")
     }
 

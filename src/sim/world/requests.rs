@@ -4,7 +4,7 @@
 //! requests are retries. Generated commands need none: the name `m3` already stands for a client and its sequence number.
 
 use crate::protocol::store::Operation;
-use crate::protocol::{NodeId, Role, Setup, Timer, Value};
+use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Role, Setup, Timer, Value};
 use crate::sim::{Event, World};
 
 impl World {
@@ -16,13 +16,38 @@ impl World {
         Event::Request(node, Value::issued_by(node, number, text))
     }
 
-    /// Returns the event that repeats a node's latest request with this text.
-    pub(crate) fn retried_request(&self, node: NodeId, text: &str) -> Event {
-        if self.node(node).blocking_request().is_some_and(|request| request.as_str() == text) {
+    /// Returns the event that repeats the latest request with this text, or `None` if there has been none. A node's own
+    /// requests come first.
+    pub(crate) fn retried_request(&self, node: NodeId, text: &str) -> Option<Event> {
+        if self.retries_only_by_timer() {
+            let is_awaited = |field: &Field| {
+                field.key == FieldKey::WaitsFor
+                    && matches!(&field.value, FieldValue::Value(Some(request)) if request.as_str() == text)
+            };
+            return self.fields(node).iter().any(is_awaited).then_some(Event::Fire(node, Timer::Retry));
+        }
+        let unnumbered = self.ledger().slots.asked.iter().filter(|command| command.request_id().is_none());
+        let mut requests = self.numbered_by(node).chain(self.retryable_at(node)).chain(unnumbered);
+        let request = requests.find(|command| command.as_str() == text)?;
+        Some(self.submission(node, request.clone()))
+    }
+
+    /// PMMC's client would give any request a new number.
+    pub(crate) fn retries_only_by_timer(&self) -> bool {
+        matches!(**self.setup(), Setup::Pmmc(_))
+    }
+
+    /// Returns the event that gives a node exactly this command. A client that is blocked on it sends it again.
+    pub(crate) fn submission(&self, node: NodeId, command: Value) -> Event {
+        if self.node(node).blocking_request().is_some_and(|request| request.as_str() == command.as_str()) {
             return Event::Fire(node, Timer::Retry);
         }
-        let latest = self.numbered_by(node).find(|command| command.as_str() == text);
-        Event::Request(node, latest.cloned().unwrap_or_else(|| Value::new(text)))
+        Event::Request(node, command)
+    }
+
+    /// The numbered commands that may be retried at a node whoever issued them, latest first. Only a server has any.
+    pub(super) fn retryable_at(&self, node: NodeId) -> impl Iterator<Item = &Value> {
+        self.numbered.latest_first().filter(move |_| self.setup().role(node) == Role::Server)
     }
 
     /// Returns a command that has not been requested in this run: n1, n2 and so on.

@@ -1,11 +1,13 @@
 //! The clock of a timed run, with the time at which each message arrives and each timer runs out.
 //!
-//! The timetable follows from the events, like the rest of a state. The event that is due next happens at its time, and
-//! moves the clock there. Any other event stays possible, and happens at once. So time restricts no run, and no search or
-//! property depends on it.
+//! The timetable follows from the events, like the rest of a state. Any event stays possible at any time, so time
+//! restricts no run, and no search or property depends on it. `timestamps.rs` decides when an event happens.
 
-use crate::protocol::{Act, NodeId, NodeSet, Role, Timer};
-use crate::sim::{ClockEvent, Event, MsgId, Packet, PendingTimer, SeededRng, Time, Timing, World};
+use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Timer};
+use crate::sim::{
+    BorrowedDraws, ClockEvent, Draw, Event, MsgId, Packet, PendingTimer, SeededRng, Step, Time, Timing,
+    Victim, World,
+};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,8 +18,15 @@ pub(crate) struct Timetable {
     pub transits: Vec<Transit>,
     /// One for each running timer.
     pub deadlines: Vec<Deadline>,
-    /// The nodes whose planned crash is over.
+    /// The planned crashes that are still to come.
+    pub planned_crashes: Vec<(Victim, Time)>,
+    /// The nodes that have crashed since time was turned on.
     pub crashed: NodeSet,
+    /// A server that has become the leader at this very time, and has not told the others.
+    pub unannounced: Option<NodeId>,
+    /// The last event, if it had a timestamp. A [`Step`] has no room for that.
+    pub stamped: Option<Event>,
+    draws: Rc<BorrowedDraws>,
     /// Whether every message and timer has been left to the clock.
     pub is_on_time: bool,
 }
@@ -48,10 +57,20 @@ pub(crate) struct Deadline {
     attempts: u32,
 }
 
+impl Deadline {
+    pub fn draw(self) -> Draw {
+        Draw::Timeout(self.pending.node, self.pending.set_at)
+    }
+}
+
 impl Timetable {
-    fn new(timing: Rc<Timing>) -> Self {
+    fn new(draws: BorrowedDraws) -> Self {
         Timetable {
-            timing,
+            timing: Rc::default(),
+            planned_crashes: Vec::new(),
+            unannounced: None,
+            stamped: None,
+            draws: Rc::new(draws),
             now: Time::ZERO,
             transits: Vec::new(),
             deadlines: Vec::new(),
@@ -71,18 +90,30 @@ impl Timetable {
             .find(|deadline| deadline.pending.node == node && deadline.pending.timer == timer)
     }
 
-    /// The time at which a node begins by itself, if it does.
-    pub fn start_of(&self, node: NodeId) -> Option<Time> {
-        Some(self.timing.starts.get(node)?.draw(&mut SeededRng::for_start(self.timing.seed, node)))
+    /// Returns the draw whose random numbers this one takes.
+    pub fn source(&self, draw: Draw) -> Draw {
+        self.draws.source(draw)
     }
 
-    /// The time of a node's planned crash, if it has one.
-    pub fn crash_of(&self, node: NodeId) -> Option<Time> {
-        Some(self.timing.crashes.get(node)?.draw(&mut SeededRng::for_crash(self.timing.seed, node)))
+    fn rng(&self, draw: Draw) -> SeededRng {
+        self.source(draw).rng(self.timing.seed)
+    }
+
+    /// The time at which a node begins by itself, if it does.
+    pub fn start_of(&self, node: NodeId) -> Option<Time> {
+        Some(self.timing.starts.get(node)?.draw(&mut self.rng(Draw::Start(node))))
+    }
+
+    /// The time for which a crash is planned, if one is.
+    pub fn crash_of(&self, victim: Victim) -> Option<Time> {
+        /// No node has this id, so the leader's draw is its own.
+        const LEADER: NodeId = NodeId(u8::MAX);
+        let node = if let Victim::Node(node) = victim { node } else { LEADER };
+        Some(self.timing.crashes.get(victim)?.draw(&mut self.rng(Draw::Crash(node))))
     }
 
     fn plan_transit(&self, packet: &Packet, sent: Time) -> Transit {
-        let mut rng = SeededRng::for_message(self.timing.seed, packet.id);
+        let mut rng = self.rng(Draw::Message(packet.id));
         let delay = self.timing.delay(packet.from, packet.to).draw(&mut rng);
         let is_lost = packet.from != packet.to && rng.occurs(self.timing.loss);
         Transit { id: packet.id, sent, arrival: sent + delay, is_lost }
@@ -92,7 +123,7 @@ impl Timetable {
         let duration = if pending.timer == Timer::Heartbeat {
             self.timing.heartbeat()
         } else {
-            let mut rng = SeededRng::for_timeout(self.timing.seed, pending.node, pending.set_at);
+            let mut rng = self.rng(Draw::Timeout(pending.node, pending.set_at));
             let timeout = self.timing.timeout(pending.node).draw(&mut rng);
             timeout + self.timing.backoff_after(attempts).draw(&mut rng)
         };
@@ -122,8 +153,16 @@ impl Timetable {
     }
 
     /// Applies other settings as if they had held since each message was sent and each timer started.
-    fn replan(&mut self, timing: &Rc<Timing>, in_flight: &[Rc<Packet>]) {
-        self.timing = Rc::clone(timing);
+    fn replan(&mut self, timing: &Timing, in_flight: &[Rc<Packet>]) {
+        let settings = Rc::new(Timing { draws: BorrowedDraws::default(), ..timing.clone() });
+        let old = std::mem::replace(&mut self.timing, settings);
+        let is_to_come = |&victim: &Victim| {
+            old.crashes.get(victim) != timing.crashes.get(victim)
+                || self.planned_crashes.iter().any(|&(planned, _)| planned == victim)
+        };
+        let victims = timing.crashes.exceptions.keys().copied().filter(is_to_come);
+        self.planned_crashes =
+            victims.filter_map(|victim| Some((victim, self.crash_of(victim)?.max(self.now)))).collect();
         let transits = in_flight.iter().zip(&self.transits);
         self.transits = transits.map(|(packet, transit)| self.plan_transit(packet, transit.sent)).collect();
         let deadlines = self.deadlines.iter();
@@ -151,65 +190,77 @@ impl World {
         self.timetable().map(|timetable| timetable.now)
     }
 
-    /// Returns the time at which an event would happen.
-    pub(crate) fn time_of(&self, event: &Event) -> Option<Time> {
-        let now = self.time()?;
-        Some(match event.as_clock() {
-            Some(ClockEvent::Wait(duration)) => now + *duration,
-            _ => self.due_time(event).unwrap_or(now),
-        })
+    /// The settings of the clock, or those that it had when it was turned off.
+    pub(crate) fn last_timing(&self) -> Option<&Rc<Timing>> {
+        self.timing().or(self.stopped_timing.as_ref())
     }
 
-    /// Returns the event's time if it is the one that is due next.
-    pub(crate) fn due_time(&self, event: &Event) -> Option<Time> {
-        self.next_due().filter(|(_, due)| due == event).map(|(time, _)| time)
+    /// Plans again as if these draws had been borrowed from the start. The earlier ones of messages and timers that are
+    /// gone are forgotten, because a replay calls this for most of its steps.
+    pub(crate) fn borrow_draws(&mut self, all: &BorrowedDraws) {
+        let Some(timetable) = &mut self.timetable else { return };
+        let messages = self.in_flight.iter().map(|packet| Draw::Message(packet.id));
+        let timers = timetable.deadlines.iter().map(|deadline| deadline.draw());
+        let nodes = self.setup.nodes().flat_map(|node| [Draw::Start(node), Draw::Crash(node)]);
+        let in_use = messages.chain(timers).chain(nodes).map(|draw| (draw, all.source(draw)));
+        timetable.draws = Rc::new(BorrowedDraws(in_use.collect()));
+        timetable.replan(&Rc::clone(&timetable.timing), &self.in_flight);
     }
 
     pub(super) fn allows_clock_event(&self, event: &ClockEvent) -> bool {
         match event {
             ClockEvent::Set(timing) => timing.fits(self.setup()),
             ClockEvent::Stop => self.timetable.is_some(),
+            ClockEvent::At(time, event) => {
+                let is_ahead = self.time().is_some_and(|now| (now..=now + Time::MAX).contains(time));
+                is_ahead && event.as_clock().is_none()
+            }
             ClockEvent::Wait(duration) => {
                 self.timetable.is_some() && (Time(1)..=Time::MAX).contains(duration)
             }
         }
     }
 
-    /// Moves the clock to the time of the event that is about to be applied.
-    pub(super) fn advance_time(&mut self, event: &Event) {
-        if self.timetable.is_none() {
-            return;
-        }
-        let due = self.due_time(event);
-        let Some(timetable) = &mut self.timetable else { return };
-        match (due, event) {
-            (Some(time), _) => timetable.now = time,
-            (None, Event::Deliver(_) | Event::Fire(..) | Event::Hold(_)) => timetable.is_on_time = false,
-            (None, _) => {}
-        }
-    }
-
     pub(super) fn apply_clock_event(&mut self, event: &ClockEvent) {
-        match (event, &mut self.timetable) {
-            (ClockEvent::Set(timing), Some(timetable)) => timetable.replan(timing, &self.in_flight),
-            (ClockEvent::Set(timing), None) => {
-                self.timetable = Some(Box::new(Timetable::new(Rc::clone(timing))));
+        match event {
+            ClockEvent::Set(timing) => {
+                let start = || Box::new(Timetable::new(timing.draws.clone()));
+                self.timetable.get_or_insert_with(start).replan(timing, &self.in_flight);
             }
-            (ClockEvent::Wait(duration), Some(timetable)) => timetable.now = timetable.now + *duration,
-            (ClockEvent::Stop | ClockEvent::Wait(_), _) => self.timetable = None,
+            ClockEvent::Stop => self.stopped_timing = self.timetable.take().map(|timetable| timetable.timing),
+            // The clock has already moved.
+            ClockEvent::Wait(_) | ClockEvent::At(..) => {}
         }
     }
 
-    /// Enters the messages and timers that an event has added, and removes those that are gone.
-    pub(super) fn update_timetable(&mut self, event: &Event) {
-        let Some(mut timetable) = self.timetable.take() else { return };
-        let transit = |packet: &Rc<Packet>| {
-            timetable.transit(packet.id).unwrap_or_else(|| timetable.plan_transit(packet, timetable.now))
+    /// Returns the new leader that still has to announce itself after a step. An accept does that as well as a heartbeat.
+    fn unannounced_after(&self, step: &Step, before: &Timetable) -> Option<NodeId> {
+        let is_new =
+            |&node: &NodeId| self.node(node).leads() && before.deadline(node, Timer::Heartbeat).is_none();
+        let leader = step.place().filter(is_new).or(before.unannounced)?;
+        let announces = |packet: &Rc<Packet>| {
+            packet.from == leader
+                && matches!(packet.message.kind(), MessageKind::Accept | MessageKind::Heartbeat)
         };
-        let transits = self.in_flight.iter().map(transit).collect();
+        let heartbeat = Event::Fire(leader, Timer::Heartbeat);
+        let has_announced = step.event == heartbeat || step.sent.iter().chain(&step.lost).any(announces);
+        let has_audience = self.setup.proposers().count() > 1;
+        (has_audience && !has_announced && self.check(&heartbeat).is_ok()).then_some(leader)
+    }
+
+    /// Enters the messages and timers that a step has added, and removes those that are gone.
+    pub(super) fn update_timetable(&mut self, step: &Step) {
+        let Some(mut timetable) = self.timetable.take() else { return };
+        let event = &step.event;
+        timetable.unannounced = self.unannounced_after(step, &timetable);
+        if let Some(packet) = &step.consumed {
+            timetable.transits.retain(|transit| transit.id != packet.id);
+        }
+        for packet in &self.in_flight[timetable.transits.len()..] {
+            timetable.transits.push(timetable.plan_transit(packet, timetable.now));
+        }
         let deadlines =
             self.timers.iter().map(|pending| timetable.deadline_after(event, *pending, self)).collect();
-        timetable.transits = transits;
         timetable.deadlines = deadlines;
         if let Event::Crash(node) = event {
             timetable.crashed.insert(*node);

@@ -4,7 +4,9 @@ use crate::app::{AppState, MeasurementAction, PresentationAction, ViewChange};
 use crate::picture::inline::InlineSvg;
 use crate::picture::number as px;
 use crate::scene::Point;
-use crate::scene::measurement::{Chart, ChartPoint, Figure, Row, conditions, question, rows, time_text};
+use crate::scene::measurement::{
+    Chart, ChartPoint, Figure, Row, conditions, question, remarks, rows, time_text,
+};
 use crate::sim::{Distribution, Measurement};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -36,7 +38,7 @@ pub fn MeasurementView(StateProps { state }: &StateProps) -> Html {
             { settings(dispatch, state, measurement, &rows) }
             <div class="measurement-figures" tabindex="0" role="group" aria-label={localized_attr("measure-table")}>
                 { table(dispatch, &rows) }
-                <p class="quiet">{ conditions(measurement) }</p>
+                <p class="quiet">{ [vec![conditions(measurement)], remarks(measurement, state.measured())].concat().join(" ") }</p>
             </div>
             if state.presentation().is_blank { { super::presentation::blank_screen(dispatch) } }
         </main>

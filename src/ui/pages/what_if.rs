@@ -3,8 +3,9 @@
 use super::presentation::blank_screen;
 use crate::app::{WhatIfAction, WhatIfView};
 use crate::protocol::saturating_u32;
-use crate::scene::what_if::{Answer, OptionRow, Side, Topic};
+use crate::scene::what_if::{Answer, OptionRow, Side, Topic, Verdict};
 use crate::text::say;
+use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, flag, folded_list, leaf, localized, nothing};
 use crate::ui::components::companion::grid::static_grid;
@@ -17,37 +18,66 @@ pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let view = state.what_if_view();
     // The pressed option is gone, and a screen reader should read the answer from its top.
-    use_effect_with(view.as_ref().map(|view| view.answer.is_some()), |_| {
+    use_effect_with(view.as_ref().map(|view| (view.answer.is_some(), view.clauses.len())), |_| {
         if dom::is_focus_lost() {
             dom::focus_first(".what-if h1");
         }
     });
     let Some(view) = view else { return nothing() };
     let tab = |&topic: &Topic| {
-        html! { <button type="button" class="line" aria-pressed={flag(topic == view.topic)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ topic.label() }</button> }
+        html! { <button type="button" class="line" aria-pressed={flag(Some(topic) == view.topic)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ topic.label() }</button> }
     };
+    let topic = view.topic.map(<&str>::from);
     html! {
         <main class="what-if">
             <header>
-                <h1 tabindex="-1">{ &view.title }</h1>
+                { heading(dispatch, &view) }
                 { button("line", format!("{} (Esc)", state.return_label()), send(dispatch, WhatIfAction::Leave)) }
             </header>
-            <p class="what-if-topics">{ for Topic::ALL.iter().map(tab) }</p>
+            <p class="what-if-topics">
+                if !view.clauses.is_empty() { { leaf("span", "", localized("what-if-add")) } }
+                { for Topic::ALL.iter().map(tab) }
+            </p>
             if let Some(answer) = &view.answer {
                 <div class="what-if-sides" tabindex="0">
-                    { side("what-if-original", &answer.original) }
+                    { side(if view.builds_on_earlier { "what-if-so-far" } else { "what-if-original" }, &answer.original) }
                     { side("what-if-changed", &answer.changed) }
                 </div>
                 { conclusion(dispatch, &view, answer) }
             } else if view.options.is_empty() {
                 { leaf("p", "", localized("what-if-no-options")) }
             } else {
-                <ul class="what-if-options" key={<&str>::from(view.topic)} data-topic={<&str>::from(view.topic)}>
+                <ul class="what-if-options" key={topic.unwrap_or_default()} data-topic={topic}>
                     { for view.options.iter().map(|row| option_row(dispatch, row)) }
                 </ul>
             }
             if state.presentation().is_blank { { blank_screen(dispatch) } }
         </main>
+    }
+}
+
+/// The question, in which each change has a button that removes it.
+fn heading(dispatch: &Dispatch, view: &WhatIfView) -> Html {
+    let change = |(index, clause): (usize, &String)| {
+        let word = say(if index == 0 { "what-if-question" } else { "what-if-and" }, &[]);
+        let name = say("what-if-remove", &[("change", clause.as_str().into())]);
+        let is_last = index + 1 == view.clauses.len();
+        html! {
+            <>
+                { word + " " }
+                <span class="what-if-change">
+                    { clause }{ if is_last { "?" } else { "" } }
+                    <button type="button" aria-label={name.clone()} title={name} onclick={send(dispatch, WhatIfAction::Remove(index))}>{ icon("close") }</button>
+                </span>
+                { if is_last { "" } else { " " } }
+            </>
+        }
+    };
+    html! {
+        <h1 tabindex="-1" aria-label={view.title.clone()}>
+            if view.clauses.is_empty() { { &view.title } }
+            { for view.clauses.iter().enumerate().map(change) }
+        </h1>
     }
 }
 
@@ -75,7 +105,7 @@ fn side(title: &str, side: &Side) -> Html {
             <div class="what-if-outcome" data-holds={flag(side.outcome.violation.is_none())}>
                 { leaf("b", "", &side.headline) }
                 { for side.outcome.violation.iter().filter(|&violation| *violation != side.headline).map(|violation| leaf("p", "", violation)) }
-                { for side.remarks.iter().chain([&side.outlook]).map(|remark| leaf("p", "", remark)) }
+                { for side.remarks.iter().map(|remark| leaf("p", "", remark)) }
             </div>
         </section>
     }
@@ -83,14 +113,16 @@ fn side(title: &str, side: &Side) -> Html {
 
 fn conclusion(dispatch: &Dispatch, view: &WhatIfView, answer: &Answer) -> Html {
     let action = |class, label: Html, action: WhatIfAction| button(class, label, send(dispatch, action));
-    let step_through =
-        answer.parting.map(|step| say("what-if-step-from", &[("step", step.to_string().into())]));
+    let step_through = match answer.parting {
+        Some(step) => say("what-if-step-from", &[("step", step.to_string().into())]),
+        None => say("what-if-step-on", &[]),
+    };
     let skipped = say("what-if-skipped-count", &[("count", saturating_u32(answer.skipped_count).into())]);
     let verdict = view.finding.as_ref().filter(|_| !view.is_searching);
     html! {
         <div class="what-if-conclusion">
             <div role="status">
-                { leaf("p", "", &answer.conclusion) }
+                <p>{ leaf("b", "", &answer.conclusion) }{ " " }{ &answer.explanation }</p>
                 if view.is_searching { { leaf("b", "", localized("verdict-searching")) }<SlowCheckNotice /> }
                 if let Some(verdict) = verdict {
                     { folded_list(&verdict.title, verdict.note.lines().chain(verdict.within.lines())) }
@@ -98,11 +130,11 @@ fn conclusion(dispatch: &Dispatch, view: &WhatIfView, answer: &Answer) -> Html {
             </div>
             if answer.skipped_count > 0 { { folded_list(&skipped, answer.skipped.iter().map(String::as_str)) } }
             <p class="actions">
-                { for step_through.map(|label| action("solid", label.into(), WhatIfAction::StepThrough)) }
+                { action("solid", step_through.into(), WhatIfAction::StepThrough) }
                 { action("line", localized("what-if-carry-on"), WhatIfAction::CarryOn) }
                 if verdict.is_some_and(|verdict| verdict.can_play) {
                     { action("solid", localized("quiz-watch"), WhatIfAction::Watch) }
-                } else if answer.is_same || answer.changed.outcome.violation.is_none() {
+                } else if answer.verdict != Verdict::Unsafe {
                     { action("line", localized("what-if-search"), WhatIfAction::Search) }
                 }
                 if let Some(link) = &view.link { <CopyLink key={link.as_str()} hash={link.clone()} /> }

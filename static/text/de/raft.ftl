@@ -44,6 +44,11 @@ vocabulary-raft = Raft
     .compare-corner = Index
     .grid-node = Index
     .cell-chosen = committet
+    .what-if-livelock = Eine Mehrheit ist verbunden, aber mit diesen Zeiten gelingt keine Wahl.
+    .what-if-retry-ballot = { $nodes } { $count ->
+        [one] kandidiert.
+       *[other] kandidieren.
+    }
     .chosen-no-slot = noch nichts committet
     .chosen-in-slot = { $value } an Index { $slot } committet
     .notice-chosen-slot = { $value } ist jetzt an Index { $slot } committet, auf { $nodes }

@@ -160,7 +160,7 @@ picture-pending = { $message } (unterwegs)
 picture-held = { $message } (zurückgehalten)
 picture-lost = { $message } (verloren)
 picture-copy = { $message } (Duplikat)
-picture-band-over = vorbei: { $what }
+picture-band-over = alle Verbindungen sind wiederhergestellt
 
 # Was in einer aufgezeichneten Lektion steht, bevor jemand sie schreibt.
 record-title = Ein aufgezeichneter Lauf

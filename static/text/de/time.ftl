@@ -55,6 +55,24 @@ measure-cancelled = Abgebrochen nach { $count } { $count ->
 measure-duel = Wie lange dauert ein Duell?
 measure-decision = Wie lange dauert eine Entscheidung?
 measure-election = Wie lange dauert eine Wahl?
+measure-mixed = Wie lange dauert es bis zum neuen Leader oder zur Entscheidung?
+measure-until-election = { $setting } (bis zum neuen Leader)
+measure-until-decision = { $setting } (bis zur Entscheidung)
+measure-no-crash = kein Absturz
+measure-runs = { $number } { $count ->
+        [one] Lauf
+       *[other] Läufe
+    }
+measure-leader-survives = { $runs } ohne Messwert: Der Leader ist nicht abgestürzt. Mit „crashes: leader 1000“ stürzt der jeweilige Leader ab.
+measure-nothing-to-decide = { $runs } ohne Messwert: Es war kein Wert mehr zu wählen.
+measure-stopped = { $runs } { $reason } abgebrochen.
+cutoff = { $kind ->
+        [time] an der Grenze von { $limit }
+        [steps] an der Grenze von { $limit } Schritten
+        [messages] an der Grenze von { $limit } Nachrichten im Netz
+       *[standstill] im Stillstand
+    }
+measure-axis-mixed = Beendete Läufe
 measure-axis-decision = Läufe mit einem gewählten Wert
 measure-axis-election = Läufe mit einem neuen Leader
 measure-never = { $setting }: { $count } unbeendet
@@ -96,10 +114,13 @@ timing-negative = „{ $text }“ ist negativ. Schreib eine Zeit über null
 timing-zero = „{ $text }“ erlaubt die Zeit null. Verzögerungen, Timeouts, Intervalle und Wartezeiten betragen mindestens 0.1 ms
 timing-huge = „{ $text }“ ist zu lang. Die Grenze ist eine Stunde, also 3600000 ms
 timing-too-fine = „{ $text }“ ist zu fein. Die Uhr zählt in Schritten von 0.1 ms
+timing-thousands = „{ $text }“ lässt sich auf zwei Arten lesen. Schreib 1500 ohne Trennzeichen oder 1.5 mit einer Nachkommastelle
+timing-no-leader = In diesem Protokoll gibt es keinen „{ $text }“. Nenne einen Knoten, etwa A1 100
+timing-bad-draws = „{ $text }“ ist keine Liste von Ziehungen wie m12=m15 t1.40=t1.41
 timing-reversed = Der Bereich „{ $text }“ ist vertauscht. Schreib die kürzere Zeit zuerst
 timing-unknown-key = Unbekannte Einstellung „{ $text }“. Verwende delays, timeouts, heartbeat, loss, retry, backoff, starts, crashes oder seed
 timing-unknown-node = Es gibt keinen Knoten „{ $text }“
-timing-unknown-link = „{ $text }“ ist keine Verbindung dieses Clusters. Nenne zwei Knoten, die Nachrichten austauschen, etwa S2-S3. Die Verzögerung gilt in beide Richtungen
+timing-unknown-link = „{ $text }“ ist keine Verbindung dieses Clusters. Nenne zwei Knoten, die Nachrichten austauschen, etwa S2-S3, oder S2->S3 für eine Richtung
 timing-repeated = „{ $text }“ setzt einen Wert zum zweiten Mal
 timing-needs-node = „{ $text }“ nennt keinen Knoten. Schreib den Knoten und seine Zeit, etwa S1 100
 timing-bad-loss = „{ $text }“ ist keine Verlustrate. Schreib einen Prozentsatz von 0% bis 100%, etwa 2.5%
@@ -111,3 +132,10 @@ wait-time-off = Die Zeit ist ausgeschaltet. Schreib delays oder timeouts in den 
 wait-too-long = Das Warten überschreitet die Grenze von { $steps } Schritten, die bei { $time } ms enden
 wait-standstill = Nach { $time } ms steht nichts mehr an, also würde das Warten nie enden. Ein Proposer oder Client beginnt nur auf Anweisung oder mit einer Zeit in starts
 wait-already-so = Das gilt bereits, also gibt es nichts abzuwarten
+wait-too-many-messages = Das Warten überschreitet bei { $time } ms die Grenze von { $count } Nachrichten im Netz
+wait-too-late = Die Zeit für diese Bedingung ist abgelaufen
+wait-failed = { $why }. Zu diesem Zeitpunkt: { $found }
+wait-past = Die Uhr zeigt bereits { $time } ms. Ordne die Zeilen nach ihren Zeiten
+lesson-at-needs-move = „at“ braucht eine Zeit und einen Zug, etwa „at 7 ms deliver prepare P1 -> A1“
+lesson-retries-nothing = Es gibt keine frühere Anfrage „{ $text }“, die dieser Knoten wiederholen könnte. Nenne sie wie im Log, etwa m1, A oder Put k v, oder verwende „wants“ für eine neue
+lesson-first-clock = Diese Lektion stimmt nur mit der Uhr einer früheren Version und wird so gespielt. Prüfe ihre Zeiten: Ein Zug von Hand stellt die Uhr nicht mehr vor, „set“ behält die anderen Verbindungen und Knoten bei, und ein neuer Leader meldet sich sofort. Jede Zeile wie „at 10 ms deliver …“ wählt die heutige Uhr

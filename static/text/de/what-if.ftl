@@ -1,4 +1,4 @@
-# „Was wäre, wenn …“: einen Lauf mit einer Änderung wiederholen.
+# „Was wäre, wenn …“: einen Lauf mit Änderungen wiederholen.
 command-what-if = Was, wenn …
 what-if-topic-lose = Nachricht verlieren
 what-if-topic-crash = Knoten abstürzen lassen
@@ -14,23 +14,33 @@ what-if-now = Jetzt
 what-if-step = Schritt { $step }: { $text }
 what-if-before = Vor Schritt { $step }: { $text }
 what-if-instead = { $name } (jetzt { $now })
-what-if-question = Was, wenn { $clause }?
-what-if-lost = Was, wenn { $message } von { $from } an { $to } verloren gegangen wäre?
-what-if-crashed = { $step ->
-    [0] Was, wenn { $node } jetzt abstürzt?
-   *[other] Was, wenn { $node } vor Schritt { $step } abgestürzt wäre?
+what-if-question = Was, wenn
+what-if-and = und
+what-if-or = oder
+what-if-so-far = Nur mit den früheren Änderungen
+what-if-repeat = { $value } (Wiederholung, übersprungen)
+what-if-takes-over = Leader ist jetzt { $nodes }.
+what-if-livelock = Ein Quorum ist verbunden, aber mit diesen Zeiten kommt kein Ballot durch.
+what-if-add = Dazu:
+what-if-remove = Änderung entfernen: wenn { $change }
+what-if-lost = { $message } von { $from } an { $to } verloren gegangen wäre
+what-if-crashed = { $moment ->
+    [now] { $node } jetzt abstürzt
+   *[other] { $node } { $moment } abgestürzt wäre
 }
-what-if-rebooted = { $step ->
-    [0] Was, wenn { $node } jetzt abstürzt und neu startet?
-   *[other] Was, wenn { $node } vor Schritt { $step } abgestürzt und neu gestartet wäre?
+what-if-rebooted = { $moment ->
+    [now] { $node } jetzt abstürzt und neu startet
+   *[other] { $node } { $moment } abgestürzt und neu gestartet wäre
 }
+what-if-when-step = vor Schritt { $step }
+what-if-when-time = bei { $time }
 what-if-sized = es { $count } { $nodes } gäbe
 what-if-promise-quorum = das Promise-Quorum { $option } wäre
 what-if-accept-quorum = das Accept-Quorum { $option } wäre
 what-if-switched = „{ $setting }“ { $option } wäre
 what-if-replaced = statt „{ $setting }“ gälte: „{ $option }“
 what-if-set = die Regel „{ $setting }: { $option }“ gälte
-what-if-original = So war es
+what-if-original = Ohne die Änderung
 what-if-changed = Mit der Änderung
 what-if-skipped = Übersprungen: { $reason }.
 what-if-delayed = Das geschieht erst später. Vorerst gilt: { $reason }.
@@ -43,13 +53,60 @@ what-if-all-commit = alle haben COMMIT entschieden
 what-if-all-abort = alle haben ABORT entschieden
 what-if-nothing-executed = noch nichts ausgeführt
 what-if-learned = gelernt von { $nodes }
-what-if-outlook = Ohne weitere Fehler bis zum Ende: { $outcome }
-what-if-parts = Die Läufe trennen sich in Schritt { $step }.
-what-if-never-parts = Die ursprünglichen Schritte verlaufen wie zuvor.
+what-if-not-due = Das geschieht nicht mehr bei { $time }
+what-if-client-busy = der Client wartet noch auf seine letzte Antwort
 what-if-same = In diesem Lauf ist das Ergebnis dasselbe.
-what-if-same-later = Das Ergebnis ist dasselbe, sobald beide zu Ende gelaufen sind.
-what-if-differs-later = Die Ergebnisse unterscheiden sich, sobald beide zu Ende gelaufen sind.
-what-if-differs = Die Ergebnisse unterscheiden sich.
+what-if-same-after-retry = Nach einem neuen Versuch ist das Ergebnis dasselbe.
+what-if-other-value = Ein anderer Wert: { $after } statt { $before }.
+what-if-other-decision = Eine andere Entscheidung: { $after } statt { $before }.
+what-if-other-order = Eine andere Reihenfolge: { $after } statt { $before }.
+what-if-other-leader = Ein anderer Leader: { $after } statt { $before }.
+what-if-added = Ein anderes Ergebnis: Der Cluster einigt sich jetzt auf { $values }.
+what-if-missing = Ein anderes Ergebnis: Der Cluster macht ohne { $values } weiter, denn niemand fragt erneut an.
+what-if-unblocked = Ein anderes Ergebnis: Der Cluster wird jetzt fertig.
+what-if-no-violation = Ein anderes Ergebnis: In diesem Lauf tritt die Verletzung nicht auf.
+what-if-unsafe = Unsicher: Dieser Lauf verletzt eine Sicherheitseigenschaft.
+what-if-still-unsafe = Unsicher, mit und ohne die Änderung.
+what-if-blocked = Blockiert, bis { $remedy }.
+what-if-stuck = Blockiert: Kein Knoten kommt weiter.
+what-if-stopped-anyway = Das gilt auch ohne die Änderung.
+what-if-waiting = Ohne Antwort: { $nodes }.
+what-if-undecided = Auch { $limit } noch unentschieden.
+what-if-unfinished = Auch { $limit } noch nicht fertig.
+what-if-after-rounds = nach { $count } Runden von Timeouts
+what-if-decided-at = Entschieden bei { $time }.
+what-if-until-release = die angehaltenen Nachrichten freigegeben werden
+what-if-until-heal = das Netz wieder verbunden ist
+what-if-until-request = eine neue Anfrage eintrifft
+what-if-until-restart = { $nodes } neu { $count ->
+    [one] startet
+   *[other] starten
+}
+what-if-until-some-restart = { $count ->
+    [one] einer von { $nodes } neu startet
+   *[other] { $count } von { $nodes } neu starten
+}
+what-if-until-ballot = { $count ->
+    [one] { $nodes }
+   *[other] einer von { $nodes }
+} es mit einem neuen Ballot versucht
+what-if-retry-ballot = { $nodes } { $count ->
+        [one] versucht es mit einem neuen Ballot.
+       *[other] versuchen es mit neuen Ballots.
+    }
+what-if-retry-request = { $nodes } { $count ->
+    [one] sendet seine Anfrage erneut.
+   *[other] senden ihre Anfragen erneut.
+}
+what-if-retry-resend = { $nodes } { $count ->
+    [one] sendet erneut.
+   *[other] senden erneut.
+}
+what-if-retry-timeout = Bei { $nodes } { $count ->
+    [one] läuft ein Timeout ab.
+   *[other] laufen Timeouts ab.
+}
+what-if-retry-user = Der Leader muss { $values } erneut erhalten, wie von einem Client, der es noch einmal versucht.
 what-if-skipped-count = { $count ->
     [one] Ein Schritt übersprungen
    *[other] { $count } Schritte übersprungen
@@ -57,6 +114,7 @@ what-if-skipped-count = { $count ->
 what-if-skips-one = Der ursprüngliche Schritt { $first } entfällt.
 what-if-skips-several = Die ursprünglichen Schritte { $first } bis { $last } entfallen.
 what-if-step-from = Ab Schritt { $step } zeigen
+what-if-step-on = Ab hier zeigen
 what-if-carry-on = Von Hand fortsetzen
 what-if-search = Lauf suchen, in dem es schadet
 what-if-copy = Link kopieren
@@ -64,15 +122,18 @@ what-if-copy-by-hand = Kopiere den Link aus der Adresszeile
 what-if-back-to-run = Zurück zum Lauf
 what-if-back-to-slide = Zurück zur Folie
 cluster-replayed = Mit diesen Einstellungen wiederholte Schritte: { $kept } von { $count }.
+cluster-replayed-timed = Mit diesen Einstellungen bis { $time } neu gespielt.
+unsafe-ballot = Zwei Proposer haben dieselbe Ballot-Nummer verwendet, was Paxos verbietet.
+unsafe-disk = Ein Knoten hat seine Festplatte verloren, was das Protokoll ausschließt.
 cluster-skipped = Übersprungene Schritte
-what-if-final = Nach dem letzten Schritt
+what-if-final = Am Ende, ohne weitere Verspätungen und Verluste
+what-if-at-time = Bei { $time }
 what-if-at-violation = Bei der Verletzung
 what-if-gap = die Lücke in Slot { $slot } blockiert die Ausführung
 what-if-outranked = ein neuer Leader ist nötig
 what-if-down = Ausgefallen: { $nodes }
-what-if-outlook-retry = Bis zum Ende, mit einem neuen Ballot von { $node }: { $outcome }
-    .raft = Bis zum Ende, mit { $node } als Kandidat: { $outcome }
-what-if-new-nodes = Neue Knoten erhalten nur, was alle erreicht hat. So kann eine Runde das größere Quorum verfehlen.
+what-if-new-nodes = Was nicht alle erreicht hat, erhalten neue Knoten erst am Ende. So kann eine Runde das größere Quorum verfehlen.
+what-if-new-nodes-timed = Für neue Knoten gelten die Standardwerte von Verzögerung und Timeout.
 what-if-sends = Gesendet wird { $message }.
 what-if-removed-nodes = Niemand übernimmt die Rolle von { $nodes }.
 what-if-new-nodes-split = Neue Knoten gehören zur größeren Seite der Partition und erhalten nur, was dort alle erreicht hat.

@@ -43,6 +43,11 @@ vocabulary-raft = Raft
     .compare-corner = index
     .grid-node = index
     .cell-chosen = committed
+    .what-if-livelock = A majority is connected, but with this timing no election succeeds.
+    .what-if-retry-ballot = { $nodes } { $count ->
+        [one] starts an election.
+       *[other] start elections.
+    }
     .chosen-no-slot = nothing committed yet
     .chosen-in-slot = { $value } committed at index { $slot }
     .notice-chosen-slot = { $value } is now committed at index { $slot }, on { $nodes }

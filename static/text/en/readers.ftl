@@ -159,7 +159,7 @@ picture-pending = { $message } (pending)
 picture-held = { $message } (held)
 picture-lost = { $message } (lost)
 picture-copy = { $message } (duplicate)
-picture-band-over = ended: { $what }
+picture-band-over = all links are healed
 
 # Placeholder text for a recorded lesson.
 record-title = A recorded run

@@ -55,6 +55,24 @@ measure-cancelled = Cancelled after { $count } { $count ->
 measure-duel = How long does a duel last?
 measure-decision = How long does a decision take?
 measure-election = How long does an election take?
+measure-mixed = How long until a new leader, or a decision?
+measure-until-election = { $setting } (until a new leader)
+measure-until-decision = { $setting } (until a decision)
+measure-no-crash = no crash
+measure-runs = { $number } { $count ->
+        [one] run
+       *[other] runs
+    }
+measure-leader-survives = Nothing to measure in { $runs }: the leader did not crash. To crash whichever server leads, write "crashes: leader 1000".
+measure-nothing-to-decide = Nothing to measure in { $runs }: no value was left to choose.
+measure-stopped = { $runs } stopped { $reason }.
+cutoff = { $kind ->
+        [time] at the limit of { $limit }
+        [steps] at the limit of { $limit } steps
+        [messages] at the limit of { $limit } messages in flight
+       *[standstill] with nothing left to happen
+    }
+measure-axis-mixed = Finished runs
 measure-axis-decision = Runs with a chosen value
 measure-axis-election = Runs with a new leader
 measure-never = { $setting }: { $count } unfinished
@@ -96,10 +114,13 @@ timing-negative = "{ $text }" is negative. Write a time after zero
 timing-zero = "{ $text }" allows a time of zero. A delay, timeout, interval or wait is at least 0.1 ms
 timing-huge = "{ $text }" is too long. The limit is one hour, or 3600000 ms
 timing-too-fine = "{ $text }" is too fine. The clock counts in steps of 0.1 ms
+timing-thousands = "{ $text }" can be read in two ways. Write 1500 without a separator, or 1.5 with one decimal
+timing-no-leader = This protocol has no "{ $text }". Name a node, as in A1 100
+timing-bad-draws = "{ $text }" is not a list of draws, such as m12=m15 t1.40=t1.41
 timing-reversed = The range "{ $text }" is reversed. Write the shorter time first
 timing-unknown-key = Unknown setting "{ $text }". Use delays, timeouts, heartbeat, loss, retry, backoff, starts, crashes or seed
 timing-unknown-node = There is no node "{ $text }"
-timing-unknown-link = "{ $text }" is not a link of this cluster. Name two nodes that exchange messages, as in S2-S3. The delay applies in both directions
+timing-unknown-link = "{ $text }" is not a link of this cluster. Name two nodes that exchange messages, as in S2-S3, or S2->S3 for one direction
 timing-repeated = "{ $text }" sets a value for the second time
 timing-needs-node = "{ $text }" names no node. Write the node and its time, as in S1 100
 timing-bad-loss = "{ $text }" is not a loss rate. Write a percentage from 0% to 100%, such as 2.5%
@@ -111,3 +132,10 @@ wait-time-off = time is off. Put delays or timeouts into the front matter
 wait-too-long = the wait exceeds the limit of { $steps } steps, which end at { $time } ms
 wait-standstill = nothing is due after { $time } ms, so the wait would never end. A proposer or client begins only when it is told to, or has a time in starts
 wait-already-so = that already holds, so there is nothing to wait for
+wait-too-many-messages = the wait exceeds the limit of { $count } messages in flight at { $time } ms
+wait-too-late = the time for this condition has run out
+wait-failed = { $why }. At that point: { $found }
+wait-past = the clock already shows { $time } ms. Put the lines in the order of their times
+lesson-at-needs-move = "at" takes a time and one move, as in "at 7 ms deliver prepare P1 -> A1"
+lesson-retries-nothing = there is no earlier request "{ $text }" that this node could retry. Name it as the log does, such as m1, A or Put k v, or use "wants" for a new one
+lesson-first-clock = This lesson holds only with the clock of an earlier version, and is played that way. Check its times: a move by hand no longer advances the clock, "set" keeps the other links and nodes, and a new leader announces itself at once. Any line such as "at 10 ms deliver …" selects today's clock

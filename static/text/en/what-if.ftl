@@ -1,4 +1,4 @@
-# "What if…": replaying a run under one change.
+# "What if…": replaying a run under changes.
 command-what-if = What if…
 what-if-topic-lose = Lose a message
 what-if-topic-crash = Crash a node
@@ -14,23 +14,33 @@ what-if-now = Now
 what-if-step = Step { $step }: { $text }
 what-if-before = Before step { $step }: { $text }
 what-if-instead = { $name } (now { $now })
-what-if-question = What if { $clause }?
-what-if-lost = What if { $message } from { $from } to { $to } had been lost?
-what-if-crashed = { $step ->
-    [0] What if { $node } crashed now?
-   *[other] What if { $node } had crashed before step { $step }?
+what-if-question = What if
+what-if-and = and
+what-if-or = or
+what-if-so-far = With only the earlier changes
+what-if-repeat = { $value } (a repeat, skipped)
+what-if-takes-over = The leader is now { $nodes }.
+what-if-livelock = A quorum is connected, but with this timing no ballot gets through.
+what-if-add = And also:
+what-if-remove = Remove the change: { $change }
+what-if-lost = { $message } from { $from } to { $to } had been lost
+what-if-crashed = { $moment ->
+    [now] { $node } crashed now
+   *[other] { $node } had crashed { $moment }
 }
-what-if-rebooted = { $step ->
-    [0] What if { $node } crashed and restarted now?
-   *[other] What if { $node } had crashed and restarted before step { $step }?
+what-if-rebooted = { $moment ->
+    [now] { $node } crashed and restarted now
+   *[other] { $node } had crashed and restarted { $moment }
 }
+what-if-when-step = before step { $step }
+what-if-when-time = at { $time }
 what-if-sized = there were { $count } { $nodes }
 what-if-promise-quorum = the promise quorum were { $option }
 what-if-accept-quorum = the accept quorum were { $option }
 what-if-switched = “{ $setting }” were { $option }
 what-if-replaced = “{ $setting }” were changed to “{ $option }”
 what-if-set = the rule were “{ $setting }: { $option }”
-what-if-original = As it happened
+what-if-original = Without the change
 what-if-changed = With the change
 what-if-skipped = Skipped: { $reason }.
 what-if-delayed = It happens only later. For now, { $reason }.
@@ -43,13 +53,60 @@ what-if-all-commit = everybody decided COMMIT
 what-if-all-abort = everybody decided ABORT
 what-if-nothing-executed = nothing executed yet
 what-if-learned = learned by { $nodes }
-what-if-outlook = Run to the end without more faults: { $outcome }
-what-if-parts = The runs part at step { $step }.
-what-if-never-parts = The original steps all go as before.
+what-if-not-due = This no longer happens at { $time }
+what-if-client-busy = the client still waits for its last answer
 what-if-same = In this run, the outcome is the same.
-what-if-same-later = The outcome is the same once both have run to the end.
-what-if-differs-later = The outcomes differ once both have run to the end.
-what-if-differs = The outcomes differ.
+what-if-same-after-retry = The outcome is the same after a retry.
+what-if-other-value = Another value: { $after } instead of { $before }.
+what-if-other-decision = Another decision: { $after } instead of { $before }.
+what-if-other-order = Another order: { $after } instead of { $before }.
+what-if-other-leader = Another leader: { $after } instead of { $before }.
+what-if-added = Another outcome: the cluster now agrees on { $values }.
+what-if-missing = Another outcome: the cluster goes on without { $values }, which nobody retries.
+what-if-unblocked = Another outcome: the cluster now finishes its work.
+what-if-no-violation = Another outcome: the violation does not occur in this run.
+what-if-unsafe = Unsafe: this run violates a safety property.
+what-if-still-unsafe = Unsafe, with or without the change.
+what-if-blocked = Blocked until { $remedy }.
+what-if-stuck = Blocked: no node can get any further.
+what-if-stopped-anyway = That is so without the change, too.
+what-if-waiting = Still waiting: { $nodes }.
+what-if-undecided = Still undecided { $limit }.
+what-if-unfinished = Still unfinished { $limit }.
+what-if-after-rounds = after { $count } rounds of timeouts
+what-if-decided-at = Decided at { $time }.
+what-if-until-release = the held messages are released
+what-if-until-heal = the network heals
+what-if-until-request = a new request arrives
+what-if-until-restart = { $nodes } { $count ->
+    [one] restarts
+   *[other] restart
+}
+what-if-until-some-restart = { $count ->
+    [one] one of { $nodes } restarts
+   *[other] { $count } of { $nodes } restart
+}
+what-if-until-ballot = { $count ->
+    [one] { $nodes }
+   *[other] one of { $nodes }
+} starts a new ballot
+what-if-retry-ballot = { $nodes } { $count ->
+        [one] starts a new ballot.
+       *[other] start new ballots.
+    }
+what-if-retry-request = { $nodes } { $count ->
+    [one] sends its request again.
+   *[other] send their requests again.
+}
+what-if-retry-resend = { $nodes } { $count ->
+    [one] retransmits.
+   *[other] retransmit.
+}
+what-if-retry-timeout = { $nodes } { $count ->
+    [one] times out.
+   *[other] time out.
+}
+what-if-retry-user = The leader has to be given { $values } again, as by a client that retries.
 what-if-skipped-count = { $count ->
     [one] One step skipped
    *[other] { $count } steps skipped
@@ -57,6 +114,7 @@ what-if-skipped-count = { $count ->
 what-if-skips-one = The original step { $first } is skipped.
 what-if-skips-several = The original steps { $first } to { $last } are skipped.
 what-if-step-from = Step from { $step }
+what-if-step-on = Step on from here
 what-if-carry-on = Carry on by hand
 what-if-search = Search for a run that it breaks
 what-if-copy = Copy link
@@ -64,15 +122,18 @@ what-if-copy-by-hand = Copy the link from the address bar
 what-if-back-to-run = Back to the run
 what-if-back-to-slide = Back to the slide
 cluster-replayed = Steps replayed with these settings: { $kept } of { $count }.
+cluster-replayed-timed = Played again with these settings, up to { $time }.
+unsafe-ballot = Two proposers have used the same ballot, which Paxos forbids.
+unsafe-disk = A node has lost its disk, which the protocol assumes never happens.
 cluster-skipped = Skipped steps
-what-if-final = After the last step
+what-if-final = In the end, if no more messages are late or lost
+what-if-at-time = At { $time }
 what-if-at-violation = At the violation
 what-if-gap = the gap in slot { $slot } blocks execution
 what-if-outranked = a new leader is needed
 what-if-down = Down: { $nodes }
-what-if-outlook-retry = Run to the end, with a new ballot from { $node }: { $outcome }
-    .raft = Run to the end, with { $node } as candidate: { $outcome }
-what-if-new-nodes = New nodes get only what reached everyone, so a round can miss the larger quorum.
+what-if-new-nodes = A message that did not reach everyone reaches the new nodes only at the end, so its round can miss the larger quorum.
+what-if-new-nodes-timed = New nodes have the default delay and timeout.
 what-if-sends = It sends { $message }.
 what-if-removed-nodes = Nobody takes over the part of { $nodes }.
 what-if-new-nodes-split = New nodes join the larger side of the partition, and get only what reached everyone there.

@@ -9,7 +9,7 @@ use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::{Cluster, Context, NodeId, NodeSet, Set, Setup, Timer};
 use crate::sim::{Event, World};
 
-/// The last one needs operations.
+/// The last one is listed only if there are operations, or a rule that endangers it.
 const PROPERTIES: [Property; 8] = [
     Property::SlotAgreement,
     Property::ServersAgree,
@@ -23,7 +23,8 @@ const PROPERTIES: [Property; 8] = [
 
 pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
     Checks {
-        properties: &PROPERTIES[..PROPERTIES.len() - usize::from(!config.has_operations())],
+        properties: &PROPERTIES
+            [..PROPERTIES.len() - usize::from(!config.has_operations() && !config.reads_locally())],
         needed_quorum: NeededQuorum::Among(current_members),
         experiments: &Experiments::NONE,
         ..*of_rung
@@ -104,7 +105,8 @@ pub(super) fn preset(config: &Config) -> Preset {
     }
 }
 
-/// Returns the clusters of the random search: five servers, an even number with clients, and five that change members.
+/// Returns the clusters of the random search: five servers, an even number with clients, and three that change members.
+/// Their configurations share one server of three, two of three, and four of five.
 pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
     let operations = [("operations", "Put k new; Get k; Put k newer")];
     let cluster = |(servers, clients, new_servers): (&str, &str, &str)| {
@@ -113,7 +115,11 @@ pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
         let sized = base.with(if config.can_resize() { &size } else { &[] });
         Setup::Ladder(sized.with(&[("clients", clients), ("requests", "2")]))
     };
-    let mut clusters = [("5", "0", "0"), ("4", "2", "0"), ("5", "0", "2")].map(cluster).to_vec();
-    clusters.truncate(if config.can_resize() { 3 } else { 2 });
+    let mut clusters = [("5", "0", "0"), ("4", "2", "0"), ("5", "0", "2"), ("4", "0", "1"), ("6", "0", "1")]
+        .map(cluster)
+        .to_vec();
+    if !config.can_resize() {
+        clusters.truncate(2);
+    }
     clusters
 }

@@ -33,7 +33,7 @@ pub fn stream_itf(run: &Run, out: &mut dyn io::Write) -> io::Result<()> {
     infer(&World::new(Rc::clone(&run.setup)));
     run.play(|world, step| {
         infer(world);
-        events.push(compact(&write_event(json!({}), &run.setup, &step.event)));
+        events.push(compact(&write_event(json!({}), &run.setup, world.event_of(step))));
     });
     let types: Json = names.iter().zip(types).map(|(name, known)| (*name, known.to_string())).collect();
     let meta = json!({

@@ -1,8 +1,10 @@
-//! Finds the steps at which a broadcast has reached everyone, or a node has heard from everyone. A replay extends just
-//! those rounds to its new nodes.
+//! Gives the new nodes of an untimed replay their share. They take part in a round only if its broadcast reached
+//! everyone, or a node heard from everyone.
 
-use crate::protocol::{Map, NodeId, Set};
+use super::Replayer;
+use crate::protocol::{Map, NodeId, Set, Timer};
 use crate::sim::{Event, History, Packet, RoundId};
+use std::rc::Rc;
 
 /// A broadcast, or those of its replies that go to one node.
 pub(super) type Batch = (RoundId, Option<NodeId>);
@@ -40,4 +42,47 @@ pub(super) fn completing_steps(run: &History) -> Set<usize> {
         }
     }
     complete
+}
+
+impl Replayer<'_> {
+    /// Delivers the new nodes' share of the batch that ends with this message of the original run.
+    pub(super) fn extend_to_new_nodes(&mut self, last: &Packet) {
+        let Some(&(round, receiver)) = self.batches.get(&batch_of(self.run, last)) else { return };
+        let history = &self.replay.history;
+        let is_new = |node| self.counterparts.is_new(node);
+        let is_due = |packet: &&Rc<Packet>| {
+            history.round_of(packet) == round
+                && (is_new(packet.to) || is_new(packet.from) && Some(packet.to) == receiver)
+        };
+        let due: Vec<Event> = history
+            .world()
+            .in_flight()
+            .iter()
+            .filter(is_due)
+            .map(|packet| Event::Deliver(packet.id))
+            .collect();
+        for event in due {
+            self.apply(&event);
+        }
+    }
+
+    /// If all running nodes of a role have timed out and asked around, a new one that still waits does so too.
+    pub(super) fn time_out_new_nodes(&mut self) {
+        let run = self.run;
+        let setup = Rc::clone(self.replay.history.world().setup());
+        let has_timed_out = |node| run.events().any(|event| *event == Event::Fire(node, Timer::Timeout));
+        for node in setup.nodes() {
+            let peers = || run.world().setup().with_role(setup.role(node));
+            let is_due = self.counterparts.is_new(node)
+                && peers().any(has_timed_out)
+                && peers().all(|peer| has_timed_out(peer) || run.world().is_down(peer));
+            if is_due {
+                for question in self.apply(&Event::Fire(node, Timer::Timeout)) {
+                    for answer in self.apply(&Event::Deliver(question.id)) {
+                        self.apply(&Event::Deliver(answer.id));
+                    }
+                }
+            }
+        }
+    }
 }

@@ -43,33 +43,128 @@ impl Change {
         }
     }
 
-    /// Returns the cluster for the replay of a run, or `None` if the change does not apply to that run.
-    pub(crate) fn cluster(&self, run: &History) -> Option<Setup> {
-        let mut setup = Setup::clone(run.world().setup());
-        let applies = match self {
+    /// Whether this change concerns the same thing as an earlier one, and so takes its place.
+    pub(crate) fn replaces(&self, earlier: &Change) -> bool {
+        use Change::{Crash, Lose, Reboot, Settings};
+        match (self, earlier) {
+            (Lose(messages), Lose(lost)) => lost.iter().all(|id| messages.contains(id)),
+            (Crash(node, _), Crash(other, _)) => node == other,
+            (Crash(node, after) | Reboot(node, after), Crash(other, then) | Reboot(other, then)) => {
+                node == other && after == then
+            }
+            (Settings(new), Settings(old)) => old.iter().all(|(old_key, _)| {
+                // Another size starts with the run's own quorums again.
+                new.iter().any(|(key, _)| key == old_key || key == SIZE && is_quorum(old_key))
+            }),
+            _ => false,
+        }
+    }
+
+    /// Returns the change that sets these settings back to a cluster's, or `None` for a fault.
+    pub(crate) fn reverted(&self, original: &Setup) -> Option<Change> {
+        let Change::Settings(settings) = self else { return None };
+        let value = |key: &str| match key {
+            SIZE => Some(original.with_role(original.replicated_role()).count().to_string()),
+            "promise-quorum" => Some(original.quorums()?.promise.to_string()),
+            "accept-quorum" => Some(original.quorums()?.accept.to_string()),
+            _ => original.all_settings().into_iter().find(|(own, _)| *own == key).map(|(_, value)| value),
+        };
+        let reverted = settings.iter().map(|(key, _)| Some((key.clone(), value(key)?)));
+        reverted.collect::<Option<_>>().map(Change::Settings)
+    }
+
+    /// Whether a fault can happen in a run that is replayed on this cluster.
+    fn fits(&self, run: &History, cluster: &Setup) -> bool {
+        let original = run.world().setup();
+        match self {
             Change::Lose(messages) => {
                 let is_consumed = |id| run.steps().any(|(_, step)| step.event.message() == Some(id));
                 messages.iter().all(|&id| run.world().packet(id).is_some() || is_consumed(id))
             }
             &(Change::Crash(node, after) | Change::Reboot(node, after)) => {
-                node.index() < setup.size() && after <= run.position() && !run.at(after).world.is_down(node)
+                let exists =
+                    node.index() < original.size() && cluster.node_named(original.name(node)).is_some();
+                exists && after <= run.position() && !run.at(after).world.is_down(node)
             }
+            Change::Settings(_) => true,
+        }
+    }
+}
+
+fn is_quorum(key: &str) -> bool {
+    key.ends_with("-quorum")
+}
+
+/// Changes that apply together. All refer to the steps, nodes and messages of the original run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Changes(Vec<Change>);
+
+impl Changes {
+    const SEPARATOR: &str = "+";
+
+    /// Parses changes such as `keep-promise=no+reboot=3,15`.
+    pub fn parse(text: &str) -> Option<Self> {
+        let add = |changes: Changes, text| Some(changes.with(&Change::parse(text)?));
+        text.split(Self::SEPARATOR).try_fold(Changes::default(), add)
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Change> {
+        self.0.iter()
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Adds a change. Each setting becomes a change of its own, so that it can be removed alone.
+    #[must_use]
+    pub fn with(&self, change: &Change) -> Changes {
+        let kept = self.iter().filter(|earlier| !change.replaces(earlier)).cloned();
+        let added = match change {
             Change::Settings(settings) => {
-                for (key, value) in settings {
-                    if key == SIZE {
-                        setup = setup.resized(value.parse().ok().filter(|size| (1..=9).contains(size))?)?;
-                    } else if key.ends_with("-quorum")
-                        || setup.cluster().options(key).contains(&value.as_str())
-                    {
-                        setup.cluster_mut().set(key, value).ok()?;
-                    } else {
-                        return None;
-                    }
-                }
-                setup.cluster().validate().is_ok()
+                settings.chunks(1).map(|one| Change::Settings(one.to_vec())).collect()
             }
+            fault => vec![fault.clone()],
         };
-        applies.then_some(setup)
+        Changes(kept.chain(added).collect())
+    }
+
+    /// Removes a change. The quorums that were chosen for a size go with it.
+    #[must_use]
+    pub(crate) fn without(&self, change: &Change) -> Changes {
+        Changes(self.iter().filter(|other| !change.replaces(other)).cloned().collect())
+    }
+
+    pub(crate) fn settings(&self) -> impl Iterator<Item = &(String, String)> {
+        self.iter()
+            .flat_map(|change| if let Change::Settings(settings) = change { &settings[..] } else { &[] })
+    }
+
+    pub(crate) fn loses(&self, id: MsgId) -> bool {
+        self.iter().any(|change| matches!(change, Change::Lose(messages) if messages.contains(&id)))
+    }
+
+    /// Returns the cluster for the replay of a run, or `None` if a change does not apply to that run.
+    pub(crate) fn cluster(&self, run: &History) -> Option<Setup> {
+        let mut setup = Setup::clone(run.world().setup());
+        for (key, value) in self.settings() {
+            if key == SIZE {
+                setup = setup.resized(value.parse().ok().filter(|size| (1..=9).contains(size))?)?;
+            } else if is_quorum(key) || setup.cluster().options(key).contains(&value.as_str()) {
+                setup.cluster_mut().set(key, value).ok()?;
+            } else {
+                return None;
+            }
+        }
+        let is_valid = self.settings().next().is_none() || setup.cluster().validate().is_ok();
+        (is_valid && self.iter().all(|change| change.fits(run, &setup))).then_some(setup)
+    }
+}
+
+impl fmt::Display for Changes {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.iter().map(Change::to_string).collect::<Vec<_>>().join(Self::SEPARATOR))
     }
 }
 

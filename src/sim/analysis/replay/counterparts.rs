@@ -3,16 +3,17 @@
 //! A counterpart travels between nodes of the same names. Its content may differ, which is the point of a replay: an
 //! accept may carry another value, and a rejection may stand for a promise.
 
-use crate::protocol::{Ballot, Map, NodeId, Set, Setup};
+use crate::protocol::{Ballot, Map, NodeId, Setup};
 use crate::sim::{MsgId, Packet, World};
 use std::rc::Rc;
 
+#[derive(Clone)]
 pub(super) struct Counterparts {
     /// Each original node's id in the replay, if it exists there.
     nodes: Vec<Option<NodeId>>,
     messages: Map<MsgId, MsgId>,
-    /// The replay's messages that have a part.
-    taken: Set<MsgId>,
+    /// The inverse of `messages`.
+    originals: Map<MsgId, MsgId>,
     /// A server's ballots depend on the size of the cluster.
     ballots: Map<Ballot, Ballot>,
 }
@@ -27,18 +28,30 @@ const LIKENESSES: [fn(&Packet, &Packet) -> bool; 3] = [
     |a, b| a.message.kind().is_answer() && b.message.kind().is_answer(),
 ];
 
-fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
+pub(super) fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
     a.message.kind() == b.message.kind() && a.message.slot() == b.message.slot()
 }
 
 impl Counterparts {
     pub fn new(original: &Setup, replayed: &Setup) -> Self {
         let nodes = original.nodes().map(|node| replayed.node_named(original.name(node))).collect();
-        Counterparts { nodes, messages: Map::default(), taken: Set::default(), ballots: Map::default() }
+        Counterparts { nodes, messages: Map::default(), originals: Map::default(), ballots: Map::default() }
     }
 
     pub fn node(&self, original: NodeId) -> Option<NodeId> {
         self.nodes[original.index()]
+    }
+
+    pub fn original_node(&self, replayed: NodeId) -> Option<NodeId> {
+        (0..).map(NodeId).zip(&self.nodes).find(|(_, node)| **node == Some(replayed)).map(|(id, _)| id)
+    }
+
+    pub fn original_message(&self, replayed: MsgId) -> Option<MsgId> {
+        self.originals.get(&replayed).copied()
+    }
+
+    pub fn is_paired(&self, original: MsgId) -> bool {
+        self.messages.get(&original).is_some()
     }
 
     /// Whether a node of the replay does not exist in the original.
@@ -80,12 +93,12 @@ impl Counterparts {
     fn may_pair(&self, packet: &Packet, other: &Packet) -> bool {
         self.node(packet.from) == Some(other.from)
             && self.node(packet.to) == Some(other.to)
-            && !self.taken.contains(&other.id)
+            && self.original_message(other.id).is_none()
     }
 
-    fn record(&mut self, packet: &Packet, other: &Packet) {
+    pub fn record(&mut self, packet: &Packet, other: &Packet) {
         self.messages.insert(packet.id, other.id);
-        self.taken.insert(other.id);
+        self.originals.insert(other.id, packet.id);
         if let Some((original, replayed)) = packet.message.ballot().zip(other.message.ballot()) {
             self.ballots.get_or_insert(original, replayed);
         }

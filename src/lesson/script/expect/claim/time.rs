@@ -1,13 +1,15 @@
 //! The expectations about time, and those that end a wait.
 
-use super::{Evidence, Expectation};
-use crate::lesson::LessonError;
-use crate::lesson::script::clock::{ClockCommand, Condition, Until, explain, invalid};
+use super::{Claim, Evidence, Expectation};
+use crate::lesson::script::clock::{ClockCommand, Condition, Until, invalid};
 use crate::lesson::source::Span;
-use crate::sim::{Step, Time, Timing, TimingKey, WaitError, World};
-use crate::text::Notation;
+use crate::lesson::{LessonError, Wish};
+use crate::sim::{Step, Time, Timing, TimingKey, World};
+use crate::text::{Notation, say};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+
+const NEVER: Time = Time(u64::MAX);
 
 /// An expectation that concerns the clock.
 #[doc(hidden)]
@@ -26,7 +28,6 @@ impl ClockClaim {
     /// Parses `time = 260 ms`, `time < 1 s`, `delays = 200` or `on time = yes`. Returns `None` for any other text.
     pub(super) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Option<Result<Self, LessonError>> {
         const TICK: Time = Time(1);
-        const NEVER: Time = Time(u64::MAX);
         let (name, rest) = text.text.split_at(text.text.find(['=', '<', '>'])?);
         let value = rest.trim_start_matches(['=', '<', '>']);
         let operator = &rest[..rest.len() - value.len()];
@@ -58,7 +59,7 @@ impl ClockClaim {
 
     /// Describes the actual state if it contradicts the claim.
     pub(super) fn contradiction(&self, world: &World) -> Option<String> {
-        let Some(timetable) = world.timetable() else { return Some(explain(WaitError::TimeIsOff)) };
+        let Some(timetable) = world.timetable() else { return Some(say("wait-time-off", &[])) };
         match self {
             ClockClaim::Time(times) => {
                 (!times.contains(&timetable.now)).then(|| format!("time = {} ms", timetable.now))
@@ -85,10 +86,28 @@ pub(in crate::lesson::script) fn wait_until(
 ) -> Result<ClockCommand, LessonError> {
     let facts = text.split(';').into_iter().map(|fact| crate::lesson::script::expect::parse(notation, fact));
     let facts: Vec<Expectation> = facts.collect::<Result<_, _>>()?;
-    Ok(ClockCommand::WaitUntil(Until { text: text.text.to_owned(), condition: Rc::new(facts) }))
+    let bounds = || facts.iter().filter_map(allowed_times);
+    let earliest = bounds().map(|times| *times.start()).max().unwrap_or_default();
+    let latest = bounds().map(|times| *times.end()).min().unwrap_or(NEVER);
+    let text = text.text.to_owned();
+    Ok(ClockCommand::WaitUntil(Until { text, condition: Rc::new(facts), times: earliest..=latest }))
+}
+
+fn allowed_times(fact: &Expectation) -> Option<&RangeInclusive<Time>> {
+    if let Wish::Claim(Claim::Clock(ClockClaim::Time(times))) = &fact.wish { Some(times) } else { None }
 }
 
 impl Condition for Vec<Expectation> {
+    fn contradiction(&self, notation: &Notation<'_>, world: &World) -> String {
+        let evidence = Evidence { world, steps: &[], notation: *notation };
+        let failures = self.iter().filter_map(|fact| fact.check(&evidence).err());
+        failures.map(|failure| failure.message).collect::<Vec<_>>().join("; ")
+    }
+
+    fn is_only_about_time(&self) -> bool {
+        self.iter().all(|fact| allowed_times(fact).is_some())
+    }
+
     fn holds(&self, notation: &Notation<'_>, world: &World, steps: &[Step]) -> bool {
         self.iter().all(|fact| fact.holds(&Evidence { world, steps, notation: *notation }))
     }

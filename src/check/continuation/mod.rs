@@ -1,0 +1,101 @@
+//! Plays a run to its end without further faults, for *What if…*. The random search shares the schedule in `fair.rs`.
+
+pub(super) mod fair;
+mod goals;
+mod remedy;
+mod run;
+
+pub(crate) use goals::{able_leaders, is_livelocked, settled_commands, waiting_nodes};
+pub(crate) use remedy::Remedy;
+pub(crate) use run::Horizon;
+
+use crate::check::{Property, checks, judge, properties};
+use crate::protocol::{Role, Value};
+use crate::sim::replay::{Changes, Replay, Replayer};
+use crate::sim::{Event, History, World, translate_event};
+use run::Continuation;
+
+/// Where a run gets without further faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Ending {
+    Served,
+    Blocked(Remedy),
+    /// No step can get any further, and no remedy is known.
+    Stuck,
+    Undecided(Horizon),
+}
+
+/// A run with its continuation, which lies beyond the cursor.
+#[derive(Clone, Debug)]
+pub(crate) struct Completed {
+    pub replay: Replay,
+    pub ending: Ending,
+}
+
+impl Completed {
+    /// Continues a run from its cursor.
+    pub fn of(run: &History) -> Self {
+        Self::play(Continuation::new(Replayer::unchanged(run), Vec::new()))
+    }
+
+    /// Replays the run under changes, and continues that. Returns `None` if a change does not apply.
+    pub fn under(&self, changes: &Changes) -> Option<Self> {
+        let replayer = Replayer::under(&self.replay.history, changes)?;
+        let requests = self.direct_requests(replayer.world());
+        Some(Self::play(Continuation::new(replayer, requests)))
+    }
+
+    /// Returns the history with its cursor at the very end.
+    pub fn whole(&self) -> History {
+        let mut history = self.replay.history.clone();
+        history.seek(usize::MAX);
+        history
+    }
+
+    fn play(mut run: Continuation<'_>) -> Self {
+        let horizon = run.play();
+        let ending = match horizon {
+            Some(limit @ Horizon::Steps(_)) => Ending::Undecided(limit),
+            _ if goals::is_served(run.world()) && !run.has_open_request() => Ending::Served,
+            // A restart might end this too, but only by upsetting the rhythm.
+            Some(limit) if is_livelocked(run.world()) => Ending::Undecided(limit),
+            _ if let Some(remedy) = remedy::remedy(&run) => Ending::Blocked(remedy),
+            _ if is_split_for_good(run.world()) => Ending::Stuck,
+            Some(limit) => Ending::Undecided(limit),
+            None => Ending::Stuck,
+        };
+        Completed { replay: run.replayer.finish(), ending }
+    }
+
+    /// The commands that the user gave to a server and got executed, if the replay is untimed and recognizes retries.
+    fn direct_requests(&self, replayed: &World) -> Vec<Value> {
+        let whole = self.whole();
+        let end = whole.world();
+        let setup = replayed.setup();
+        if replayed.time().is_some()
+            || !checks(setup).workload.promises_progress(replayed, setup.nodes().collect())
+        {
+            return Vec::new();
+        }
+        let direct = |event: &Event| {
+            let Event::Request(node, command) = event else { return None };
+            let is_served = end.setup().role(*node) == Role::Server && goals::is_executed(end, command);
+            // A smaller cluster may lack that server.
+            let same = translate_event(event, end, replayed, |_| None);
+            is_served.then(|| if let Some(Event::Request(_, same)) = same { same } else { command.clone() })
+        };
+        let mut requests: Vec<Value> = Vec::new();
+        for request in whole.steps().filter_map(|(_, step)| direct(&step.event)) {
+            if !requests.contains(&request) {
+                requests.push(request);
+            }
+        }
+        requests
+    }
+}
+
+/// Whether acceptors that never change their vote have left no value a quorum.
+fn is_split_for_good(world: &World) -> bool {
+    properties(world.setup()).contains(&Property::Durability)
+        && judge(Property::Durability, world).is_violated()
+}
