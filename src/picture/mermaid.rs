@@ -8,15 +8,16 @@ use crate::text::{Terms, say};
 /// Writes a range of steps as a `sequenceDiagram`. Each message appears at the step that delivered or lost it, local
 /// events and state changes appear as notes, and messages still in flight come last.
 pub fn mermaid(diagram: &Diagram, terms: Terms, theme: Theme, title: &str) -> String {
-    sequence_diagram(diagram, &|field| terms.field(field), theme, title)
+    sequence_diagram(diagram, &|field| terms.field(field), theme, title, &[])
 }
 
-/// Like [`mermaid`], with the given names for the nodes' fields.
+/// Like [`mermaid`], with the given names for the nodes' fields, and notes at the end.
 pub(super) fn sequence_diagram(
     diagram: &Diagram,
     field_name: &dyn Fn(FieldKey) -> String,
     theme: Theme,
     title: &str,
+    notes: &[String],
 ) -> String {
     let mut script = Script { diagram, field_name, text: String::new() };
     if theme == Theme::Dark {
@@ -32,6 +33,9 @@ pub(super) fn sequence_diagram(
     }
     for flight in diagram.flights.iter().filter(|flight| is_in_flight(flight, diagram.to)) {
         script.message(flight, "--)", if flight.is_held { "picture-held" } else { "picture-pending" });
+    }
+    for note in notes {
+        script.note_all(note);
     }
     script.text
 }
@@ -98,8 +102,10 @@ impl Script<'_> {
     }
 
     fn band(&mut self, band: &Band, at: usize) {
-        if band.to == at && at < self.diagram.to {
-            self.note_all(&say("picture-band-over", &[("what", band.label.as_str().into())]));
+        // A band also ends when other links are cut or healed. The next one then says what has changed.
+        let is_continued = self.diagram.bands.iter().any(|next| next.from == at);
+        if band.to == at && at < self.diagram.to && !is_continued {
+            self.note_all(&say("picture-band-over", &[]));
         }
         if band.from == at {
             self.note_all(&band.label);

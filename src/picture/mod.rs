@@ -15,6 +15,7 @@ mod paint;
 mod palette;
 mod svg;
 mod tikz;
+mod warning;
 
 pub use latex::latex;
 pub use mermaid::mermaid;
@@ -30,6 +31,7 @@ use crate::scene::{
 };
 use crate::sim::{Distribution, History, Measurement};
 use crate::text::{Arg, Notation, Terms, say};
+use warning::{warning, with_warning};
 
 /// The run to export, with its display settings.
 #[derive(Clone, Copy)]
@@ -91,12 +93,14 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
     let as_mermaid = |stretch: Stretch| {
         let notation = Notation { setup: subject.history.world().setup(), terms };
         let title = title(subject, wanted.motif);
-        mermaid::sequence_diagram(
-            &whole_diagram(subject, stretch),
-            &|field| notation.field_name(field),
-            wanted.theme,
-            &title,
-        )
+        let diagram = whole_diagram(subject, stretch);
+        // A band that reaches the diagram's edge does not say whether it ends there.
+        let ends_with_heal = diagram.bands.last().is_some_and(|band| band.to == diagram.to)
+            && subject.history.at(diagram.to).world.cuts().is_empty();
+        let healed = ends_with_heal.then(|| say("picture-band-over", &[]));
+        let notes: Vec<String> =
+            healed.into_iter().chain(warning(subject.history, terms, stretch.to)).collect();
+        mermaid::sequence_diagram(&diagram, &|field| notation.field_name(field), wanted.theme, &title, &notes)
     };
     let mut owners = Owners::default();
     let drawing = match (wanted.motif, wanted.form) {
@@ -123,7 +127,7 @@ fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing<ExportInk> {
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
-    stage_of(&view, &StepGroup::last(&history), size)
+    with_warning(stage_of(&view, &StepGroup::last(&history), size), warning(&history, subject.terms, at))
 }
 
 fn stage_of(view: &View<'_>, group: &StepGroup<'_>, size: Size) -> Drawing<ExportInk> {
@@ -144,7 +148,8 @@ fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing<ExportInk>, String)
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
     let grid = whole_grid(&history, &view)?;
-    Some((grid.sketch(), format!("{}: {}", grid.kind.title(), subject.title)))
+    let drawing = with_warning(grid.sketch(), warning(&history, subject.terms, at));
+    Some((drawing, format!("{}: {}", grid.kind.title(), subject.title)))
 }
 
 /// The smallest table that has every slot or ballot, up to 12.
@@ -197,7 +202,8 @@ fn title(subject: Subject<'_>, motif: Motif) -> String {
 /// Lays out a diagram in milliseconds if the run is timed, and otherwise in steps.
 fn diagram_drawing(subject: Subject<'_>, diagram: &Diagram) -> Drawing<ExportInk> {
     let axis = TimeAxis::of_picture(subject.history, diagram);
-    axis.map_or_else(|| figure(diagram), |axis| axis.figure(diagram)).convert()
+    let drawing = axis.map_or_else(|| figure(diagram), |axis| axis.figure(diagram)).convert();
+    with_warning(drawing, warning(subject.history, subject.terms, diagram.to))
 }
 
 /// Draws the curves of a measurement as an SVG file.

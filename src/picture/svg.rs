@@ -66,7 +66,7 @@ pub(super) fn inline(drawing: &Drawing<ExportInk>, owners: &Owners, label: &str)
 
 /// Whether a part is drawn outside the clipping window.
 pub(super) fn is_outside(part: &Part<ExportInk>) -> bool {
-    matches!(part.ink, ExportInk::Shared(Ink::LaneName(_)))
+    matches!(part.ink, ExportInk::Shared(Ink::LaneName(_) | Ink::DownText))
 }
 
 /// Builds the picture's text description from the distinct titles of its parts, in order.

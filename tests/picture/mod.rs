@@ -1,3 +1,4 @@
 //! Exported pictures.
 
 mod export;
+mod warnings;

@@ -45,7 +45,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
             <main class={classes!("hall", is_title.then_some("title-slide"))} ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
                 data-pointer={pointer_key(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
                 { skip_links() }
-                { head(dispatch, state, &report, slide.backdrop) }
+                { head(dispatch, state, &report, &layout, slide.backdrop) }
                 if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
                 { picture(state, deferred, &layout, slide.backdrop) }
                 { band::band(dispatch, state, &slide) }
@@ -63,7 +63,13 @@ pub fn blank_screen(dispatch: &Dispatch) -> Html {
 }
 
 /// Renders the titles of the part and the lesson, with the chips beside them.
-fn head(dispatch: &Dispatch, state: &AppState, report: &PresenterReport, backdrop: Backdrop) -> Html {
+fn head(
+    dispatch: &Dispatch,
+    state: &AppState,
+    report: &PresenterReport,
+    layout: &SlideLayout,
+    backdrop: Backdrop,
+) -> Html {
     let title = report.trail.last().cloned().unwrap_or_default();
     let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
     let safety = state
@@ -72,6 +78,10 @@ fn head(dispatch: &Dispatch, state: &AppState, report: &PresenterReport, backdro
         .map(|view| scene::safety(&view))
         .unwrap_or_default();
     let knowledge = state.session().and_then(Session::knowledge);
+    // The stage names the unsafe rules itself.
+    let needs_warning = backdrop != Backdrop::Nothing && !has_stage(state, layout, backdrop);
+    let warning = state.view().filter(|_| needs_warning).and_then(|view| scene::violation_cause(&view));
+    let subtitle = warning.map_or_else(|| leaf("p", "quiet", above), |text| leaf("p", "changed-rules", text));
     html! {
         <header class="hall-head">
             <div>
@@ -81,9 +91,16 @@ fn head(dispatch: &Dispatch, state: &AppState, report: &PresenterReport, backdro
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>
-            <div>{ leaf("p", "quiet", above) }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
+            <div>{ subtitle }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
         </header>
     }
+}
+
+fn has_stage(state: &AppState, layout: &SlideLayout, backdrop: Backdrop) -> bool {
+    let is_grid_alone = layout.grid.is_some_and(|(place, _)| place == crate::app::GridPlace::Alone);
+    backdrop == Backdrop::Picture
+        && state.presentation().has_stage()
+        && (!is_grid_alone || figure(state).is_some())
 }
 
 fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, backdrop: Backdrop) -> Html {
@@ -91,11 +108,10 @@ fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, backdrop: Back
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
     let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
-    let is_alone = grid.is_some_and(|(place, _)| place == crate::app::GridPlace::Alone);
     let format = grid.map(|(_, format)| if backdrop == Backdrop::Grid { format.enlarged() } else { format });
     html! {
         <div class="middle" data-time={flag(presentation.has_diagram())} data-grid={place}>
-            if backdrop == Backdrop::Picture && presentation.has_stage() && !is_alone {
+            if has_stage(state, layout, backdrop) {
                 { figure.unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
             }
             if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {
