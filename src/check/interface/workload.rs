@@ -16,6 +16,11 @@ pub(crate) trait Workload {
         setup.with_role(Role::Replica).zip(setup.cluster().values().into_iter().cloned()).collect()
     }
 
+    /// Returns the cluster's change of members, if the search should guide runs through one.
+    fn reconfiguration(&self) -> Option<Reconfiguration> {
+        None
+    }
+
     /// Whether the protocol claims one of its properties under its assumptions.
     fn claims(&self, _property: Property) -> bool {
         true
@@ -50,6 +55,13 @@ pub(crate) trait Workload {
     fn broken_invariant(&self, _world: &World, _step: &Step) -> Option<Invariant> {
         None
     }
+}
+
+/// A change of members.
+pub(crate) struct Reconfiguration {
+    pub command: Value,
+    /// The servers that belong only to the old configuration.
+    pub leaving: NodeSet,
 }
 
 /// Enough different values for three ballots to compete.

@@ -2,7 +2,8 @@
 //!
 //! Each run is a short random walk from a saved state (`walk.rs`). A state is saved if its summary is new or was reached
 //! in fewer steps (`summary.rs`, `corpus.rs`), so rare situations become starting points. A failing run is shrunk before
-//! it is reported (`check/shrink.rs`). Some runs go on to check progress (`recovery.rs`).
+//! it is reported (`check/shrink.rs`). Some runs go on to check progress (`recovery.rs`). Further runs
+//! are guided through a change of members (`reconfiguration.rs`).
 //! The same seed gives the same result on every platform.
 //!
 //! Walks also monitor internal invariants, which fail earlier than the properties. The search continues from
@@ -12,6 +13,7 @@
 
 mod corpus;
 mod path;
+mod reconfiguration;
 mod recovery;
 mod summary;
 mod walk;
@@ -38,10 +40,15 @@ const RESTART_WALKS: u64 = 10_000;
 const WALKS_PER_RECOVERY: u64 = 100;
 /// The number of times that such a run recovers, with another walk in between.
 const RECOVERIES: u32 = 3;
+/// A run through a reconfiguration follows one walk in this many.
+const WALKS_PER_RECONFIGURATION: u64 = 8;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
     targets: Vec<Target>,
+    /// The targets that get walks, and those that get runs through a reconfiguration, by index.
+    walked: Vec<usize>,
+    reconfigured: Vec<usize>,
     seed: u64,
     rng: SeededRng,
     runs_max: u64,
@@ -138,7 +145,15 @@ impl RandomSearch {
                 violation: Violation::Goal(goal.clone()),
             })
         });
+        let can_reconfigure =
+            |&index: &usize| checks(targets[index].root.setup()).workload.reconfiguration().is_some();
+        let reconfigured: Vec<usize> = (0..targets.len()).filter(can_reconfigure).collect();
+        // Few walks get as far as the new members, so one such cluster is enough for them.
+        let walked =
+            (0..targets.len()).filter(|index| !can_reconfigure(index) || *index == reconfigured[0]).collect();
         RandomSearch {
+            walked,
+            reconfigured,
             runs_max: if targets.is_empty() { 0 } else { runs },
             targets,
             seed,
@@ -211,6 +226,9 @@ impl RandomSearch {
                 None => self.explore(),
             }
             self.progress.runs += 1;
+            if self.found.is_none() && self.progress.runs.is_multiple_of(WALKS_PER_RECONFIGURATION) {
+                self.reconfigure();
+            }
             if self.found.is_none()
                 && !self.needs_property
                 && (self.has_ended() || self.dead_ends.len() == Self::FOLLOW_UPS_MAX)
@@ -250,9 +268,26 @@ impl RandomSearch {
         stall_after(root, &end, || path.events(root), rng)
     }
 
+    /// Guides one run through a reconfiguration, if a cluster has one. Its random numbers leave the walks as they are.
+    fn reconfigure(&mut self) {
+        if self.reconfigured.is_empty() {
+            return;
+        }
+        let rng = &mut SeededRng::for_search(self.seed.rotate_left(32) ^ self.progress.runs);
+        let index = *rng.pick(&self.reconfigured).expect("there is such a target");
+        let Target { root, goals, checks_invariants, .. } = &self.targets[index];
+        let checks_progress = *checks_invariants && self.recovery_rng.is_some();
+        let (path, violation) = reconfiguration::guided_run(root, goals, checks_progress, rng);
+        self.progress.steps += path.len() as u64;
+        if let Some(violation) = violation {
+            self.report(index, &path, violation);
+        }
+    }
+
     fn explore(&mut self) {
-        let index = usize::try_from(self.progress.runs % self.targets.len() as u64)
-            .expect("the index is below the number of targets");
+        let turn = usize::try_from(self.progress.runs % self.walked.len() as u64)
+            .expect("the turn is below the number of targets");
+        let index = self.walked[turn];
         let Target { root, goals, checks_invariants, corpora, walks } = &mut self.targets[index];
         *walks += 1;
         if walks.is_multiple_of(RESTART_WALKS) {

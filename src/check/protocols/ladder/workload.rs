@@ -1,10 +1,10 @@
 //! The ladder's clusters, commands and invariants for the random search.
 
 use crate::check::Invariant;
-use crate::check::interface::workload::{VALUES, Workload};
+use crate::check::interface::workload::{Reconfiguration, VALUES, Workload};
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
-use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup};
+use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
 use crate::sim::{Packet, Step, World};
 use std::rc::Rc;
 
@@ -58,6 +58,11 @@ impl Workload for Config {
             commands.extend([RECONFIGURE; 2]);
         }
         commands
+    }
+
+    fn reconfiguration(&self) -> Option<Reconfiguration> {
+        let leaving: NodeSet = self.server_ids().filter(|&id| !self.second_members().contains(id)).collect();
+        (!leaving.is_empty()).then(|| Reconfiguration { command: Value::new(RECONFIGURE), leaving })
     }
 
     /// The deck's rungs promise nothing, because a server cannot ask for a slot that it has missed.
