@@ -79,6 +79,7 @@ fn doubtful_tables_are_refused_with_advice() {
         ("1 12 / 12 / 1", "\"[12]\" or \"[1, 2]\""),
         ("1\t2\t3\n1\t1\t1\n1\t2\t2\n1\t1\t3", "two ways"),
         ("S1: 22 23\nS2: 22 23\nS3: 21", "\"[21]\" or \"[2, 1]\""),
+        ("[22,23] [22,23] 24", "\"[24]\" or"),
         ("8 9 / 8 9 / 11", "\"[11]\" or"),
         ("S1, S2: 11\nS3: 12", "several servers one row"),
         ("S1: 11; S3: 12", "Label every server"),

@@ -42,17 +42,26 @@ impl TermTable {
             return Err(TableError::Log(String::new()));
         }
         let table = Self::new(logs.iter().map(|log| Self::parse_log(log)).collect::<Result<_, _>>()?)?;
-        // `12` is two entries, but not evidently so if other logs separate their terms or have long ones.
-        let has_long_terms = table.terms().last().is_some_and(|&term| term > 9);
-        let has_separators = logs.iter().any(|log| log.contains([' ', ',']));
-        let may_be_term = |number: Term| number > 9 && (has_long_terms || has_separators && number < 100);
-        match logs.iter().find(|log| log.parse().is_ok_and(may_be_term)) {
+        match logs.iter().find(|log| table.may_be_one_term(log, &logs)) {
             Some(log) => Err(TableError::Layout(LayoutError::Ambiguous(
                 format!("[{log}]"),
                 format!("{:?}", Self::parse_log(log)?),
             ))),
             None => Ok(table),
         }
+    }
+
+    /// `12` is two entries, but not evidently so if other logs separate their terms or have long ones.
+    fn may_be_one_term(&self, log: &str, logs: &[String]) -> bool {
+        let Ok(number @ 10..) = log.parse::<Term>() else { return false };
+        let is_long = |terms: &&Vec<Term>| terms.iter().any(|&term| term > 9);
+        if !self.logs.iter().any(|terms| is_long(&terms)) {
+            return number < 100 && logs.iter().any(|other| other.contains([' ', ',']));
+        }
+        // Stored links separate only the logs with long terms, as in `[1,1,12] 11`.
+        let first = log.chars().next().and_then(|digit| digit.to_digit(10));
+        let begins_alike = self.logs.iter().filter(is_long).any(|terms| terms.first().copied() == first);
+        !begins_alike || self.terms().contains(&number)
     }
 
     /// Joins a row's cells, without the empty ones that pad it.
