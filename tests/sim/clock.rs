@@ -66,7 +66,7 @@ fn stored_links_keep_their_times() {
             "1tqZoYkTEXTBOOKbMULTIbPAXOSkyIgAaU9LOCAL64eoOfSjsroQNdArUgZQN0KHJGahkKHQodChg",
         ),
     ] {
-        let history = parse_link(link).expect(run).history().expect(run);
+        let history = parse_link(&format!("#/run/{link}")).expect(run).history().expect(run);
         assert_eq!(history.world().time(), Some(Time::ms(300)), "{run}");
     }
 }
