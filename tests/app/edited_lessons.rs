@@ -202,3 +202,28 @@ fn released_answer_is_reported_if_renamed_lessons_share_its_question() {
     let file = released(hand_in(&mut student(&[CHOSEN])));
     assert_eq!(grade(&file, &[("first", &[CHOSEN]), ("second", &[NOT_CHOSEN])]), "..?");
 }
+
+/// No option is marked, so the run decides. The first clock jumped to the timer that was fired by hand.
+#[test]
+fn point_earned_under_the_first_clock_survives() {
+    const SOURCE: &str = "---\ntitle: T\nprotocol: raft\nclients: 0\ndelays: 10\ntimeouts: 150\n---\n\n## Part\n\n\
+        ```ask\nWhen does the election start?\n- At 0 ms {time = 0 ms}\n- At 150 ms {time = 150 ms}\n= That is why.\n```\n\n\
+        ```run\nfire election S1\nwait 20 ms\n```\n";
+    let mut syllabus = course(&[("week1", &[])]);
+    syllabus.sources.insert("week1".to_owned(), SOURCE.to_owned());
+    syllabus.clone().install();
+    let mut state = at("#/lesson/week1");
+    while !state.lesson_score().expect("a score").is_complete() {
+        act(&mut state, Student::Diligent);
+    }
+    let mut file = hand_in(&mut state);
+    let answer_key = AnswerKey::new(Some(syllabus)).expect("a key");
+    for (key_in_page, choice, is_right) in [(0, 0, true), (0, 1, false), (1, 1, true)] {
+        let response = &mut file["lessons"]["week1"][0];
+        response["fingerprint"]["key"] = key_in_page.into();
+        response["first"]["choice"] = choice.into();
+        response["latest"]["choice"] = choice.into();
+        let marks = answer_key.mark(&HandIn::parse(&file.to_string()).expect("a file"));
+        assert_eq!(marks.lessons[0][0].map(|mark| mark.latest), Some(is_right), "{key_in_page}, {choice}");
+    }
+}

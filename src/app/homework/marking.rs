@@ -1,7 +1,7 @@
 //! Marks the answers in a hand-in file, and replays its runs.
 
 use super::matching::{self, Basis, Match};
-use super::responses::{Answer, Fingerprint, ItemId, Responses, Wording};
+use super::responses::{Answer, Fingerprint, ItemId, Response, Responses, Wording};
 use super::{HandIn, earlier_tasks};
 use crate::app::lesson::task::Graded;
 use crate::app::{PlayedLesson, exam};
@@ -30,6 +30,8 @@ pub struct KeyLesson {
     /// The questions and tasks, in order.
     pub items: Vec<KeyItem>,
     played: PlayedLesson,
+    /// The same lesson under the first clock, with which a student may have earned a point.
+    first_clock: Option<Box<KeyLesson>>,
 }
 
 /// A question or task.
@@ -194,6 +196,13 @@ impl KeyLesson {
     /// Returns `None` if the lesson has no questions or tasks.
     fn play(catalogue: Catalogue, entry: Entry) -> Result<Option<Self>, LessonError> {
         let (played, _) = PlayedLesson::play(catalogue, entry.slug, entry.source())?;
+        let first_clock =
+            played.under_first_clock().map(|earlier| Self::new(catalogue, entry, earlier).into());
+        let lesson = KeyLesson { first_clock, ..Self::new(catalogue, entry, played) };
+        Ok((!lesson.items.is_empty()).then_some(lesson))
+    }
+
+    fn new(catalogue: Catalogue, entry: Entry, played: PlayedLesson) -> Self {
         let item = |place| {
             let (id, fingerprint) = played.identify(catalogue, place)?;
             let wording = played.wording(place);
@@ -202,7 +211,15 @@ impl KeyLesson {
             Some(KeyItem { text, options, id, fingerprint, wording: joined, typos: OnceCell::new(), place })
         };
         let items: Vec<KeyItem> = played.graded().filter_map(item).collect();
-        Ok((!items.is_empty()).then_some(KeyLesson { slug: entry.slug, items, played }))
+        KeyLesson { slug: entry.slug, items, played, first_clock: None }
+    }
+
+    /// Whether an answer was right under the first clock, and the student's page had that clock's key.
+    fn was_right_under_first_clock(&self, id: ItemId, response: &Response, answer: &Answer) -> bool {
+        let Some(earlier) = &self.first_clock else { return false };
+        let key = |fingerprint: &Option<Fingerprint>| fingerprint.as_ref()?.key;
+        let is_same = |item: &&KeyItem| item.id == id && key(&item.fingerprint) == key(&response.fingerprint);
+        earlier.items.iter().find(is_same).is_some_and(|item| earlier.is_right(item, answer))
     }
 
     /// Returns `None` if it is unclear what the student has answered.
@@ -216,10 +233,13 @@ impl KeyLesson {
         let response = latest.origin.response;
         let first_answer = first.translate(item, &first.origin.response.first);
         let latest_answer = latest.translate(item, &response.latest)?;
-        let is_first_right = first_answer.as_ref().is_some_and(|answer| self.is_right(item, answer));
+        let earns_point = |answer| {
+            self.is_right(item, answer) || self.was_right_under_first_clock(item.id, response, answer)
+        };
+        let is_first_right = first_answer.as_ref().is_some_and(earns_point);
         // The page that writes fingerprints replaces only wrong answers, so here the key has been corrected.
         let was_misled = is_first_right && response.fingerprint.is_some() && !item.options.is_empty();
-        let is_right = was_misled || self.is_right(item, &latest_answer);
+        let is_right = was_misled || earns_point(&latest_answer);
         // Only a corrected key may change a mark unnoticed.
         let is_doubtful = match (latest.basis, response.was_right()) {
             (Basis::Same, _) | (Basis::Similar, None) => false,

@@ -49,6 +49,17 @@ impl PlayedLesson {
         Ok(PlayedLesson { lesson, run, history, language: "", code: Rc::default() })
     }
 
+    /// Plays a timed lesson again as the first clock did. Returns `None` unless that is another run.
+    pub(crate) fn under_first_clock(&self) -> Option<Self> {
+        #[cfg(feature = "full")]
+        let earlier = self.lesson.under_first_clock();
+        #[cfg(not(feature = "full"))]
+        let earlier: Option<Lesson> = None;
+        let (run, _) = lesson::run_stored(earlier.as_ref()?).ok()?;
+        let played = PlayedLesson::new(Rc::new(earlier?), run).ok()?;
+        (played.run.events != self.run.events).then_some(played)
+    }
+
     /// The title in the current language, even if the text is untranslated.
     pub(crate) fn title_in(&self, catalogue: Catalogue) -> &str {
         catalogue.find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)

@@ -42,6 +42,15 @@ pub(in crate::lesson) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonErr
     readings
 }
 
+impl Lesson {
+    /// Returns the lesson as the first clock played it, if that clock could.
+    pub(crate) fn under_first_clock(&self) -> Option<Lesson> {
+        let mut earlier = fits_first_clock(self).then(|| self.clone())?;
+        Meaning::FirstClock.restore(&mut earlier)?;
+        Some(earlier)
+    }
+}
+
 /// Whether a lesson is timed, and has no `at` line, which the first clock lacked.
 fn fits_first_clock(lesson: &Lesson) -> bool {
     let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
