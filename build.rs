@@ -1,5 +1,7 @@
-//! Embeds the contents of `static/`: messages, translations, lessons, and the fonts of exported pictures.
+//! Embeds the contents of `static/`: messages, translations, lessons, and the font with its widths.
 
+#[path = "build/fonts.rs"]
+mod fonts;
 #[path = "build/language.rs"]
 mod language;
 #[path = "build/lessons.rs"]
@@ -7,7 +9,6 @@ mod lessons;
 #[path = "build/texts.rs"]
 mod texts;
 
-use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
@@ -40,20 +41,11 @@ fn has_feature(name: &str) -> bool {
     env::var_os(format!("CARGO_FEATURE_{name}")).is_some()
 }
 
-/// Writes the style sheet that embeds fonts in an exported picture. `static/fonts/README.md` describes the fonts.
-fn write_fonts(fonts: &Path, out: &Path) -> io::Result<()> {
-    rerun_if_changed(fonts);
-    let mut sheet = String::new();
-    for (file, family, weight) in
-        [("sans", "paxo-sans", 400), ("bold", "paxo-sans", 700), ("mono", "paxo-mono", 400)]
-    {
-        let font = BASE64_STANDARD.encode(fs::read(fonts.join(format!("{file}.woff2")))?);
-        let _ = write!(
-            sheet,
-            "@font-face{{font-family:{family};font-weight:{weight};src:url(data:font/woff2;base64,{font})}}"
-        );
-    }
-    fs::write(out.join("fonts.css"), sheet)
+fn write_fonts(folder: &Path, out: &Path) -> io::Result<()> {
+    rerun_if_changed(folder);
+    fs::write(out.join("regular_advances.rs"), fonts::advances(&folder.join("inter-regular.ttf"))?)?;
+    fs::write(out.join("bold_advances.rs"), fonts::advances(&folder.join("inter-bold.ttf"))?)?;
+    fs::write(out.join("fonts.css"), fonts::style_sheet(folder)?)
 }
 
 /// Writes the table of languages, English first. Returns the translated lessons with their language tags.

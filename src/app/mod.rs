@@ -85,6 +85,10 @@ pub use request::{
     Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
 };
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
+#[doc(hidden)]
+pub use sandbox::guided_duel::DuelHint;
+#[cfg(feature = "ui")]
+pub(crate) use sandbox::guided_duel::{new_cluster, new_sandbox};
 pub use sandbox::prediction::Guess;
 pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
 pub use storage::backup::Backup;

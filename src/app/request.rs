@@ -170,6 +170,12 @@ pub enum Simulation {
         /// Whether to move up rather than down.
         is_above: bool,
     },
+    /// Starts the sandbox's run again, with the same cluster and timing.
+    #[doc(hidden)]
+    NewRun,
+    /// Opens a new sandbox with the tour of a duel.
+    #[doc(hidden)]
+    GuidedDuel,
 }
 
 /// The outcome to apply to messages in flight.

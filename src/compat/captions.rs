@@ -2,15 +2,12 @@
 
 use super::stage::{Pill, PillState, Stage};
 use crate::scene::stage::arrange::BUTTON;
-use crate::scene::stage::edges;
-use crate::scene::stage::measure::text_width;
+use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Point, Rect};
 use crate::sim::MsgId;
 
 /// The width and height of a token at unit 1.
 const TOKEN: f32 = 24.0;
-/// The largest fraction of a label that may be covered before it is omitted. Its token still has a tooltip.
-const COVERED_MAX: f32 = 0.12;
 
 /// The label of one or more tokens.
 #[deprecated(note = "use `Token::label`")]
@@ -35,30 +32,25 @@ impl Stage {
             .filter(|pill| matches!(pill.state, PillState::Flying | PillState::Held))
             .collect();
         let tokens = rest.iter().map(|pill| Rect::around(pill.at, size, size));
-        let mut taken: Vec<Rect> = self
+        let cards = self
             .cards
             .iter()
-            .map(|placed| Rect { height: placed.rect.height + BUTTON * self.unit, ..placed.rect })
-            .chain(tokens)
-            .chain(edges(self.size))
-            .collect();
+            .map(|placed| Rect { height: placed.rect.height + BUTTON * self.unit, ..placed.rect });
+        let mut placer = Placer::new(self.size);
+        placer.occupy(cards.chain(tokens));
         let mut captions = Vec::new();
         while let Some(&newest) = rest.last() {
             let alike: Vec<&Pill> = rest
                 .extract_if(.., |pill| (&pill.label, pill.owner) == (&newest.label, newest.owner))
                 .collect();
-            if let Some(caption) =
-                [&newest.label, &newest.short].into_iter().find_map(|text| self.caption(text, &alike, &taken))
-            {
-                taken.push(caption.rect);
-                captions.push(caption);
-            }
+            let forms = [&newest.label, &newest.short];
+            captions.extend(forms.into_iter().find_map(|text| self.caption(text, &alike, &mut placer)));
         }
         captions
     }
 
-    fn caption(&self, text: &str, tokens: &[&Pill], taken: &[Rect]) -> Option<Caption> {
-        let width = (1.06 * text_width(text) + 6.0) * self.unit;
+    fn caption(&self, text: &str, tokens: &[&Pill], placer: &mut Placer) -> Option<Caption> {
+        let width = (Font::STAGE_BOLD.width(text) + 6.0) * self.unit;
         let height = 18.0 * self.unit;
         let across = width.midpoint(TOKEN * self.unit) + 2.0;
         let down = height.midpoint(TOKEN * self.unit) + 1.0;
@@ -74,17 +66,16 @@ impl Stage {
             (0.0, -1.8),
             (0.0, 1.8),
         ];
-        let places = offsets.into_iter().flat_map(|(x, y)| {
+        let spots = offsets.into_iter().flat_map(|(x, y)| {
             tokens.iter().map(move |token| {
                 let rect = Rect::around(
                     Point { x: token.at.x + x * across, y: token.at.y + y * down },
                     width,
                     height,
                 );
-                (taken.iter().map(|other| rect.overlap(other)).sum::<f32>(), token.id, rect)
+                (token.id, rect)
             })
         });
-        let (covered, id, rect) = places.min_by(|a, b| a.0.total_cmp(&b.0))?;
-        (covered <= COVERED_MAX * width * height).then(|| Caption { id, text: text.to_owned(), rect })
+        placer.place(spots).map(|(id, rect)| Caption { id, text: text.to_owned(), rect })
     }
 }

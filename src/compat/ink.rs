@@ -21,8 +21,8 @@ impl From<ExportInk> for Ink {
             ExportInk::TokenOutline(owner) | ExportInk::Cell { owner, .. } => Ink::Card(owner),
             ExportInk::TokenFaded => Ink::CardDown,
             ExportInk::Trail | ExportInk::Curve(_) => Ink::Lane,
-            ExportInk::TokenText { is_filled: true } => Ink::BadgeText,
-            ExportInk::TokenText { is_filled: false } => Ink::CardName,
+            ExportInk::TokenText { is_filled: true, .. } => Ink::BadgeText,
+            ExportInk::TokenText { is_filled: false, .. } => Ink::CardName,
             ExportInk::CellText(_) => Ink::CardText,
             ExportInk::CellOutline(_) => Ink::Active,
         }

@@ -175,6 +175,7 @@ impl Stage {
 
     fn layout(&self) -> StageLayout {
         StageLayout {
+            overflow: None,
             size: self.size,
             unit: self.unit,
             is_narrow: self.is_narrow,
@@ -216,7 +217,9 @@ impl Stage {
 fn node(placed: &PlacedCard) -> NodeLayout {
     NodeLayout {
         countdown: None,
-        buttons: crate::scene::CardButtons::default(),
+        buttons: Vec::new(),
+        tag: None,
+        head_room: 0.0,
         is_leader: false,
         card: placed.card.clone(),
         reports: Vec::new(),

@@ -71,7 +71,7 @@ pub enum Motif {
 pub enum Form {
     /// Scalable Vector Graphics.
     Svg,
-    /// SVG for immediate rendering, as for a PNG. Not every browser waits for embedded fonts.
+    /// SVG without the embedded font.
     Drawn,
     /// A `tikzpicture` for inclusion in another document.
     Tikz,
@@ -177,7 +177,9 @@ fn with_summary(mut drawing: Drawing<ExportInk>, view: &View<'_>) -> Drawing<Exp
     let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height - 12.0 };
     let shown = [safety.leaders_words.unwrap_or_default(), safety.chosen_words];
     let shown: Vec<String> = shown.into_iter().filter(|text| !text.is_empty()).collect();
-    let summary = Shape::Text(at, Anchor::Middle, shown.join(" · "));
+    let text = crate::scene::typesetting::Font::STAGE_BOLD
+        .truncated(&shown.join(" · "), drawing.size.width / drawing.unit);
+    let summary = Shape::Text(at, Anchor::Middle, text);
     let ink = match (safety.chosen.is_empty(), safety.choice_holds) {
         (true, _) => Ink::Quiet,
         (false, true) => Ink::CardName,

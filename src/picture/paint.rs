@@ -2,6 +2,7 @@
 
 use super::Palette;
 use crate::protocol::MessageKind;
+use crate::scene::typesetting::Weight;
 use crate::scene::{CellState, Delivery, Emphasis, ExportInk, Ink, Owners, Part, Sign};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
@@ -26,8 +27,6 @@ pub(super) struct Paint {
 pub(super) struct Face {
     /// The size, in pixels at unit 1.
     pub(super) size: f32,
-    /// Whether the font is monospaced.
-    pub(super) is_mono: bool,
     /// Whether the font is bold.
     pub(super) is_bold: bool,
     /// Whether the text has an outline in the background colour, which keeps it legible on top of a line.
@@ -90,12 +89,7 @@ fn framed(stroke: &'static str, width: f32) -> Paint {
 }
 
 fn prose(fill: &'static str, size: f32, is_bold: bool) -> Paint {
-    let face = Face { size, is_mono: false, is_bold, has_halo: false };
-    Paint { type_face: Some(face), ..filled(fill) }
-}
-
-fn code(fill: &'static str, size: f32) -> Paint {
-    let face = Face { size, is_mono: true, is_bold: false, has_halo: false };
+    let face = Face { size, is_bold, has_halo: false };
     Paint { type_face: Some(face), ..filled(fill) }
 }
 
@@ -114,7 +108,9 @@ pub(super) fn paint(part: &Part<ExportInk>, owners: &Owners, palette: Palette) -
         ExportInk::TokenOutline(None) => framed(neutral, 1.7),
         ExportInk::TokenFaded => faded(),
         ExportInk::Trail => stroked("muted", 1.2),
-        ExportInk::TokenText { is_filled } => prose(if is_filled { "panel" } else { "ink" }, 13.0, true),
+        ExportInk::TokenText { is_filled, weight } => {
+            prose(if is_filled { "panel" } else { "ink" }, 13.0, weight == Weight::Bold)
+        }
         ExportInk::Curve(index) => {
             Paint { dash: CURVE_DASHES[index % 4].to_vec(), ..stroked(owner(index), 2.5) }
         }
@@ -142,10 +138,10 @@ fn cell_paint(state: CellState, value_slot: usize, owner_slot: Option<usize>) ->
 
 fn cell_text(state: CellState) -> Paint {
     match state {
-        CellState::Learned | CellState::Executed | CellState::Chosen => code("value-ink", 11.5),
-        CellState::Accepted | CellState::Promised => code("ink", 11.5),
+        CellState::Learned | CellState::Executed | CellState::Chosen => prose("value-ink", 11.5, false),
+        CellState::Accepted | CellState::Promised => prose("ink", 11.5, false),
         CellState::Gap => prose("warn", 12.0, true),
-        CellState::Closed | CellState::Empty | CellState::Proposed => code("muted", 11.5),
+        CellState::Closed | CellState::Empty | CellState::Proposed => prose("muted", 11.5, false),
     }
 }
 
@@ -223,28 +219,27 @@ fn sign_paint(sign: Sign) -> Paint {
 
 /// Returns the style of text in a diagram.
 fn diagram_text(ink: Ink) -> Paint {
-    let face = |size, is_mono, is_bold| Face { size, is_mono, is_bold, has_halo: true };
+    let face = |size, is_bold| Face { size, is_bold, has_halo: true };
     let on_lines = |fill, face| Paint { type_face: Some(face), ..filled(fill) };
     match ink {
-        Ink::ChosenText => on_lines("ink", face(14.0, false, true)),
+        Ink::ChosenText => on_lines("ink", face(14.0, true)),
         Ink::LaneName(slot) => prose(slot.map_or("ink", owner), 15.0, true),
         Ink::Scale => prose("muted", 11.5, false),
-        Ink::BandText => on_lines("warn", face(11.0, false, false)),
-        Ink::ValueText => code("value-ink", 11.5),
-        Ink::Copy => on_lines("ink", face(10.5, true, false)),
-        _ => on_lines("ink", face(12.0, true, false)),
+        Ink::BandText => on_lines("warn", face(11.0, false)),
+        Ink::ValueText => prose("value-ink", 12.0, true),
+        Ink::Copy => on_lines("ink", face(10.5, false)),
+        _ => on_lines("ink", face(12.0, false)),
     }
 }
 
 /// Returns the style of text on the stage.
 fn card_text(ink: Ink) -> Paint {
     match ink {
-        Ink::CardName => prose("ink", 13.0, true),
+        Ink::CardName | Ink::CardText => prose("ink", 13.0, true),
         Ink::BadgeText => prose("panel", 13.0, true),
         Ink::DownText => prose("warn", 12.0, true),
-        Ink::CardText => code("ink", 11.5),
-        Ink::CardLabel => code("muted", 11.5),
+        Ink::CardLabel => prose("muted", 13.0, false),
         Ink::Quiet => prose("muted", 12.0, false),
-        _ => code("ink", 11.0),
+        _ => prose("ink", 11.0, false),
     }
 }

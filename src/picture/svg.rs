@@ -22,7 +22,7 @@ pub(super) fn svg_with_owners(
 ) -> String {
     let width = number(drawing.size.width);
     let height = number(drawing.size.height);
-    let (prose, code) = palette.fonts();
+    let (prose, _) = palette.fonts();
     let mut pen = Pen { owners, palette, unit: drawing.unit, text: String::new(), is_inline: false };
     pen.line(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
@@ -31,7 +31,7 @@ pub(super) fn svg_with_owners(
     pen.line(&format!("<title>{}</title>", escaped(title)));
     pen.line(&format!("<desc>{}</desc>", escaped(&description(drawing))));
     pen.line(&format!(
-        "<style>{FONTS}text{{font-family:paxo-sans,{prose}}}.m{{font-family:paxo-mono,{code}}}.h{{stroke:{};stroke-width:3.5px;\
+        "<style>{FONTS}text{{font-family:paxo-sans,{prose};text-rendering:geometricPrecision}}.h{{stroke:{};stroke-width:3.5px;\
          stroke-linejoin:round;paint-order:stroke}}</style>",
         palette.colour("bg")
     ));
@@ -220,12 +220,7 @@ impl Pen<'_> {
 
     fn face(&self, face: Face) -> String {
         let weight = if face.is_bold { " font-weight=\"700\"" } else { "" };
-        let classes = match (face.is_mono, face.has_halo) {
-            (true, true) => " class=\"m h\"",
-            (true, false) => " class=\"m\"",
-            (false, true) => " class=\"h\"",
-            (false, false) => "",
-        };
+        let classes = if face.has_halo { " class=\"h\"" } else { "" };
         format!("{classes} font-size=\"{}\"{weight}", number(face.size * self.unit))
     }
 

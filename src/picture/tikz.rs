@@ -60,8 +60,7 @@ pub(super) fn tikz_with_owners(
 const HEAD: &str = "\\begin{tikzpicture}[x=1pt, y=-1pt, line cap=butt, line join=round,\n  \
      every node/.style={inner sep=0pt, outer sep=0pt},\n  \
      paxo prose/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily},\n  \
-     paxo bold/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily\\bfseries},\n  \
-     paxo code/.style={font=\\fontsize{10}{12}\\selectfont\\ttfamily}]\n";
+     paxo bold/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily\\bfseries}]\n";
 
 fn document(picture: &str, drawing: &Drawing<ExportInk>, scale: f32) -> String {
     let side = |length: f32| number((length * scale + 2.0 * MARGIN).ceil());
@@ -238,12 +237,7 @@ fn opacity(part: &Part<ExportInk>, paint: &Paint) -> String {
 }
 
 fn face_name(face: Face) -> &'static str {
-    match (face.is_mono, face.is_bold) {
-        // LaTeX's typewriter font has no bold weight.
-        (true, _) => "paxo code",
-        (false, true) => "paxo bold",
-        (false, false) => "paxo prose",
-    }
+    if face.is_bold { "paxo bold" } else { "paxo prose" }
 }
 
 /// Converts a token name to a colour name. Hyphens are removed because `xcolor` reads them as the complement.

@@ -1,11 +1,11 @@
 //! The line below a picture of a violation. Without it, a counterexample on a slide would pass for the real protocol.
 
-use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Shape, View, em_width, violation_cause};
+use crate::scene::typesetting::Font;
+use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Shape, View, violation_cause};
 use crate::sim::History;
 use crate::text::Terms;
 
-/// The width of an em in the warning's bold font, and the height of its lines, in pixels at unit 1.
-const EM: f32 = 13.0;
+/// The height of a line, in pixels at unit 1.
 const LINE: f32 = 17.0;
 
 /// Returns the warning for a picture of a run's first steps.
@@ -17,23 +17,11 @@ pub(super) fn warning(history: &History, terms: Terms, steps: usize) -> Option<S
 pub(super) fn with_warning(mut drawing: Drawing<ExportInk>, warning: Option<String>) -> Drawing<ExportInk> {
     let Some(warning) = warning else { return drawing };
     let line_height = LINE * drawing.unit;
-    for line in wrapped(&warning, drawing.size.width / (EM * drawing.unit) - 2.0) {
+    for line in Font::STAGE_BOLD.wrapped(&warning, drawing.size.width / drawing.unit - LINE) {
         drawing.size.height += line_height;
         let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height };
         drawing.parts.push(Part::inked(Shape::Text(at, Anchor::Middle, line), Ink::DownText));
     }
     drawing.size.height += line_height / 2.0;
     drawing
-}
-
-fn wrapped(text: &str, width_em: f32) -> Vec<String> {
-    let fits = |line: &str| line.chars().map(em_width).sum::<f32>() <= width_em;
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if fits(&format!("{line} {word}")) => line.extend([" ", word]),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

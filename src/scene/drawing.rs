@@ -211,7 +211,7 @@ pub(crate) enum ExportInk {
     /// A faint arrow, or the cross on a lost message.
     Trail,
     /// The text on a token.
-    TokenText { is_filled: bool },
+    TokenText { is_filled: bool, weight: super::typesetting::Weight },
     /// The curve with this index in a chart. As a polygon, it is not closed.
     Curve(usize),
     /// That curve's name.

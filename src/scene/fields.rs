@@ -1,6 +1,7 @@
 //! A node's fields as text, for its card, the inspector and the diagram.
 
-use crate::protocol::NodeId;
+use super::protocols::depiction;
+use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId};
 use crate::sim::World;
 use crate::text::Notation;
 
@@ -29,12 +30,34 @@ impl FieldRow {
     }
 }
 
+/// Formats a count of replies as "1/2" up to the number needed, and as a plain number beyond it.
+pub(crate) fn tally(Count { have, need, .. }: Count) -> String {
+    if have > need { have.to_string() } else { format!("{have}/{need}") }
+}
+
+/// Describes a field in the words of the node's card.
+fn describe(notation: &Notation<'_>, world: &World, node: NodeId, field: &Field) -> String {
+    match &field.value {
+        FieldValue::Count(count) => tally(*count),
+        FieldValue::Tally(votes) if !votes.is_empty() => {
+            let entries =
+                votes.iter().map(|(vote, count)| format!("{} {}", notation.proposal(vote), tally(*count)));
+            entries.collect::<Vec<_>>().join("; ")
+        }
+        value if field.key == FieldKey::State => {
+            depiction(world.setup()).standing(world, node).unwrap_or_else(|| notation.value(value))
+        }
+        value => notation.value(value),
+    }
+}
+
 /// Returns a node's fields, including those that a student's code has declared. None is marked as changed.
 pub(crate) fn field_rows(notation: &Notation<'_>, world: &World, node: NodeId) -> Vec<FieldRow> {
     let row = |label, value, is_stable| FieldRow { label, value, is_stable, is_changed: false };
     let fields = world.fields(node).into_iter();
-    let fields =
-        fields.map(|field| row(notation.field_name(field.key), notation.value(&field.value), field.stable));
+    let fields = fields.map(|field| {
+        row(notation.field_name(field.key), describe(notation, world, node, &field), field.stable)
+    });
     fields
         .chain(
             world

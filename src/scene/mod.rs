@@ -1,6 +1,5 @@
 //! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
-mod abbreviation;
 mod choices;
 mod controls;
 mod diagram;
@@ -19,6 +18,7 @@ pub(crate) mod protocols;
 pub(crate) mod stage;
 mod summary;
 mod tables;
+pub(crate) mod typesetting;
 #[doc(hidden)]
 pub mod what_if;
 
@@ -46,7 +46,6 @@ pub(crate) use motion::flow::{FRAME_MS, Flow, Micros, pace};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
-pub(crate) use offers::buttons::CardButtons;
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub(crate) use panels::caveats::shared_ballot_notice;
 #[doc(hidden)]
@@ -70,6 +69,8 @@ pub(crate) use protocols::raft::comparison;
 #[cfg(feature = "full")]
 #[doc(hidden)]
 pub use protocols::raft::reach::raft_reach_view;
+#[doc(hidden)]
+pub use protocols::synod::phases::{BallotPhase, LatestBallot, latest_ballot};
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
 pub(crate) use protocols::synod::reach::quorum_reports;
 pub use protocols::synod::reach::{ReachView, reach_view};
@@ -78,7 +79,6 @@ pub use stage::arrange::Medium;
 pub(crate) use stage::arrange::stage_room;
 pub use stage::card::{Card, Dots, Line, ValuePill};
 pub use stage::label::{Label, LabelRow};
-pub(crate) use stage::measure::em_width;
 pub use stage::node::{Effect, NodeLayout};
 pub use stage::partitions::Region;
 pub use stage::place::{Point, Rect, bounded};

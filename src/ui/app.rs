@@ -19,7 +19,7 @@ use crate::ui::components::shell::preview::diagnostics;
 use crate::ui::components::shell::problem::{notice, problem_bar};
 use crate::ui::components::shell::rules::RulesCard;
 use crate::ui::components::shell::share::ShareDialog;
-use crate::ui::components::shell::tour::TourHint;
+use crate::ui::components::shell::tour::{TourHint, TourProps};
 use crate::ui::hooks::address::{open_current_url, use_address};
 use crate::ui::hooks::class::{class_start, use_class};
 use crate::ui::hooks::deferred::use_deferred;
@@ -75,7 +75,7 @@ fn Shell(props: &ShellProps) -> Html {
     use_printing(&dispatch);
     apply_presentation_styles(&store.0);
     use_focus_rescue(&store.0);
-    use_heading_focus(Some(page_identity(&store.0)), store.0.tour().is_some());
+    use_heading_focus(Some(page_identity(&store.0)), TourProps::of(&store).is_some());
     let is_rapid = use_rapid_steps(store.0.session().map(|session| session.history.cursor()));
     use_effect_with(is_rapid, |is_rapid| document::set_root_attr("data-rush", is_rapid.then_some("true")));
     use_effect_with(store.0.asked_to_search, |asked| {
@@ -117,8 +117,8 @@ fn Shell(props: &ShellProps) -> Html {
                 <CurrentPage state={state.clone()} />
                 if !shows_presentation(state) { { class::bar(&dispatch, state) } }
                 <TermNote />
-                if let Some(stop) = state.tour() {
-                    <TourHint {stop} size={state.stage_size} />
+                if let Some(props) = TourProps::of(state) {
+                    <TourHint ..props />
                 }
                 { dialog_html(state) }
                 { update_note() }

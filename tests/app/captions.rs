@@ -31,7 +31,7 @@ fn caption_prefers_a_reaction_to_a_message_that_changes_nothing() {
         ("election/31", "S₄ hears from the higher process S₅ and steps down."),
         ("pmmc-store/6", "L₀ spawns a commander to propose A for slot 1."),
         ("three-phase-termination/20", "C receives the decision COMMIT from P₁"),
-        ("course-new-servers/34", "S₁ tells S₄ that x is chosen in slot 2."),
+        ("course-new-servers/34", "S₁ tells S₄ what it has learned for slot 2: x."),
     ] {
         let caption = at(&format!("#/lesson/{step}")).caption(30.0);
         assert!(caption.starts_with(expected), "{step}: {caption}");
@@ -43,7 +43,7 @@ fn caption_does_not_list_only_some_of_the_applied_commands() {
     assert_eq!(
         at("#/lesson/course-raft-repair/21").caption(60.0),
         "S₆ deletes its conflicting entry at index 6 and all that follow. S₆ stores the entries from index 6 to 10. \
-         S₆ learns that its log is committed up to index 9."
+         S₆ follows the leader, and raises its commit index to 9."
     );
 }
 

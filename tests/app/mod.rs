@@ -22,6 +22,7 @@ mod opening;
 mod reducer;
 mod run_to;
 mod saved;
+mod stage_controls;
 mod slides;
 mod time;
 mod tour;

@@ -59,7 +59,7 @@ fn ignoring_the_reported_vote_chooses_two_values() {
     let mut state = adoption();
     let answer = ask(&mut state, "adoption=own");
     assert_eq!(answer.parting, Some(14));
-    assert!(answer.changed.step.contains("accept 2 bar although a promise reports"), "{answer:?}");
+    assert!(answer.changed.step.contains("bar in ballot 2 although a promise reports"), "{answer:?}");
     assert_eq!(answer.original.outcome.facts, ["foo is chosen"]);
     assert!(answer.changed.outcome.violation.is_some_and(|text| text.contains("Agreement")));
     state.handle(WhatIfAction::StepThrough);

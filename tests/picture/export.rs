@@ -126,7 +126,7 @@ fn assert_self_contained(document: &Document<'_>, name: &str) {
 #[test]
 fn svg_embeds_its_fonts() {
     let faces: Vec<&str> = FONTS.split("@font-face").skip(1).collect();
-    assert_eq!(faces.len(), 3);
+    assert_eq!(faces.len(), 2);
     let [svg, drawn] =
         [Form::Svg, Form::Drawn].map(|form| picture(&small(), Motif::Stage(9), form, Theme::Light));
     assert_eq!(drawn, svg.replace(FONTS, ""), "SVG for immediate rendering omits the fonts");
@@ -230,10 +230,11 @@ fn labels(history: &History, terms: Terms) -> (Vec<(f32, f32, f32)>, f32) {
 
 fn labels_of(diagram: &paxoscope::scene::Diagram) -> (Vec<(f32, f32, f32)>, f32) {
     let drawing = figure(diagram);
+    // An export sets labels in 12 px, and the page in 10.5 px.
+    let page = paxoscope::scene::Metrics::fitting(30.0, STAGE_SIZE, 1);
+    let width = |text: &str| page.width_of(text) / page.unit * 12.0 / 10.5;
     let label = |part: &paxoscope::scene::Part| match (&part.shape, part.ink) {
-        (Shape::Text(at, _, text), paxoscope::scene::Ink::Label) => {
-            Some((at.x, at.y, 7.2 * f32::from(u8::try_from(text.chars().count()).expect("labels are short"))))
-        }
+        (Shape::Text(at, _, text), paxoscope::scene::Ink::Label) => Some((at.x, at.y, width(text))),
         _ => None,
     };
     (drawing.parts.iter().filter_map(label).collect(), drawing.size.width)

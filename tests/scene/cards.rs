@@ -35,7 +35,7 @@ fn proposer_shows_its_reports_and_which_one_wins() {
     assert_eq!(reports(&first.nodes[0]), ["X voted 1 foo"], "no report wins before there is a quorum");
     assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
     let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo", "Z no vote", "Y voted 2 bar *"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo", "Z promised", "Y voted 2 bar *"]);
     assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
 }
 

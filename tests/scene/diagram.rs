@@ -122,7 +122,7 @@ fn partition_label_gives_way_to_the_next_one() {
             _ => None,
         })
         .collect();
-    assert_eq!(labels, ["split into {…", &whole(&history).bands[2].label]);
+    assert_eq!(labels, ["split into {A, to…", &whole(&history).bands[2].label]);
 }
 
 #[test]
@@ -141,9 +141,9 @@ fn exported_diagram_has_room_for_the_label_of_its_last_step() {
 
 #[test]
 fn exported_diagram_has_room_for_wide_names() {
-    // The widths in bold 15 px DejaVu Sans, and in any Chinese font.
+    // The widths in bold 15 px Inter, and in any Chinese font.
     for (name, width) in
-        [("WWWWWWWW", 133.0), ("mmmmmm", 94.0), ("ЮЖНОМОЩЖШЩЮ", 183.0), ("北京数据中心", 90.0)]
+        [("WWWWWWWW", 121.0), ("mmmmmm", 81.0), ("ЮЖНОМОЩЖШЩЮ", 157.0), ("北京数据中心", 90.0)]
     {
         let run = Run::new(cluster(&[("A", "foo")], &[name], &["l1"]));
         let picture = figure(&whole(&history(&run)));
@@ -265,7 +265,7 @@ fn crash_marker_lists_kept_and_lost_state() {
         crashes(&run),
         [
             "top crashes. Kept: promised = (1,A), accepted = ((1,A), foo). Lost: none",
-            "A crashes. Kept: n = (1,A). Lost: state = accepting, promises = 3/3, proposing = foo, accepted by = 1/3",
+            "A crashes. Kept: n = (1,A). Lost: state = accepting, promises = 3, proposing = foo, accepted by = 1/2",
         ]
     );
     // Without stable storage, the acceptance is lost.

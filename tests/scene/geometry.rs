@@ -9,15 +9,21 @@ use std::collections::BTreeMap;
 
 fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
     let mut faults = BTreeMap::new();
+    let mut first_widths = Vec::new();
     let whole = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
     for_every_step(|slug, history, view| {
         let stage = StageLayout::new(view, &StepGroup::last(history), size, medium);
+        let widths: Vec<f32> = stage.nodes.iter().map(|node| node.rect.width).collect();
+        if history.position() == 0 {
+            first_widths.clone_from(&widths);
+        }
         for (at, placed) in stage.nodes.iter().enumerate() {
             let (card, rect) = (&placed.card, placed.rect);
             let checks = [
                 ("small", 13.0 * stage.unit < min_font_size && at == 0),
                 ("overlap", stage.nodes[..at].iter().any(|other| rect.overlap(&other.rect) > 0.0)),
                 ("outside", rect.overlap(&whole) < rect.width * rect.height - 1.0),
+                ("grown", widths[at] > first_widths[at] + 1.0),
                 ("cut off", !stage.has_room_for(placed)),
                 ("notation", card.lines.iter().any(|line| line.text.contains(['{', '[', '<', '…']))),
             ];

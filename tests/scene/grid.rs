@@ -34,7 +34,7 @@ fn column(grid: &Grid, at: usize) -> Vec<String> {
 fn higher_promises_close_a_ballot() {
     let table = shown(&played(DUEL, &format!("{A_PROPOSES}; {B_PREPARES}")), None);
     assert_eq!(column(&table, 0), ["promised", ""]);
-    assert_eq!(column(&table, 1), ["promised, closed", "promised"]);
+    assert_eq!(column(&table, 1), ["closed", "promised"]);
     assert_eq!(column(&table, 2), ["closed", "promised"]);
     assert!(table.notes[0].starts_with("Ballot 1 can no longer"), "{:?}", table.notes);
     let table = shown(

@@ -14,5 +14,6 @@ mod stage;
 mod table;
 mod takeover;
 mod tokens;
+mod unscripted;
 mod geometry;
 mod grid;

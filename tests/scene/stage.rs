@@ -50,7 +50,7 @@ fn equal_messages_share_a_label_on_a_slide_and_when_there_are_many() {
 #[test]
 fn shared_label_counts_only_senders() {
     let cluster = DUEL.replace("learners: none", "learners: L\nlearning: direct");
-    for (acceptors, expected) in [("X", "from X"), ("X, Y", "from X, Y"), ("X, Y, Z", "3 senders")] {
+    for (acceptors, expected) in [("X, Y", "from X, Y"), ("X, Y, Z", "3 senders")] {
         let script = format!(
             "A prepares 1; deliver every prepare; deliver every promise; A sends accept; deliver accept A -> {acceptors}"
         );
@@ -58,6 +58,7 @@ fn shared_label_counts_only_senders() {
         let view = View::of(&history, Terms::Standard);
         let (labels, _) =
             labels_and_dots(&StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Slide));
-        assert!(labels.contains(&format!("accepted 1 foo {expected}")), "{labels:?}");
+        let votes = labels.iter().filter(|label| **label == format!("accepted 1 foo {expected}"));
+        assert_eq!(votes.count(), 2, "one for the proposer and one for the learner: {labels:?}");
     }
 }

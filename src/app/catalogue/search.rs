@@ -1,7 +1,7 @@
 //! Catalogue search. Every word of the query must occur in a lesson, either itself or as a synonym from the glossary.
 
 use crate::lesson::{Deck, Entry};
-use crate::text::terms;
+use crate::text::{say, terms};
 
 pub(crate) struct Search {
     words: Vec<Word>,
@@ -45,9 +45,10 @@ impl Search {
 
     pub fn finds(&self, entry: Entry, deck: Option<&Deck>) -> Option<Found> {
         let (title, by) = deck.map_or(("", ""), |deck| (deck.title, deck.by));
+        let keywords = deck.map(|_| say("search-deck-words", &[])).unwrap_or_default();
         let shown: Vec<_> =
             [entry.title, entry.summary, entry.chapter, title, by].into_iter().chain(entry.fails()).collect();
-        let shown = normalized(&shown.join(" "));
+        let shown = normalized(&format!("{} {keywords}", shown.join(" ")));
         let is_shown = |word: &&Word| {
             word.is_in(&shown) || entry.scenes().any(|id| normalized(id).starts_with(&word.typed))
         };

@@ -54,6 +54,9 @@ pub enum Section {
     /// Raft beside Multi-Paxos.
     #[doc(hidden)]
     Compare(super::comparison::ComparedScript),
+    /// The lecture decks, each of which builds Paxos in its own way.
+    #[doc(hidden)]
+    Constructions,
 }
 
 /// The maximum number of cells parsed, which is enough to report that a table is too large.
@@ -87,6 +90,7 @@ impl Section {
             ["simulate", ref rest @ ..] => Section::Measurement(MeasurementPage::parse(rest)?),
             ["deck", "none"] => Section::Deck(None),
             ["deck", key] => Section::Deck(Some(decks().iter().find(|deck| deck.key == key)?)),
+            ["constructions"] => Section::Constructions,
             ["scenarios"] => Section::Scenarios,
             ["challenges"] => Section::Challenges,
             ["experiments"] => Section::Experiments,
@@ -126,6 +130,7 @@ impl Section {
             Section::Lectures(route) => route.to_string(),
             Section::Measurement(page) => page.address(),
             Section::HandIn => "#/hand-in".to_owned(),
+            Section::Constructions => "#/constructions".to_owned(),
             Section::Scenarios => "#/scenarios".to_owned(),
             Section::Challenges => "#/challenges".to_owned(),
             Section::Experiments => "#/experiments".to_owned(),
@@ -184,6 +189,7 @@ impl Section {
             Section::Lectures(_) => "lectures-title",
             Section::Measurement(page) => return crate::scene::measurement::question(&page.measurement),
             Section::HandIn => "hand-in-title",
+            Section::Constructions => "constructions-title",
             Section::Scenarios => "scenarios-title",
             Section::Challenges => "challenges-title",
             Section::Experiments => "experiments-title",

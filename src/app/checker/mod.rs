@@ -253,7 +253,7 @@ impl AppState {
         match self.page {
             Page::Lesson(_) => self.handle(Navigation::Explore),
             Page::Sandbox(_) => {}
-            _ => self.handle(Navigation::Go(super::first_sandbox().into())),
+            _ => self.handle(Navigation::Go(super::sandbox::guided_duel::new_sandbox().into())),
         }
         self.checker.is_open = true;
     }

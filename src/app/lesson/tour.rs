@@ -86,6 +86,7 @@ impl AppState {
     pub(crate) fn set_tour(&mut self, is_wanted: bool) {
         self.progress.has_toured = !is_wanted;
         self.is_touring = false;
+        self.extension_mut().layout.is_duel_guided = false;
         if is_wanted {
             self.set_dialog(self.dialog().filter(|dialog| *dialog != DialogKind::Help));
             self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });

@@ -3,6 +3,7 @@
 
 use crate::app::{AppState, Fate, LessonPage, Page};
 use crate::lesson::Item;
+use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers, round_with};
 use crate::sim::{Event, MsgId, completion, routine_steps};
 use crate::text::say;
@@ -63,12 +64,30 @@ impl AppState {
         self.problem = problem.map(crate::app::Problem::NotEnabled);
     }
 
+    /// Whether the page is a sandbox of textbook Multi-Paxos that no lesson, scenario or challenge has set up.
+    pub(in crate::app) fn is_multi_paxos_sandbox(&self) -> bool {
+        let Page::Sandbox(sandbox) = &self.page else { return false };
+        let is_prepared =
+            sandbox.origin.is_some() || sandbox.start.is_some() || self.active_challenge().is_some();
+        !is_prepared
+            && matches!(&**sandbox.session.history.world().setup(), Setup::Ladder(config) if config.has_commit_index())
+    }
+
+    pub(crate) fn has_automatic_steps(&self) -> bool {
+        let preferences = self.layout().preferences;
+        if self.is_multi_paxos_sandbox() {
+            !preferences.manual_multi_paxos
+        } else {
+            preferences.automatic_steps
+        }
+    }
+
     /// Takes the routine local steps that an action has enabled, if the user wants that. The action's undo covers them. A
     /// lesson's script and a prediction take them one by one.
     pub(crate) fn follow_routine(&mut self) {
         let is_scripted =
             matches!(&self.page, Page::Lesson(page) if page.follows_script() && self.task().is_none());
-        if self.layout().preferences.automatic_steps && !is_scripted && self.guess.is_none() {
+        if self.has_automatic_steps() && !is_scripted && self.guess.is_none() {
             self.move_cursor(|session| {
                 for event in routine_steps(session.history.world()) {
                     session.act(&event).expect("a routine step is enabled");

@@ -109,7 +109,15 @@ impl AppState {
         if is_tick && self.page.shown_lesson().is_some_and(LessonPage::waits_for_answer) {
             return self.pause();
         }
+        // A recorded run keeps its steps, a seed must give the same run everywhere, and a clock takes routine steps itself.
+        let is_unplanned = self.session().is_some_and(|Session { history, player, .. }| {
+            let is_at_end = history.position() + 1 == history.line().len();
+            is_at_end && history.world().time().is_none() && !matches!(player, Schedule::Random(_))
+        });
         let has_stepped = self.step_through_round();
+        if is_unplanned && self.is_multi_paxos_sandbox() {
+            self.follow_routine();
+        }
         if !has_stepped || (is_tick && self.is_at_playback_stop()) {
             self.pause();
         }

@@ -4,7 +4,7 @@ use super::pages::{GAP, LINE, text_height};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::Inline;
 use crate::lesson::{self, Question, Task};
-use crate::scene::stage::measure::count;
+use crate::scene::typesetting::count;
 use crate::text::say;
 
 /// The space that an answer's button takes around its text.

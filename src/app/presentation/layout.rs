@@ -12,7 +12,7 @@ use crate::app::{AppState, LessonPage, PlayedLesson, PresentationView};
 use crate::lesson::prose::Block;
 use crate::lesson::{self, Item};
 use crate::protocol::{NodeSet, Role};
-use crate::scene::stage::measure::count;
+use crate::scene::typesetting::count;
 use crate::scene::{self, GridFormat, GridKind, Size, View, stage_room, unsafe_rules};
 use crate::sim::{History, MomentId, Step, World};
 use crate::text::Label as _;

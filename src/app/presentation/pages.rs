@@ -5,13 +5,12 @@
 use super::formula;
 use crate::lesson::prose::{Block, Cell, Inline, MathStyle};
 use crate::scene::Size;
-use crate::scene::stage::measure::{count, em_width};
+use crate::scene::typesetting::{Font, count};
 
 pub(super) const LINE: f32 = 1.25;
 /// The space between two blocks.
 pub(super) const GAP: f32 = 0.3;
 const INDENT: f32 = 1.3;
-const BOLD: f32 = 1.14;
 /// The width of a character of code or of a formula.
 const MONOSPACED: f32 = 0.57;
 const PICTURE_HEIGHT: f32 = 2.4;
@@ -31,14 +30,14 @@ impl Lines {
         Lines { width: width.max(1.0), height: 0.0, line: 0.0, word: 0.0 }
     }
 
-    fn add(&mut self, content: &[Inline], scale: f32) {
+    fn add(&mut self, content: &[Inline], font: Font) {
         for inline in content {
             match inline {
-                Inline::Text(text) => self.add_text(text, |c| scale * em_width(c)),
-                Inline::Strong(content) => self.add(content, BOLD),
+                Inline::Text(text) => self.add_text(text, |c| font.advance(c)),
+                Inline::Strong(content) => self.add(content, Font::EM_BOLD),
                 Inline::Emphasis(content)
                 | Inline::Styled(_, content)
-                | Inline::Link { text: content, .. } => self.add(content, scale),
+                | Inline::Link { text: content, .. } => self.add(content, font),
                 Inline::Code(text) => self.add_code(text),
                 Inline::Math(tex, style) => match (formula::height(tex, *style), style) {
                     (None, _) => self.add_code(tex),
@@ -93,7 +92,7 @@ impl Lines {
 
 pub(super) fn text_height(content: &[Inline], width: f32) -> f32 {
     let mut lines = Lines::new(width);
-    lines.add(content, 1.0);
+    lines.add(content, Font::EM);
     lines.end_line();
     lines.height
 }
@@ -110,9 +109,9 @@ fn block_height(block: &Block, width: f32) -> f32 {
         Block::Paragraph(content) | Block::Footnote(content) => text_height(content, width),
         // The slide leaves room for the unfolded content.
         Block::Fold(summary, blocks) => {
-            text_height(summary, width / BOLD).max(LINE) + height(blocks, width - INDENT)
+            text_height(&[Inline::Strong(summary.clone())], width).max(LINE) + height(blocks, width - INDENT)
         }
-        Block::Heading(_, content) => text_height(content, width / BOLD),
+        Block::Heading(_, content) => text_height(&[Inline::Strong(content.clone())], width),
         Block::List(_, items) => items.iter().map(|item| indented(item)).sum(),
         Block::Quote(blocks) => indented(blocks),
         Block::Code(text) => {

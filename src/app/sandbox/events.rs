@@ -3,7 +3,7 @@
 use crate::app::{AppState, Page, Problem, Sandbox, Session, Simulation};
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers, shared_ballot_notice};
-use crate::sim::Event;
+use crate::sim::{ClockEvent, Event};
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -13,6 +13,8 @@ impl AppState {
             simulation,
             Simulation::Finish(_)
                 | Simulation::Rebuild(_)
+                | Simulation::NewRun
+                | Simulation::GuidedDuel
                 | Simulation::Reconfigure(_)
                 | Simulation::Climb { .. }
         );
@@ -20,6 +22,7 @@ impl AppState {
             self.catch_up_with_playhead();
         }
         let origin = self.session().map(|session| session.history.cursor());
+        let is_answer = matches!(simulation, Simulation::Choose(_)) && self.current_question().is_some();
         match simulation {
             Simulation::Do(event) => self.act(&event),
             Simulation::Submit(node, text) => {
@@ -38,11 +41,28 @@ impl AppState {
             }
             Simulation::Finish(first) => self.finish(first),
             Simulation::Rebuild(setup) => self.rebuild(setup),
+            Simulation::NewRun => self.new_run(),
+            Simulation::GuidedDuel => self.start_guided_duel(),
             Simulation::Reconfigure(setup) => self.reconfigure(setup),
             Simulation::Climb { is_above } => self.climb(is_above),
         }
         if is_by_hand && self.session().map(|session| session.history.cursor()) != origin {
             self.follow_routine();
+            if !is_answer {
+                self.extension_mut().layout.moved_by_hand =
+                    self.session().map(|session| session.history.cursor());
+            }
+        }
+    }
+
+    /// Starts again with the same cluster and timing.
+    fn new_run(&mut self) {
+        let Page::Sandbox(sandbox) = &self.page else { return };
+        let world = sandbox.session.history.world();
+        let timing = world.timing().cloned();
+        self.rebuild(Setup::clone(world.setup()));
+        if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
+            self.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }
     }
 

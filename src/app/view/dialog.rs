@@ -68,7 +68,7 @@ impl ExportFormat {
             ExportFormat::Events => Task::Write(Writing::Events, run),
             ExportFormat::Tlc(file) => Task::Write(Writing::Tlc(file), run),
             ExportFormat::Picture(wanted) => draw(wanted),
-            ExportFormat::Png(wanted) => draw(Wanted { form: Form::Drawn, ..wanted }),
+            ExportFormat::Png(wanted) => draw(Wanted { form: Form::Svg, ..wanted }),
         }
     }
 }

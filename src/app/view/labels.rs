@@ -6,4 +6,5 @@ crate::text::labels! {
     Theme => "theme-{}",
     TimeTab => "time-{}",
     TourStop => "tour-{}",
+    crate::app::DuelHint => "tour-duel-{}",
 }

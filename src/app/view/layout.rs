@@ -3,6 +3,7 @@
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::lesson::Beside;
 use crate::scene::GridKind;
+use crate::sim::MomentId;
 use crate::text::Terms;
 use serde::{Deserialize, Serialize};
 
@@ -20,6 +21,8 @@ pub struct Preferences {
     pub standard_terms: bool,
     /// Whether routine local steps follow an action by themselves.
     pub automatic_steps: bool,
+    /// Whether the user has turned them off in the Multi-Paxos sandbox, where they are on at first.
+    pub(crate) manual_multi_paxos: bool,
 }
 
 /// The visibility of the page's panels.
@@ -42,6 +45,9 @@ pub struct Layout {
     pub shows_rules: bool,
     /// Whether the companion view is the grid, if the user or the lesson has chosen.
     pub(crate) wants_grid: Option<bool>,
+    /// The moment that the latest move by hand led to.
+    pub(crate) moved_by_hand: Option<MomentId>,
+    pub(crate) is_duel_guided: bool,
 }
 
 /// A change to the [`Layout`].
@@ -93,6 +99,20 @@ impl AppState {
         }
     }
 
+    /// Whether the stage offers the round bar and the cards' buttons. They would lead a student off a lesson's script.
+    #[doc(hidden)]
+    pub fn is_driven_by_hand(&self) -> bool {
+        let Some(page) = self.page.lesson() else { return true };
+        let has_just_moved = self.layout().moved_by_hand == Some(page.session.history.cursor());
+        has_just_moved || !page.is_on_path() || self.task().is_some() || self.layout().preferences.details
+    }
+
+    /// Whether the user has left a lesson's script, so that the way back is the main button.
+    #[doc(hidden)]
+    pub fn is_off_script(&self) -> bool {
+        self.page.lesson().is_some_and(|page| !page.follows_script())
+    }
+
     pub(crate) fn apply_terms(&mut self) {
         let is_standard = self.layout().preferences.standard_terms;
         if let Page::Lesson(page) = &mut self.page {
@@ -115,6 +135,9 @@ impl AppState {
                 });
             }
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
+            LayoutChange::ToggleAutomaticSteps if self.is_multi_paxos_sandbox() => {
+                layout.preferences.manual_multi_paxos ^= true;
+            }
             LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,
             LayoutChange::ToggleCosts => layout.shows_costs ^= true,
             LayoutChange::ToggleRules => layout.shows_rules ^= true,
@@ -133,6 +156,8 @@ impl AppState {
 
     /// Opens the companion view that the lesson requests, or reverts the previous lesson's request.
     pub(crate) fn open_companion(&mut self, left: &Page) {
+        self.extension_mut().layout.moved_by_hand = None;
+        self.extension_mut().layout.is_duel_guided = false;
         // The panel contains the scenario's notes.
         self.extension_mut().layout.is_setup_open =
             matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());

@@ -2,7 +2,7 @@
 
 use crate::app::AppState;
 use crate::protocol::{NodeId, Role};
-use crate::scene::stage::measure::count;
+use crate::scene::typesetting::count;
 use crate::scene::{Metrics, Size, Stretch};
 use std::rc::Rc;
 

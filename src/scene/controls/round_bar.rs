@@ -3,11 +3,10 @@
 //! The number of rows and their chips depend only on the cluster, so that no step moves a button. A row belongs to the
 //! node that started its rounds, and passes to another node only when that one needs it.
 
-use super::rounds::{messages_of_chip, pending_in, round_name};
+use super::rounds::{messages_of_chip, pending_in, short_round_name};
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::offers::buttons::retry_offer;
 use crate::scene::stage::emphasis::is_reply;
-use crate::scene::{Offer, View, node_slot};
+use crate::scene::{View, node_slot};
 use crate::sim::{History, MsgId, Packet, RoundId};
 use std::cmp::Reverse;
 
@@ -17,6 +16,10 @@ const SHARED_ROWS: usize = 2;
 const ROWS_MAX: usize = 3;
 /// The maximum number of rounds within reach. Older ones follow once newer ones are gone.
 const ROUNDS_MAX: usize = 24;
+
+/// The widths of the names of a row's round and of its next round, in em. `rounds.css` keeps room for them.
+const LABEL_WIDTH: f32 = 10.0;
+const NEXT_LABEL_WIDTH: f32 = 8.0;
 
 /// A round in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,8 +56,8 @@ pub struct RoundRow {
     /// The number of other rounds that the row can show, and the label of the next one.
     pub waiting: usize,
     pub next_label: String,
-    /// A proposer's next prepare.
-    pub retry: Option<Offer>,
+    /// The next round has a button of its own, because it often holds the replies that the user is waiting for.
+    pub next_messages: Vec<MsgId>,
 }
 
 /// Returns the number of rows for a cluster.
@@ -153,15 +156,16 @@ impl RoundRows {
             let packets = packets_of(row.shown);
             let chip = |node| (notation.node(node), messages_of_chip(&packets, node));
             let waiting = self.waiting(row);
+            let next = packets_of(waiting.first().map(|round| round.id));
             RoundRow {
                 owner: row.owner.map(|owner| notation.node(owner)).unwrap_or_default(),
                 hue: row.owner.and_then(|owner| node_slot(setup, owner)),
-                label: round_name(view, &packets),
+                label: short_round_name(view, &packets, LABEL_WIDTH),
                 messages: packets.iter().map(|packet| packet.id).collect(),
                 chips: setup.nodes().filter(has_chip).map(chip).collect(),
                 waiting: waiting.len(),
-                next_label: round_name(view, &packets_of(waiting.first().map(|round| round.id))),
-                retry: row.owner.and_then(|owner| retry_offer(view, owner)),
+                next_label: short_round_name(view, &next, NEXT_LABEL_WIDTH),
+                next_messages: next.iter().map(|packet| packet.id).collect(),
             }
         };
         self.rows.iter().map(row_view).collect()

@@ -1,10 +1,11 @@
 //! The rounds in flight that the user can deliver.
 
-use crate::protocol::{MessageKind, NodeId, Setup};
+use crate::protocol::{Message, MessageKind, NodeId, Setup};
 use crate::scene::protocols::depiction;
 use crate::scene::stage::emphasis::is_reply;
 use crate::scene::stage::label::{Form, labels};
 use crate::scene::stage::tokens::hue;
+use crate::scene::typesetting::Font;
 use crate::scene::{View, message_slot};
 use crate::sim::{History, MsgId, Packet, RoundId};
 use crate::text::say;
@@ -94,6 +95,22 @@ pub(crate) fn round_name(view: &View<'_>, packets: &[&Packet]) -> String {
     if packets.iter().all(|packet| packet.message == *message) {
         return labels(view, message).get(Form::Full).text();
     }
+    kind_and_ballot(view, message, packets)
+}
+
+/// Like [`round_name`], in at most this many em.
+pub(super) fn short_round_name(view: &View<'_>, packets: &[&Packet], room: f32) -> String {
+    let Some(Packet { message, .. }) = packets.first() else { return String::new() };
+    let labels = labels(view, message);
+    let short = labels.get(Form::Short).text();
+    let is_broadcast = packets.iter().all(|packet| packet.message == *message);
+    let with_slot = message.slot().map(|slot| format!("{short}, {}", view.notation().slot(slot)));
+    let exact = with_slot.into_iter().chain([labels.get(Form::Full).text(), short]).filter(|_| is_broadcast);
+    let forms = exact.chain([kind_and_ballot(view, message, packets)]);
+    Font::EM_BOLD.fitting(forms, room).unwrap_or_else(|| labels.get(Form::Kind).text())
+}
+
+fn kind_and_ballot(view: &View<'_>, message: &Message, packets: &[&Packet]) -> String {
     if packets.iter().any(|packet| packet.message.kind() != message.kind()) {
         return say("round-replies", &[]);
     }

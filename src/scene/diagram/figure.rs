@@ -1,12 +1,12 @@
 //! A standalone diagram, with lane names on the left, space for every message label, and clipped edges when it shows
 //! part of a longer run.
 
+use super::line_labels::{LabelRequest, ON_LINE, OR_NEAR, place};
 use super::sketch::{Pen, point};
 use super::{Diagram, Flight, Happening, Lane, Metrics};
 use crate::scene::Size;
 use crate::scene::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
-use crate::scene::stage::measure::count;
-use crate::scene::stage::place::{LabelRequest, ON_LINE, OR_NEAR, Point, Rect, place};
+use crate::scene::{Point, Rect};
 
 /// The distance between lanes, in CSS pixels.
 const PITCH: f32 = 54.0;
@@ -26,8 +26,6 @@ const EDGES: (f32, f32) = (12.0, 7.0);
 const TOP: f32 = 46.0;
 /// The space on either side of the steps, for the ends of arrows and markers.
 pub(super) const EDGE: f32 = 18.0;
-/// The width of a character in a label.
-const CHAR_WIDTH: f32 = 7.3;
 /// The font size of lane names.
 const NAME_SIZE: f32 = 15.0;
 /// The height of a label.
@@ -246,7 +244,7 @@ fn extent(diagram: &Diagram, pen: &Pen<'_>, metrics: Metrics) -> (Size, Rect) {
 }
 
 fn label_width(label: &str) -> f32 {
-    CHAR_WIDTH * count(label.chars().count())
+    crate::scene::typesetting::Font::STAGE_BOLD.width(label)
 }
 
 /// The number of messages sampled to estimate crowding. The start of a long run is taken as representative.

@@ -5,7 +5,7 @@
 use super::Scope;
 use crate::protocol::{NodeId, NodeSet, Role, Setup};
 use crate::scene::node_slot;
-use crate::scene::stage::measure::em_width;
+use crate::scene::typesetting::Font;
 
 /// A node's lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,11 +19,9 @@ pub struct Lane {
 }
 
 impl Lane {
-    /// Estimates the width of the widest name, in em.
+    /// Returns the width of the widest name, in em.
     pub(crate) fn widest_name(lanes: &[Lane]) -> f32 {
-        const BOLD_FACTOR: f32 = 1.12;
-        let widths = lanes.iter().map(|lane| lane.name.chars().map(em_width).sum());
-        BOLD_FACTOR * widths.fold(1.0, f32::max)
+        lanes.iter().map(|lane| Font::EM_BOLD.width(&lane.name)).fold(1.0, f32::max)
     }
 }
 

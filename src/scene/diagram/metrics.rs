@@ -71,11 +71,9 @@ impl Metrics {
         self.step_at(x)
     }
 
-    /// Estimates the width of a message label.
+    /// Returns the width of a message label.
     pub fn width_of(&self, label: &str) -> f32 {
-        #[expect(clippy::cast_precision_loss, reason = "labels are short")]
-        let count = label.chars().count() as f32;
-        count * 6.3 * self.unit
+        crate::scene::typesetting::Font::regular(10.5 * self.unit).width(label)
     }
 
     /// Returns the space below the last lane, which holds the labels of partitions.

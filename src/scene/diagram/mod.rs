@@ -8,6 +8,7 @@
 mod figure;
 mod flights;
 mod lanes;
+mod line_labels;
 mod metrics;
 mod owners;
 mod pieces;

@@ -4,9 +4,9 @@ mod arrows;
 
 use super::pieces::STEPS;
 use super::{Band, Diagram, Happening, Metrics, Span, SpanKind, TimeAxis};
-use crate::scene::abbreviation::truncated;
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape, Sign};
 use crate::scene::stage::place::{Point, Rect};
+use crate::scene::typesetting::Font;
 use crate::sim::MsgId;
 
 /// The minimum step width at which labels are drawn.
@@ -202,7 +202,12 @@ impl<'a> Pen<'a> {
             let end = bands.get(index + 1).map_or(f32::MAX, |next| self.x(next.from));
             let max_chars = (end - start.x) / self.metrics.width_of("x");
             if self.metrics.column >= LABEL_COLUMN_MIN && max_chars >= BAND_CHARS_MIN {
-                self.text(start, Anchor::Start, &truncated(label, max_chars), Ink::BandText);
+                self.text(
+                    start,
+                    Anchor::Start,
+                    &Font::regular(11.0 * self.metrics.unit).truncated(label, end - start.x),
+                    Ink::BandText,
+                );
             }
         }
     }

@@ -2,16 +2,17 @@
 
 use super::rows;
 use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
-use crate::scene::stage::measure::em_width;
+use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Point, Rect, Size};
 use crate::sim::{Distribution, Finish, Measurement, Sample, Time};
 use crate::text::{milliseconds, say, time_number};
 
 /// The height of a line of text, in pixels at unit 1.
 const LINE: f32 = 22.0;
-/// Where the legend's text begins, and the width of an em in its bold font.
+/// Where the legend's text begins.
 const LEGEND_INDENT: f32 = 52.0;
-const LEGEND_EM: f32 = 17.0;
+const LEGEND_FONT: Font = Font::bold(15.0);
+const AXIS_FONT: Font = Font::regular(14.0);
 
 pub(crate) struct Chart<'a> {
     measurement: &'a Measurement,
@@ -131,10 +132,15 @@ impl<'a> Chart<'a> {
             parts.push(text(self.plot.x - 8.0 * self.unit, y + 4.0 * self.unit, Anchor::End, label));
         }
         let count = self.end.0 / self.stride.0;
-        for time in (0..=count).map(|index| self.stride.times(index)) {
+        let mut placer = Placer::new(self.size);
+        // The last time has the unit, so it has priority.
+        for time in (0..=count).rev().map(|index| self.stride.times(index)) {
             let label =
                 if time == self.stride.times(count) { milliseconds(time.0) } else { time_number(time.0) };
-            parts.push(text(self.x(time), self.plot.bottom() + LINE * self.unit, Anchor::Middle, label));
+            let at = Point { x: self.x(time), y: self.plot.bottom() + LINE * self.unit };
+            let spot = Rect::around(at, AXIS_FONT.width(&label) * self.unit, AXIS_FONT.size * self.unit);
+            let free = placer.place_among([placer.framed(spot)]);
+            parts.extend(free.map(|rect| text(rect.centre().x, at.y, Anchor::Middle, label)));
         }
         parts
     }
@@ -182,11 +188,10 @@ fn legend_text(label: &str, unfinished: u32, width: f32) -> String {
         0 => setting,
         count => say("measure-never", &[("setting", setting.into()), ("count", count.into())]),
     };
-    let fits = |text: &String| text.chars().map(em_width).sum::<f32>() * LEGEND_EM <= width;
     let cuts = label.rmatch_indices(", ").chain(label.rmatch_indices(' '));
     let shorter = cuts.map(|(end, _)| format!("{} …", &label[..end]));
-    let mut lines = [label.to_owned()].into_iter().chain(shorter).map(line);
-    lines.find(fits).unwrap_or_else(|| line("…".to_owned()))
+    let lines = [label.to_owned()].into_iter().chain(shorter).map(line);
+    LEGEND_FONT.fitting(lines, width).unwrap_or_else(|| line("…".to_owned()))
 }
 
 #[cfg(test)]

@@ -2,29 +2,55 @@
 //! *Execute* was.
 
 use super::{Offer, Verb, act_offer, card_offers, offer, prepare_offer};
-use crate::protocol::{Act, MessageKind, NodeId, Phase, Role, Setup, Timer, Value};
+use crate::protocol::{Act, Link, MessageKind, NodeId, Phase, Role, Setup, Timer, Value};
 use crate::scene::View;
 use crate::scene::protocols::depiction;
-use crate::sim::Event;
+use crate::sim::{Event, World, awaits_answer};
 
-/// The buttons above and below a card.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct CardButtons {
-    pub above: Option<Offer>,
-    pub below: Option<Offer>,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Edge {
+    Top,
+    Bottom,
 }
 
-pub(crate) fn card_buttons(view: &View<'_>, node: NodeId) -> CardButtons {
-    let retry = retry_offer(view, node);
-    let offers = card_offers(view, node).into_iter().chain(new_command(view, node));
-    let mut buttons = CardButtons::default();
-    for offer in offers.filter(|offer| Some(offer) != retry.as_ref()) {
-        let is_above = is_above(view.setup(), node, &offer.event);
-        let edge = if is_above { &mut buttons.above } else { &mut buttons.below };
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct CardButton {
+    pub offer: Offer,
+    pub edge: Edge,
+    /// Whether this is the node's natural next move. Other buttons appear on hover, focus or tap.
+    pub is_natural: bool,
+}
+
+pub(crate) fn card_buttons(view: &View<'_>, node: NodeId) -> Vec<CardButton> {
+    let usual = card_offers(view, node).into_iter().chain(retry_offer(view, node));
+    let mut buttons: Vec<CardButton> = Vec::new();
+    for offer in usual.chain(new_command(view, node)) {
+        let edge = if is_above(view.setup(), node, &offer.event) { Edge::Top } else { Edge::Bottom };
         // The node's menu has any action that finds its edge taken.
-        edge.get_or_insert(offer);
+        if buttons.iter().all(|button| button.edge != edge) {
+            buttons.push(CardButton { is_natural: is_natural(view.world, node, &offer.event), offer, edge });
+        }
     }
     buttons
+}
+
+fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
+    let is_quiet = world.in_flight().is_empty();
+    let is_reachable = |leader| !world.cuts().contains(&Link::new(leader, node));
+    let has_leader = || world.leaders().iter().any(|leader| leader == node || is_reachable(leader));
+    let has_clients = world.setup().with_role(Role::Client).next().is_some();
+    match event {
+        Event::Act(_, Act::Prepare { .. }) | Event::Fire(_, Timer::Detector) => {
+            world.node(node).phase() != Phase::Chosen
+                && (world.setup().role(node) == Role::Proposer || !has_leader())
+        }
+        Event::Act(_, Act::Ask) => !awaits_answer(world, node),
+        Event::Fire(_, Timer::Heartbeat) => is_quiet && (world.node(node).leads() || !has_leader()),
+        Event::Fire(..) => is_quiet,
+        Event::Request(..) => is_quiet || !has_clients,
+        _ => true,
+    }
 }
 
 /// A node's usual way to start something is below its card, and whatever follows from that is above.
@@ -38,13 +64,13 @@ fn is_above(setup: &Setup, node: NodeId, event: &Event) -> bool {
         Event::Fire(..) => matches!(role, Role::Client | Role::Coordinator | Role::Proposer),
         Event::Act(_, Act::Prepare { .. } | Act::SendCheck) => false,
         Event::Act(_, Act::SendAccept) if !has_phase_1() => false,
-        Event::Act(..) => matches!(role, Role::Server | Role::Leader),
+        Event::Act(..) => matches!(role, Role::Server | Role::Leader | Role::Proposer),
         _ => true,
     }
 }
 
-/// Returns a proposer's prepare, if it abandons a ballot. Its button is in the round bar, away from *Propose*.
-pub(crate) fn retry_offer(view: &View<'_>, node: NodeId) -> Option<Offer> {
+/// Returns a proposer's prepare, if it abandons a ballot.
+fn retry_offer(view: &View<'_>, node: NodeId) -> Option<Offer> {
     let has_ballot = view.world.node(node).phase() != Phase::Idle;
     if view.setup().role(node) != Role::Proposer || !has_ballot || view.is_secret {
         return None;

@@ -6,7 +6,7 @@ pub(super) mod timers;
 use super::protocols::depiction;
 use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer};
 use crate::scene::View;
-use crate::scene::abbreviation::abbreviated;
+use crate::scene::typesetting::abbreviated;
 use crate::sim::{Event, MsgId, World};
 use crate::text::say;
 use timers::timer_label;

@@ -13,8 +13,10 @@ pub(crate) mod synod;
 
 use super::View;
 use super::stage::card::{CardBuilder, Line};
+use super::stage::card_size::{Samples, Template};
 use super::stage::refusals::Refusal;
 use crate::protocol::{MessageKind, NodeId, Role, Rule, Setup, Value};
+use crate::sim::World;
 
 /// The display of a protocol.
 pub(crate) trait Depiction {
@@ -23,8 +25,18 @@ pub(crate) trait Depiction {
     /// Returns the headline and lines of a node's card.
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>);
 
-    /// Returns the space that a role's cards need, given the width of the longest value.
-    fn text_size(&self, role: Role, value: f32) -> TextSize;
+    /// Returns the content for which a role's cards keep room.
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template;
+
+    /// Names a server's part in the cluster, for its card and the inspector. A plain follower has none.
+    fn standing(&self, _world: &World, _node: NodeId) -> Option<String> {
+        None
+    }
+
+    /// Whether a ballot goes through the four phases of single-decree Paxos.
+    fn has_phases(&self) -> bool {
+        false
+    }
 
     fn pseudocode(&self) -> Pseudocode;
 
@@ -91,14 +103,11 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
     }
 }
 
-#[expect(clippy::struct_excessive_bools, reason = "the traits are independent")]
 pub(crate) struct Style {
     pub summary: Summary,
     pub entries: Option<LogStyle>,
     /// Whether a ring of nodes leaves space for messages that a node sends to itself.
     pub has_self_messages: bool,
-    /// Whether the acceptors' column title names the lines of cards that are too narrow for labels.
-    pub has_acceptor_legend: bool,
     /// Whether a proposer adopts a reported value, so that its card can mark the winning report.
     pub adopts_reports: bool,
     /// Whether ordering, executing and replying are steps of their own.
@@ -131,13 +140,6 @@ pub(crate) enum LogStyle {
     Requests,
     /// Entries are labelled and coloured by their term, and a log has no gaps.
     Terms,
-}
-
-/// The width of the text on a wide and on a narrow card, and the number of lines below the name.
-pub(crate) struct TextSize {
-    pub wide: f32,
-    pub narrow: f32,
-    pub lines: u8,
 }
 
 /// The sections of `static/rules.txt` to show.

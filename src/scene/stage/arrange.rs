@@ -1,12 +1,11 @@
 //! Places the cards in a column per role, or in a ring if all nodes are peers. It picks the largest font size at which
 //! no cards overlap. Lengths in constants are pixels at unit 1.
 
-use super::card::card_size;
+use super::card_size::{CardSize, card_size};
 use super::frame::Frame;
-use super::measure::count;
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::offers::buttons::{CardButtons, card_buttons};
 use crate::scene::protocols::depiction;
+use crate::scene::typesetting::count;
 use crate::scene::{Column, Point, Rect, Size, View};
 
 /// The space above the column titles, which does not scale.
@@ -47,7 +46,7 @@ impl Medium {
         matches!(self, Medium::Projector | Medium::Slide)
     }
 
-    fn has_buttons(self) -> bool {
+    pub(super) fn has_buttons(self) -> bool {
         matches!(self, Medium::Screen | Medium::Projector)
     }
 }
@@ -89,24 +88,26 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
     let tight = tight.flat_map(move |(unit, gap, is_narrow)| {
         [false, true].map(|is_dense| style(unit, gap, is_narrow, is_dense))
     });
-    roomy
-        .chain(tight)
-        .chain(down(UNIT_PHONE, 0.4).map(move |unit| style(unit, 16.0, size.width < 620.0, true)))
+    let small = down(UNIT_PHONE, 0.4).flat_map(move |unit| {
+        [(false, true), (true, false), (true, true)]
+            .map(|(is_narrow, is_dense)| style(unit, 16.0, is_narrow, is_dense))
+    });
+    roomy.chain(tight).chain(small)
 }
 
 /// The visible nodes of one role.
 struct Group {
     role: Role,
     nodes: Vec<NodeId>,
-    wide: Size,
-    narrow: Size,
+    size: CardSize,
 }
 
 impl Group {
     fn card(&self, style: Style) -> Size {
-        let Size { width, height } = if style.is_narrow { self.narrow } else { self.wide };
         let is_flat = style.is_dense && self.role == Role::Acceptor;
-        let (width, height) = if is_flat { (self.wide.width, FLAT_HEIGHT) } else { (width, height) };
+        let (widths, height) =
+            if is_flat { (self.size.flat, FLAT_HEIGHT) } else { (self.size.stacked, self.size.height) };
+        let width = if style.is_narrow { widths.narrow } else { widths.wide };
         Size { width: width * style.unit, height: height * style.unit }
     }
 
@@ -132,11 +133,9 @@ pub(crate) fn stage_room(view: &View<'_>, size: Size) -> Room {
 }
 
 fn groups(view: &View<'_>) -> Vec<Group> {
-    let group = |role| Group {
-        role,
-        nodes: view.shown().filter(|&node| view.setup().role(node) == role).collect(),
-        wide: card_size(view, role, false),
-        narrow: card_size(view, role, true),
+    let group = |role| {
+        let nodes: Vec<NodeId> = view.shown().filter(|&node| view.setup().role(node) == role).collect();
+        Group { role, size: card_size(view, role, &nodes), nodes }
     };
     view.setup().cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect()
 }
@@ -146,10 +145,6 @@ impl Frame {
         let groups = groups(view);
         let Arrangement { style, rects, columns, .. } =
             Arrangement::best(view.setup(), &groups, size, medium);
-        let buttons = |node| {
-            let has_buttons = medium.has_buttons() && !view.hidden.contains(node);
-            if has_buttons { card_buttons(view, node) } else { CardButtons::default() }
-        };
         Frame {
             size,
             medium,
@@ -163,7 +158,7 @@ impl Frame {
                 .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
                 .collect(),
             rects,
-            buttons: view.setup().nodes().map(buttons).collect(),
+            buttons: Vec::new(),
         }
     }
 }
@@ -218,7 +213,7 @@ impl Arrangement {
         // Most messages go to or from the acceptors, so they get a wider gap.
         let weight = |group: &Group| {
             if group.role == Role::Acceptor && !style.is_narrow {
-                if groups.len() == 3 { 2.3 } else { 1.7 }
+                if groups.len() == 3 { 1.25 } else { 1.7 }
             } else {
                 1.0
             }

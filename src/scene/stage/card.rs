@@ -1,13 +1,11 @@
 //! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
-use crate::scene::fields::{FieldRow, field_rows};
+use crate::scene::fields::{FieldRow, field_rows, tally};
 use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::{View, node_slot, owner_slot, value_slot};
 use crate::text::Label as _;
 use crate::text::say;
-
-pub(crate) use super::card_size::card_size;
 
 /// A node's card.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,6 +47,12 @@ pub struct Line {
     pub is_changed: bool,
 }
 
+impl Line {
+    pub(crate) fn plain(label: String, text: String) -> Self {
+        Line { label, text, value: None, dots: None, is_changed: false }
+    }
+}
+
 /// A value and its palette index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValuePill {
@@ -75,10 +79,17 @@ impl Dots {
         self.have.max(self.need)
     }
 
-    /// Formats the count as "1/2" up to the quorum size, and as a plain number beyond it.
     pub(crate) fn tally(self) -> String {
-        if self.have > self.need { self.have.to_string() } else { format!("{}/{}", self.have, self.need) }
+        tally(Count { have: self.have, need: self.need, of: self.of })
     }
+}
+
+/// Returns the headline and the lines of a node's card.
+pub(super) fn content(view: &View<'_>, node: NodeId) -> (String, Vec<Line>) {
+    let fields = view.world.fields(node);
+    let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
+    let builder = CardBuilder { view, node, fields: &fields, before: &before };
+    depiction(view.setup()).card(&builder, view.setup().role(node))
 }
 
 /// Builds a node's card. The stage marks it as active.
@@ -86,10 +97,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let world = view.world;
     let notation = view.notation();
     let role = view.setup().role(node);
-    let fields = world.fields(node);
-    let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
-    let builder = CardBuilder { view, node, fields: &fields, before: &before };
-    let (headline, lines) = depiction(view.setup()).card(&builder, role);
+    let (headline, lines) = content(view, node);
     // In a log, only the latest choice is marked.
     let choices = world
         .ledger()

@@ -1,35 +1,131 @@
-//! The size of a role's cards at unit 1. It depends only on the cluster and its terms, so the layout stays put during a run.
+//! The size of a role's cards at unit 1.
+//!
+//! A card has room for the longest lines that its cluster usually leads to, so the layout stays put during a run. It grows
+//! only for content that does not fit even in its shortest form.
 
-use super::fit::{LINE_HEIGHT, PADDING_X, PADDING_Y};
-use super::measure::text_width;
-use crate::protocol::{Numbering, Role};
-use crate::scene::abbreviation::abbreviated;
-use crate::scene::protocols::{TextSize, depiction};
-use crate::scene::{Size, View};
-use crate::text::Terms;
+use super::card::{Dots, Line, ValuePill, content};
+use super::fit::{Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, line_width};
+use crate::protocol::{Ballot, NodeId, Role};
+use crate::scene::View;
+use crate::scene::protocols::depiction;
+use crate::scene::typesetting::Font;
+use crate::text::say;
 
-/// The maximum width of a value. Longer values are truncated, and the inspector shows them in full.
-const VALUE_WIDTH_MAX: f32 = 90.0;
+/// The longest content to expect on a role's cards.
+pub(crate) struct Template {
+    pub headlines: Vec<String>,
+    pub lines: Vec<Line>,
+    /// The number of lines that a card shows at once.
+    pub rows: u8,
+}
 
-pub(crate) fn card_size(view: &View<'_>, role: Role, is_narrow: bool) -> Size {
-    let setup = view.setup();
-    let values = setup.cluster().values().into_iter().map(|value| text_width(&abbreviated(value.as_str())));
-    let value = values.fold(22.0, f32::max).min(VALUE_WIDTH_MAX);
-    let TextSize { wide, narrow, lines } = depiction(setup).text_size(role, value);
-    // A deck may have longer names for fields and messages.
-    let excess = |key| {
-        let [own, usual] = [view.terms, Terms::Standard].map(|terms| text_width(&terms.say(key, &[])));
-        (own - usual).max(0.0)
+/// Builds the lines of a [`Template`] from the cluster's widest ballot and value. Labels are given by their catalogue keys.
+pub(crate) struct Samples<'a> {
+    view: &'a View<'a>,
+    ballot: String,
+    value: String,
+}
+
+fn widest(texts: impl Iterator<Item = String>) -> Option<String> {
+    texts.max_by(|a, b| Font::EM_BOLD.width(a).total_cmp(&Font::EM_BOLD.width(b)))
+}
+
+impl<'a> Samples<'a> {
+    fn new(view: &'a View<'a>) -> Self {
+        let cluster = view.setup().cluster();
+        let owners = view.setup().nodes().filter(|&node| cluster.owns_numbers(node));
+        let ballots = owners.map(|proposer| view.notation().ballot(Ballot { round: 40, proposer }));
+        let values = cluster.values().into_iter().map(ToString::to_string).chain(["m4".to_owned()]);
+        Samples {
+            view,
+            ballot: widest(ballots).unwrap_or_default(),
+            value: widest(values).unwrap_or_default(),
+        }
+    }
+
+    pub fn word(&self, key: &str) -> String {
+        self.view.notation().say(key, &[("value", self.value.as_str().into())])
+    }
+
+    /// A headline such as "learned foo".
+    pub fn with_value(&self, key: &str) -> String {
+        format!("{} {}", self.word(key), self.value)
+    }
+
+    pub fn text(&self, label: &str, text: &str) -> Line {
+        Line::plain(self.word(label), text.to_owned())
+    }
+
+    pub fn ballot(&self, label: &str) -> Line {
+        self.text(label, &self.ballot)
+    }
+
+    pub fn value(&self, label: &str) -> Line {
+        Line { value: Some(ValuePill { text: self.value.clone(), slot: 0 }), ..self.text(label, "") }
+    }
+
+    pub fn vote(&self, label: &str) -> Line {
+        Line { text: self.ballot.clone(), ..self.value(label) }
+    }
+
+    /// A reported vote. The star stands for the icon of the winning one.
+    pub fn report(&self) -> Line {
+        let label = say("card-voted", &[("nodes", "★ A₄ ".into())]);
+        Line { label, ..self.vote("token-voted") }
+    }
+
+    /// Adds a count of replies to a line.
+    pub fn counted(line: Line) -> Line {
+        Line { dots: Some(Dots { have: 0, need: 2, of: 3 }), ..line }
+    }
+
+    pub fn count(&self, label: &str) -> Line {
+        Self::counted(self.text(label, ""))
+    }
+}
+
+/// The widths of a card with whole labels, and with the shortest ones.
+#[derive(Clone, Copy)]
+pub(super) struct Widths {
+    pub wide: f32,
+    pub narrow: f32,
+}
+
+pub(super) struct CardSize {
+    pub height: f32,
+    /// With the lines below each other.
+    pub stacked: Widths,
+    /// With the lines side by side.
+    pub flat: Widths,
+}
+
+pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSize {
+    let mut template = depiction(view.setup()).template(&Samples::new(view), role);
+    template.headlines.push(say("card-down", &[]));
+    let (headlines, cards): (Vec<String>, Vec<Vec<Line>>) =
+        nodes.iter().map(|&node| content(view, node)).unzip();
+    let widths = |is_narrow: bool| {
+        let fitter = Fitter::new(view, is_narrow);
+        let name =
+            widest(nodes.iter().map(|&node| fitter.name(&view.notation().node(node)))).unwrap_or_default();
+        let stacked = |headlines: &[String], lines: &[Line], brevity| {
+            let heads = headlines.iter().map(|text| head_width(&name, &fitter.headline(text, brevity)));
+            heads.chain(lines.iter().map(|line| line_width(&fitter.line(line, brevity)))).fold(0.0, f32::max)
+        };
+        let usual = if is_narrow { Brevity::Label } else { Brevity::Value };
+        let expected = stacked(&template.headlines, &template.lines, usual);
+        let needed = stacked(&headlines, &cards.concat(), Brevity::Label);
+        let in_a_row =
+            |lines: &Vec<Line>| lines.iter().map(|line| GAP + line_width(&fitter.flat_line(line))).sum();
+        let down = GAP + Font::STAGE_BOLD.width(&say("card-down", &[]));
+        let row = cards.iter().chain([&template.lines]).map(in_a_row).fold(down, f32::max);
+        [expected.max(needed), head_width(&name, "") + row].map(|text| (text + PADDING_X).ceil() + 1.0)
     };
-    let extra = match role {
-        Role::Acceptor => 1.2 * excess("card-promised"),
-        // Without a third column, there is room to write a report's long ballot in full.
-        Role::Proposer if setup.numbering() == Numbering::Pairs && setup.cluster().roles().len() < 3 => 62.0,
-        Role::Proposer => excess("kind-accepted"),
-        _ => 0.0,
-    };
-    Size {
-        width: PADDING_X + if is_narrow { narrow } else { wide + extra },
-        height: PADDING_Y + LINE_HEIGHT * f32::from(lines + 1),
+    let [wide, flat_wide] = widths(false);
+    let [narrow, flat_narrow] = widths(true);
+    CardSize {
+        height: PADDING_Y + LINE_HEIGHT * f32::from(template.rows + 1),
+        stacked: Widths { wide, narrow },
+        flat: Widths { wide: flat_wide, narrow: flat_narrow },
     }
 }

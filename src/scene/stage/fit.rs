@@ -1,88 +1,165 @@
 //! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `cards.css`.
 
 use super::card::{Card, Line};
-use super::frame::Frame;
-use super::measure::{count, text_width};
 use crate::protocol::Role;
-use crate::scene::abbreviation::abbreviated;
-use crate::scene::{NodeLayout, StageLayout};
+use crate::scene::typesetting::{Font, ShortForms, count};
+use crate::scene::{NodeLayout, StageLayout, View};
+use crate::text::say;
 
-pub(crate) const LINE_HEIGHT: f32 = 18.0;
-pub(crate) const PADDING_Y: f32 = 12.0;
-pub(crate) const PADDING_X: f32 = 19.0;
-const GAP: f32 = 4.0;
-const CHECK_MARK: f32 = 16.0;
-const DOT: f32 = 10.0;
+pub(super) const LINE_HEIGHT: f32 = 18.0;
+pub(super) const PADDING_Y: f32 = 12.0;
+pub(super) const PADDING_X: f32 = 19.0;
+pub(super) const GAP: f32 = 4.0;
+pub(super) const DOT: f32 = 10.0;
 pub(super) const VALUE_PADDING: f32 = 10.0;
-/// The width of bold text, relative to the estimate for regular text.
-pub(super) const BOLD: f32 = 1.12;
+/// The number of characters of a name or value where there is room, and where there is little.
+pub(super) const USUAL_LENGTH: usize = 12;
+pub(crate) const SHORT_LENGTH: usize = 7;
+/// The width of a list or a result in its shortest form. The inspector has the rest.
+const TEXT_WIDTH_MAX: f32 = 90.0;
 
-/// Abbreviates values first, and then drops labels. A field that has `nothing` keeps its label instead.
-pub(crate) fn fitted(mut card: Card, frame: &Frame, nothing: &str) -> Card {
-    let room = frame.rects[card.node.index()].width / frame.unit - PADDING_X;
-    let is_flat = frame.is_flat && card.role == Role::Acceptor;
-    let no_ballot = crate::text::say("number-none", &[]);
-    for line in &mut card.lines {
-        let is_empty = line.text == nothing || line.text == no_ballot;
-        if is_empty && line.value.is_none() && (is_flat || line_width(line) > room) {
-            shorten_empty(line, if is_flat { 0.0 } else { room });
-            continue;
-        }
-        if (is_flat || line_width(line) > room)
-            && let Some(value) = &mut line.value
-        {
-            value.text = abbreviated(&value.text);
-        }
-        // Without labels, only the new value of `1 → 2` is clear.
-        if let Some((_, new)) = line.text.split_once(" → ").filter(|_| is_flat) {
-            line.text = new.to_owned();
-        }
-        if is_flat || line_width(line) > room {
-            line.label.clear();
-        }
-        if let Some(dots) = line.dots.filter(|_| line_width(line) > room) {
-            (line.label, line.dots) = (dots.tally(), None);
-            // A line this full has no room for a ballot as well as a value.
-            if line.value.is_some() {
-                line.text.clear();
-            }
-        }
-        if let Some(dots) = line.dots.filter(|_| line.text.is_empty()) {
-            line.text = dots.tally();
-            if line_width(line) > room {
-                line.text.clear();
-            }
-        }
-    }
-    if head_width(&card) > room
-        && let Some((verb, value)) = card.headline.clone().split_once(' ')
-    {
-        card.headline = format!("{verb} {}", abbreviated(value));
-        if head_width(&card) > room {
-            card.headline = abbreviated(value);
-        }
-    }
-    card
+/// The last part of a line that has been shortened. The label goes last, and never goes entirely.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+pub(super) enum Brevity {
+    Nothing,
+    Value,
+    Count,
+    Names,
+    Label,
 }
 
-/// Replaces the word for no value with a dash, and shortens the label to its last word or the start of that.
-fn shorten_empty(line: &mut Line, room: f32) {
-    "–".clone_into(&mut line.text);
-    let mut word = line.label.rsplit(' ').next().unwrap_or_default().to_owned();
-    if line_width(line) > room {
-        line.label.clone_from(&word);
+impl Brevity {
+    const ALL: [Brevity; 5] = [Self::Nothing, Self::Value, Self::Count, Self::Names, Self::Label];
+
+    fn length(self) -> usize {
+        if self < Brevity::Names { USUAL_LENGTH } else { SHORT_LENGTH }
     }
-    while line_width(line) > room && word.pop().is_some() {
-        line.label = if word.chars().count() < 3 { String::new() } else { format!("{word}.") };
+}
+
+pub(super) struct Fitter {
+    short: ShortForms,
+    is_narrow: bool,
+    /// A student's own field names may differ in any letter.
+    keeps_labels: bool,
+    /// The words for no value and for no ballot.
+    blanks: [String; 2],
+}
+
+impl Fitter {
+    pub fn new(view: &View<'_>, is_narrow: bool) -> Self {
+        Fitter {
+            short: ShortForms::new(view),
+            is_narrow,
+            keeps_labels: view.setup().script().is_some(),
+            blanks: [view.terms.nothing(), say("number-none", &[])],
+        }
     }
+
+    pub fn name(&self, name: &str) -> String {
+        self.short.name(name, if self.is_narrow { SHORT_LENGTH } else { USUAL_LENGTH })
+    }
+
+    pub fn headline(&self, headline: &str, brevity: Brevity) -> String {
+        if brevity == Brevity::Nothing {
+            headline.to_owned()
+        } else {
+            self.short.within(headline, brevity.length())
+        }
+    }
+
+    pub fn line(&self, line: &Line, brevity: Brevity) -> Line {
+        let mut line = line.clone();
+        if brevity >= Brevity::Value {
+            line.label = self.short.within(&line.label, brevity.length());
+            line.text = self.short.within(&line.text, brevity.length());
+            if let Some(value) = &mut line.value {
+                value.text = self.short.value(&value.text, brevity.length());
+            }
+        }
+        if brevity >= Brevity::Names && self.blanks.contains(&line.text) {
+            "–".clone_into(&mut line.text);
+        }
+        if brevity >= Brevity::Label && !self.keeps_labels {
+            line.label = short_label(&line);
+            // A ballot is never cut, because that would make it another ballot.
+            if !line.text.starts_with('(') {
+                line.text = Font::STAGE_BOLD.truncated(&line.text, TEXT_WIDTH_MAX);
+            }
+        }
+        with_tally(line, brevity)
+    }
+
+    /// Returns a line of a flat card. Narrow ones form a table, whose title has the labels.
+    pub fn flat_line(&self, line: &Line) -> Line {
+        let mut line = self.line(line, if self.is_narrow { Brevity::Label } else { Brevity::Names });
+        if self.is_narrow {
+            line.label.clear();
+            // Without labels, only the new value of `1 → 2` is clear.
+            line.text = line.text.rsplit(" → ").next().unwrap_or_default().to_owned();
+        }
+        line
+    }
+
+    /// Returns the fullest form of a line that fits, going no further than `last`.
+    pub fn fitting(&self, line: &Line, last: Brevity, room: f32) -> Option<Line> {
+        let allowed = Brevity::ALL.into_iter().filter(|&brevity| brevity <= last);
+        allowed.map(|brevity| self.line(line, brevity)).find(|form| line_width(form) <= room)
+    }
+
+    pub fn card(&self, mut card: Card, room: f32, is_flat: bool) -> Card {
+        card.name = self.name(&card.name);
+        let headlines = Brevity::ALL.into_iter().map(|brevity| self.headline(&card.headline, brevity));
+        let headline = Font::STAGE_BOLD.fitting(headlines, room - head_width(&card.name, "") - GAP);
+        card.headline = headline.filter(|_| !is_flat).unwrap_or_default();
+        for line in &mut card.lines {
+            if is_flat {
+                *line = self.flat_line(line);
+            } else if let Some(form) = self.fitting(line, Brevity::Label, room) {
+                *line = form;
+            }
+        }
+        card
+    }
+}
+
+/// Writes a count as a number, beside its dots or in their place.
+fn with_tally(mut line: Line, brevity: Brevity) -> Line {
+    let Some(dots) = line.dots else { return line };
+    if line.text.is_empty() && line.value.is_none() {
+        line.text = dots.tally();
+        line.dots = line.dots.filter(|_| brevity < Brevity::Count);
+    } else if brevity >= Brevity::Names {
+        line.label = format!("{} {}", dots.tally(), line.label);
+        line.dots = None;
+        // A line this full has no room for a ballot as well as a value.
+        if line.value.is_some() {
+            line.text.clear();
+        }
+    }
+    line
+}
+
+/// Reduces a label to its last word, or to the start of that: "highest accepted" becomes "acc.".
+fn short_label(Line { label, text, .. }: &Line) -> String {
+    // Such a label names a slot or a command.
+    if label.ends_with(':') {
+        return label.to_owned();
+    }
+    let word = label.rsplit([' ', '-']).next().unwrap_or_default();
+    let kept_whole = if text.chars().count() > 4 { 5 } else { SHORT_LENGTH };
+    if word.chars().count() <= kept_whole {
+        return word.to_owned();
+    }
+    let start: String = word.chars().take(4).collect();
+    format!("{}.", start.trim_end_matches(['a', 'e', 'i', 'o', 'u']))
 }
 
 impl StageLayout {
-    /// Whether all of a card's text fits, based on estimated text widths.
+    /// Whether all of a card's text fits.
     pub fn has_room_for(&self, NodeLayout { card, reports, rect, .. }: &NodeLayout) -> bool {
         let room = rect.width / self.unit - PADDING_X + 0.5;
         let lines = card.lines.iter().chain(reports.iter().map(|report| &report.line));
-        let mut widths = lines.map(line_width).chain([head_width(card)]);
+        let mut widths = lines.map(line_width).chain([head_width(&card.name, &card.headline)]);
         if self.is_flat && card.role == Role::Acceptor {
             return widths.sum::<f32>() + GAP * count(card.lines.len()) <= room;
         }
@@ -91,15 +168,20 @@ impl StageLayout {
     }
 }
 
-fn head_width(card: &Card) -> f32 {
-    // Only a value can give way to the check mark.
-    let mark = if card.chose.is_some() && card.headline.matches(' ').count() > 1 { CHECK_MARK } else { 0.0 };
-    BOLD * text_width(&card.name) + GAP + text_width(&card.headline) + mark
+pub(super) fn head_width(name: &str, headline: &str) -> f32 {
+    row_width([name, headline].map(|text| Font::STAGE_BOLD.width(text)))
+}
+
+pub(super) fn pill_width(text: &str) -> f32 {
+    Font::STAGE_BOLD.width(text) + VALUE_PADDING
 }
 
 pub(super) fn line_width(line: &Line) -> f32 {
-    let value = line.value.as_ref().map_or(0.0, |value| BOLD * text_width(&value.text) + VALUE_PADDING);
+    let value = line.value.as_ref().map_or(0.0, |value| pill_width(&value.text));
     let dots = line.dots.map_or(0.0, |dots| count(dots.shown() as usize) * DOT);
-    let parts = [text_width(&line.label), text_width(&line.text), value, dots];
+    row_width([dots, Font::STAGE.width(&line.label), Font::STAGE_BOLD.width(&line.text), value])
+}
+
+fn row_width<const N: usize>(parts: [f32; N]) -> f32 {
     parts.into_iter().filter(|width| *width > 0.0).map(|width| width + GAP).sum::<f32>() - GAP
 }

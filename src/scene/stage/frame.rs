@@ -1,15 +1,14 @@
 //! The routes of links and messages between placed cards.
 
-use super::NodeLayout;
-use super::arrange::{BUTTON, HEADER, Medium};
-use super::fit::{BOLD, LINE_HEIGHT};
-use super::measure::{count, text_width};
+use super::arrange::{BUTTON, Medium};
+use super::fit::LINE_HEIGHT;
 use super::place::{Point, Rect};
 use super::route::Route;
-use super::{Column, Size, Wire, edges};
+use super::{Column, Size, Wire};
 use crate::protocol::{Link, NodeId};
+use crate::scene::View;
 use crate::scene::drawing::distance;
-use crate::scene::{CardButtons, View};
+use crate::scene::typesetting::{Placer, count};
 
 /// The positions of the cards.
 pub(crate) struct Frame {
@@ -21,8 +20,8 @@ pub(crate) struct Frame {
     pub columns: Vec<Column>,
     pub rects: Vec<Rect>,
     pub is_ring: bool,
-    /// The buttons of each node.
-    pub buttons: Vec<CardButtons>,
+    /// The buttons that are always visible, which arrowheads and loops avoid.
+    pub buttons: Vec<Rect>,
     /// The highest y coordinate that a card may reach.
     pub top: f32,
 }
@@ -31,62 +30,19 @@ pub(crate) struct Frame {
 const DETOURS: [f32; 8] = [40.0, -40.0, 80.0, -80.0, 130.0, -130.0, 180.0, -180.0];
 /// The size of a typical token, at unit 1.
 const TOKEN: Size = Size { width: 66.0, height: 24.0 };
-/// The size of a card's button without its text, at unit 1, and its least height in pixels.
-const BUTTON_SIZE: Size = Size { width: 28.0, height: 22.0 };
-const TOUCH_TARGET: f32 = 24.0;
 /// The distance of a loop's control points from its card, at unit 1.
 const LOOP_REACH: f32 = 30.0;
 
 impl Frame {
-    pub(super) fn button_rects(&self) -> Vec<Rect> {
-        (0..self.rects.len()).flat_map(|card| self.buttons_around(card)).flatten().collect()
-    }
-
-    /// Estimates the bounds of the buttons above and below a card, as `cards.css` places them.
-    fn buttons_around(&self, index: usize) -> [Option<Rect>; 2] {
-        let height = (BUTTON_SIZE.height * self.unit).max(TOUCH_TARGET);
-        let card = self.rects[index];
-        let CardButtons { above, below } = &self.buttons[index];
-        [(above, card.y - 0.82 * height), (below, card.bottom() - 0.22 * height)].map(|(offer, y)| {
-            let width = (BOLD * text_width(&offer.as_ref()?.label) + BUTTON_SIZE.width) * self.unit;
-            // A button that is wider than its card reaches towards the middle of the stage.
-            let share = if width > card.width { card.centre().x / self.size.width } else { 0.5 };
-            Some(Rect { x: card.x + share * (card.width - width), y, width, height })
-        })
-    }
-
-    /// Removes each button whose text another card's next step would cover. The node's menu still has the action.
-    pub(super) fn remove_covered_buttons(&mut self) {
-        let rects: Vec<_> = (0..self.rects.len()).map(|card| self.buttons_around(card)).collect();
-        let is_covered = |button: Rect| {
-            let text = Rect::around(button.centre(), button.width, 0.3 * button.height);
-            rects.iter().filter_map(|[above, _]| *above).any(|other| other.overlap(&text) > 0.0)
-        };
-        for (buttons, [_, below]) in self.buttons.iter_mut().zip(&rects) {
-            if below.is_some_and(is_covered) {
-                buttons.below = None;
-            }
-        }
-    }
-
-    /// Returns the areas other than cards that tokens must avoid: the column titles and everything outside the stage.
-    pub(crate) fn surroundings(&self) -> impl Iterator<Item = Rect> {
-        self.columns.iter().map(|column| self.title(column)).chain(edges(self.size))
-    }
-
-    /// Returns the bounds of a column's title.
-    pub(super) fn title(&self, column: &Column) -> Rect {
-        let centre = Point { x: column.x, y: HEADER + 8.0 * self.unit };
-        Rect::around(centre, text_width(&column.title) * self.unit, 14.0 * self.unit)
-    }
-
-    /// Returns the bounds of a card's refusal tag, if it has one.
-    pub(super) fn tag(&self, node: &NodeLayout) -> Option<Rect> {
-        Some(node.refusal.as_ref()?.rect(node.rect, node.buttons.above.is_some(), self.unit))
+    /// Returns a placer in which only the cards are occupied. A label may overlap a card's border and padding.
+    pub(super) fn placer(&self) -> Placer {
+        let mut placer = Placer::new(self.size);
+        placer.occupy(self.rects.iter().map(|card| card_interior(*card, self.unit)));
+        placer
     }
 
     /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of
-    /// lines added, which is at least one if any are wanted.
+    /// lines added, of which the first may take the room of the card's button.
     pub(crate) fn grow(&mut self, node: NodeId, wanted: usize) -> usize {
         let rect = self.rects[node.index()];
         let line = LINE_HEIGHT * self.unit;
@@ -102,8 +58,8 @@ impl Frame {
             .fold(self.top, f32::max);
         let below = (floor - rect.bottom() - button).max(0.0);
         let above = (rect.y - ceiling).max(0.0);
-        let lines =
-            (1..=wanted).rfind(|&lines| count(lines) * line <= below + above).unwrap_or(wanted.min(1));
+        let squeezed = usize::from(floor - rect.bottom() + above >= line).min(wanted);
+        let lines = (1..=wanted).rfind(|&lines| count(lines) * line <= below + above).unwrap_or(squeezed);
         let added = count(lines) * line;
         let raised = (added - below).clamp(0.0, above);
         self.rects[node.index()] = Rect { y: rect.y - raised, height: rect.height + added, ..rect };
@@ -136,7 +92,7 @@ impl Frame {
     /// Whether a box of this size at unit 1 fits at a point, on the stage and clear of the cards.
     fn has_room(&self, at: Point, size: Size) -> bool {
         let token = Rect::around(at, size.width * self.unit, size.height * self.unit);
-        self.rects.iter().copied().chain(self.surroundings()).all(|other| token.overlap(&other) <= 0.0)
+        token.y >= self.top && self.placer().is_free(token)
     }
 
     /// Routes a message between the facing edges of cards in different columns. The ends fan out towards the other card, so
@@ -191,7 +147,7 @@ impl Frame {
             (true, false) => [1, 0, 3, 2],
         };
         let is_free = |route: &Route| self.has_room(route.at(0.5), Size { width: 78.0, height: 18.0 });
-        let buttons = self.button_rects();
+        let buttons = &self.buttons;
         let is_visible =
             |route: &Route| !buttons.iter().any(|button| button.contains(route.to) || route.crosses(button));
         let mut loops = order.map(|side| sides[side]).into_iter().filter(is_visible);
@@ -212,6 +168,11 @@ impl Frame {
         };
         Wire { link, from, to, is_cut: view.world.cuts().contains(&link) }
     }
+}
+
+/// Returns the part of a card that holds its text.
+pub(super) fn card_interior(card: Rect, unit: f32) -> Rect {
+    Rect { y: card.y + 3.0 * unit, height: card.height - 8.0 * unit, ..card.inset(1.0) }
 }
 
 /// Whether two cards are in the same column.

@@ -3,10 +3,9 @@
 use super::Size;
 use super::card::ValuePill;
 use super::emphasis::is_reply;
-use super::fit::{BOLD, VALUE_PADDING};
-use super::measure::{count, text_width};
+use super::fit::{SHORT_LENGTH, USUAL_LENGTH, pill_width};
 use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Value};
-use crate::scene::abbreviation::abbreviated;
+use crate::scene::typesetting::{Font, ShortForms, count};
 use crate::scene::{View, value_slot};
 use crate::sim::Packet;
 use crate::text::{Notation, say};
@@ -16,8 +15,6 @@ pub(super) const ROW_HEIGHT: f32 = 16.0;
 const PADDING_X: f32 = 17.0;
 const PADDING_Y: f32 = 6.0;
 pub(super) const GAP: f32 = 4.0;
-/// The maximum length of a value, in characters.
-const VALUE_CHARS_MAX: usize = 12;
 /// The maximum number of rows for a promise's votes.
 const VOTE_ROWS_MAX: usize = 3;
 /// The maximum number of nodes that a shared label names.
@@ -42,11 +39,15 @@ pub struct LabelRow {
 }
 
 impl LabelRow {
-    /// Estimates the widths of the words and of the value, at unit 1. Only a label's first row is bold.
+    /// Only a label's first row is bold.
+    pub(super) fn font(index: usize) -> Font {
+        if index == 0 { Font::STAGE_BOLD } else { Font::STAGE }
+    }
+
+    /// Returns the widths of the words and of the value, at unit 1.
     pub(super) fn widths(&self, index: usize) -> (f32, f32) {
-        let value =
-            self.value.as_ref().map_or(0.0, |pill| GAP + BOLD * text_width(&pill.text) + VALUE_PADDING);
-        (text_width(&self.text) * if index == 0 { BOLD } else { 1.0 }, value)
+        let value = self.value.as_ref().map_or(0.0, |pill| GAP + pill_width(&pill.text));
+        (Self::font(index).width(&self.text), value)
     }
 }
 
@@ -62,7 +63,7 @@ impl Label {
         words.flatten().filter(|word| !word.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
     }
 
-    /// Estimates the size of a token with this label.
+    /// Returns the size of a token with this label.
     pub fn size(&self, unit: f32) -> Size {
         let widths = self.rows.iter().enumerate().map(|(index, row)| row.widths(index));
         let width = widths.map(|(text, value)| text + value).fold(0.0, f32::max);
@@ -129,10 +130,8 @@ fn parties(view: &View<'_>, packets: &[&Packet]) -> String {
 pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
     let notation = view.notation();
     let kind = notation.kind(message.kind());
-    let row = |words: &[&str], value: Option<&Value>| {
-        let words: Vec<&str> = words.iter().copied().filter(|word| !word.is_empty()).collect();
-        LabelRow { text: words.join(" "), value: value.map(|value| pill(view, value)) }
-    };
+    let short_forms = ShortForms::new(view);
+    let row = |words: &[&str], value: Option<&Value>| row(view, words, value);
     let ballot = message.ballot().map(|ballot| notation.ballot(ballot)).unwrap_or_default();
     let simple = |detail: &str, value| {
         let inline = vec![row(&[&kind, detail], value)];
@@ -144,24 +143,12 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         };
         [inline.clone(), inline, stacked]
     };
-    let with_vote = |slot: &str, voted: Ballot, value| {
-        let head = row(&[&kind, &ballot], None);
-        let voted = notation.ballot(voted);
-        let vote = row(&[&say("token-voted", &[]), &voted], Some(value));
-        let whole = if slot.is_empty() {
-            vec![row(&[&kind, &ballot, "·", &voted], Some(value))]
-        } else {
-            vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
-        };
-        let place = (!slot.is_empty()).then(|| row(&[slot], None));
-        let stacked = [head].into_iter().chain(place).chain([vote]).collect();
-        [whole, stacked, vec![row(&[&kind], None), row(&[&ballot, "·", &voted], Some(value))]]
-    };
+    let with_vote = |slot: &str, voted, value| with_vote(view, [&kind, &ballot], slot, voted, value);
     let in_log = |value| with_places(view, message, &row(&[&kind], value));
     let with_result = |command, result: Option<&Value>| {
         let head = row(&[&kind], Some(command));
         let mut whole = vec![head.clone()];
-        whole.extend(result.map(|result| row(&[&shortened(result.as_str())], None)));
+        whole.extend(result.map(|result| row(&[&short_forms.value(result.as_str(), USUAL_LENGTH)], None)));
         [whole.clone(), whole, vec![head]]
     };
     let [full, stacked, short] = match message.content() {
@@ -196,7 +183,40 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         | Content::Answer(_)
         | Content::State(_) => simple(&notation.content(message), None),
     };
-    Labels([full, stacked, short, vec![row(&[&kind], None)]].map(|rows| Label { rows }))
+    let label = |rows, length| shortened(rows, &short_forms, length);
+    Labels([
+        label(full, USUAL_LENGTH),
+        label(stacked, USUAL_LENGTH),
+        label(short, SHORT_LENGTH),
+        Label::plain(kind),
+    ])
+}
+
+fn row(view: &View<'_>, words: &[&str], value: Option<&Value>) -> LabelRow {
+    let words: Vec<&str> = words.iter().copied().filter(|word| !word.is_empty()).collect();
+    LabelRow { text: words.join(" "), value: value.map(|value| pill(view, value)) }
+}
+
+/// Returns the forms of a promise that reports one vote.
+fn with_vote(
+    view: &View<'_>,
+    [kind, ballot]: [&str; 2],
+    slot: &str,
+    voted: Ballot,
+    value: &Value,
+) -> [Vec<LabelRow>; 3] {
+    let row = |words: &[&str], value| row(view, words, value);
+    let head = row(&[kind, ballot], None);
+    let voted = view.notation().ballot(voted);
+    let vote = row(&[&say("token-voted", &[]), &voted], Some(value));
+    let whole = if slot.is_empty() {
+        vec![row(&[kind, ballot, "·", &voted], Some(value))]
+    } else {
+        vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
+    };
+    let place = (!slot.is_empty()).then(|| row(&[slot], None));
+    let stacked = [head].into_iter().chain(place).chain([vote]).collect();
+    [whole, stacked, vec![row(&[kind], None), row(&[ballot, "·", &voted], Some(value))]]
 }
 
 /// Returns the forms of a log message, which names its ballot, slot and commit index below its kind.
@@ -237,7 +257,7 @@ fn with_votes(view: &View<'_>, head: &LabelRow, votes: &[(u32, Ballot, &Value)])
     };
     let (verb, slots): (_, Vec<u32>) = (say("token-voted", &[]), votes.iter().map(|vote| vote.0).collect());
     let summary =
-        Some(notation.slots_named(&slots)).filter(|named| named.chars().count() <= 2 * VALUE_CHARS_MAX);
+        Some(notation.slots_named(&slots)).filter(|named| named.chars().count() <= 2 * USUAL_LENGTH);
     [
         rows(&|slot, ballot| format!("{} · {verb} {ballot}", notation.slot(slot))),
         rows(&|slot, ballot| format!("{} · {ballot}", notation.slot(slot))),
@@ -246,14 +266,16 @@ fn with_votes(view: &View<'_>, head: &LabelRow, votes: &[(u32, Ballot, &Value)])
 }
 
 fn pill(view: &View<'_>, value: &Value) -> ValuePill {
-    ValuePill { text: shortened(value.as_str()), slot: value_slot(view.world, value) }
+    ValuePill { text: value.to_string(), slot: value_slot(view.world, value) }
 }
 
-/// Abbreviates a long value as the cards do, and then truncates it.
-fn shortened(value: &str) -> String {
-    let text = abbreviated(value);
-    if text.chars().count() <= VALUE_CHARS_MAX {
-        return text;
+/// Shortens long names and values as the cards do.
+fn shortened(mut rows: Vec<LabelRow>, short_forms: &ShortForms, length: usize) -> Label {
+    for row in &mut rows {
+        row.text = short_forms.within(&row.text, length);
+        if let Some(value) = &mut row.value {
+            value.text = short_forms.value(&value.text, length);
+        }
     }
-    text.chars().take(VALUE_CHARS_MAX - 1).chain(['…']).collect()
+    Label { rows }
 }

@@ -3,6 +3,7 @@
 //! Layout uses CSS pixels at the stage's actual size, so text stays readable on a phone and grows on a projector. Each
 //! token that the current step moves has a start as well as a position, and CSS animates between them.
 
+pub(crate) mod annotations;
 pub(crate) mod arrange;
 pub(crate) mod card;
 pub(crate) mod card_size;
@@ -10,24 +11,23 @@ pub(crate) mod emphasis;
 pub(crate) mod fit;
 pub(crate) mod frame;
 pub(crate) mod label;
-pub(crate) mod measure;
+mod labeller;
 pub(crate) mod node;
 pub(crate) mod partitions;
 pub(crate) mod place;
-mod placer;
 pub(crate) mod popover;
 pub(crate) mod refusals;
 pub(crate) mod reports;
 pub(crate) mod route;
 pub(crate) mod sketch;
+mod spots;
 mod timed_tokens;
 pub(crate) mod tokens;
 
 use super::{Flow, StepGroup, Target, View};
-use crate::protocol::script::shortened;
-use crate::protocol::{Link, Role};
-use crate::scene::protocols::depiction;
+use crate::protocol::Link;
 use crate::sim::{Choice, MsgId, Step};
+use annotations::Note;
 use arrange::Medium;
 use frame::Frame;
 use node::{Effect, NodeLayout};
@@ -65,6 +65,8 @@ pub struct StageLayout {
     pub tokens: Vec<Token>,
     /// The number of in-flight messages that are omitted for lack of space.
     pub hidden: usize,
+    /// The note that gives that number.
+    pub(crate) overflow: Option<Note>,
 }
 
 /// A column of nodes.
@@ -101,6 +103,8 @@ pub(crate) struct Recent<'a> {
     choices: Vec<Choice>,
     /// In a timed run, the time that passes after these steps.
     flow: Flow,
+    /// The tokens of the stage that was shown before.
+    earlier: &'a [Token],
 }
 
 /// Returns a clock that stands at the view's moment.
@@ -122,17 +126,27 @@ impl<'a> Recent<'a> {
 impl StageLayout {
     /// Lays out the stage after a group of steps that ends at the view's moment.
     pub fn new(view: &View<'_>, group: &StepGroup<'_>, size: Size, medium: Medium) -> Self {
-        Self::during(view, group, size, medium, paused(view))
+        Self::during(view, group, size, medium, None, None)
     }
 
-    /// Like [`StageLayout::new`], while time passes in a timed run.
+    /// Lays out the stage that follows this one. No message moves backwards between the two.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn followed_by(&self, view: &View<'_>, group: &StepGroup<'_>, medium: Medium) -> Self {
+        Self::during(view, group, self.size, medium, None, Some(self))
+    }
+
+    /// Like [`StageLayout::new`], while time passes in a timed run, or after an earlier stage.
     pub(crate) fn during(
         view: &View<'_>,
         group: &StepGroup<'_>,
         size: Size,
         medium: Medium,
-        flow: Flow,
+        flow: Option<Flow>,
+        earlier: Option<&StageLayout>,
     ) -> Self {
+        let flow = flow.unwrap_or_else(|| paused(view));
+        let earlier = earlier.map_or(&[][..], |stage| &stage.tokens);
         let waves = group.waves();
         let wave_length = waves.last().map_or(0, |wave| wave.end() - wave.start());
         let view = View { before: view.before.map(|_| group.before()), ..*view };
@@ -144,7 +158,12 @@ impl StageLayout {
         }
         let wave_length = wave_length.min(steps.len());
         let choices = group.choices();
-        Self::after(&view, &Recent { group: Some(*group), steps, wave_length, choices, flow }, size, medium)
+        Self::after(
+            &view,
+            &Recent { group: Some(*group), steps, wave_length, choices, flow, earlier },
+            size,
+            medium,
+        )
     }
 
     /// Lays out the stage without a history, and therefore without reports and effects of a choice.
@@ -152,7 +171,14 @@ impl StageLayout {
         let steps: Vec<&Step> = view.step.into_iter().collect();
         Self::after(
             view,
-            &Recent { group: None, wave_length: steps.len(), steps, choices: Vec::new(), flow: paused(view) },
+            &Recent {
+                group: None,
+                wave_length: steps.len(),
+                steps,
+                choices: Vec::new(),
+                flow: paused(view),
+                earlier: &[],
+            },
             size,
             medium,
         )
@@ -160,21 +186,64 @@ impl StageLayout {
 
     fn after(view: &View<'_>, recent: &Recent<'_>, size: Size, medium: Medium) -> Self {
         let mut frame = Frame::new(view, size, medium);
-        let nodes = node::nodes(view, recent, &mut frame);
-        let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
-        let tokens = tokens::tokens(view, recent, &frame, &nodes);
+        let mut nodes = node::nodes(view, recent, &mut frame);
+        let unit = frame.unit;
+
+        // Labels take their places in order of priority.
+        let placer = &mut frame.placer();
+        let legend = annotations::legend(view, &frame, &nodes);
+        let mut columns =
+            Vec::from_iter(legend.and_then(|legend| annotations::place_title(placer, legend, unit)));
+        if medium.has_buttons() {
+            annotations::place_buttons(view, &mut frame, placer, &mut nodes);
+        }
+        for node in &mut nodes {
+            annotations::place_refusal(placer, node, unit);
+        }
+        columns.extend(
+            frame.columns.iter().filter_map(|column| annotations::place_title(placer, column.clone(), unit)),
+        );
+        columns.sort_by(|a, b| a.x.total_cmp(&b.x));
+        let tokens = tokens::tokens(view, recent, &frame, placer);
+        placer.occupy(tokens.iter().map(|token| token.rect(unit)));
         let in_flight = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
+        let hidden = in_flight.count() - tokens.iter().filter(|token| token.state.is_in_flight()).count();
+        let overflow = annotations::place_overflow(placer, &frame, hidden);
+
+        let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
         StageLayout {
             size,
-            unit: frame.unit,
+            unit,
             is_narrow: frame.is_narrow,
             is_flat: frame.is_flat,
-            columns: titled_columns(view, &frame, &nodes),
+            columns,
             nodes,
             wires: links.map(|link| frame.wire(view, link)).collect(),
-            hidden: in_flight.count() - tokens.iter().filter(|token| token.state.is_in_flight()).count(),
+            hidden,
+            overflow,
             tokens,
         }
+    }
+
+    /// Returns each piece of text that is visible at rest, with its bounds. A card counts as one piece.
+    #[doc(hidden)]
+    pub fn text_boxes(&self) -> Vec<(String, Rect)> {
+        let unit = self.unit;
+        let cards =
+            self.nodes.iter().map(|node| (node.card.name.clone(), frame::card_interior(node.rect, unit)));
+        let titles =
+            self.columns.iter().map(|column| (column.title.clone(), annotations::title_rect(column, unit)));
+        let labelled =
+            self.tokens.iter().filter(|token| !token.is_dot && token.state != tokens::TokenState::Arrived);
+        let labels = labelled.map(|token| (token.label.text(), token.rect(unit)));
+        let buttons =
+            self.nodes.iter().flat_map(|node| &node.buttons).filter(|placed| placed.button.is_natural);
+        let tags = self
+            .nodes
+            .iter()
+            .filter_map(|node| node.tag.as_ref().filter(|tag| !node.rect.contains(tag.rect.centre())));
+        let notes = buttons.map(|placed| &placed.label).chain(tags).chain(&self.overflow);
+        cards.chain(titles).chain(labels).chain(notes.map(|note| (note.text.clone(), note.rect))).collect()
     }
 
     /// Returns the stage while a wave travels from this layout to `next`. The wave's messages move to their final
@@ -190,12 +259,15 @@ impl StageLayout {
                 .iter()
                 .find(|earlier| earlier.id == token.id)
                 .map_or(token.route.from, |earlier| earlier.at);
-            Token { start: Some(rest), ..token.clone() }
+            let at = if token.route.is_backwards(rest, token.at) { rest } else { token.at };
+            Token { start: Some(rest), at, ..token.clone() }
         });
         stage.tokens = waiting.map(|token| Token { start: None, ..token.clone() }).chain(moving).collect();
         stage.tokens.sort_by_key(|token| token.id);
         for (node, later) in stage.nodes.iter_mut().zip(&next.nodes) {
-            (node.refusal, node.card.is_active) = (None, false);
+            node.refusal = None;
+            node.tag = None;
+            node.card.is_active = false;
             node.effect = later.effect.filter(|effect| *effect == Effect::Timeout);
             for line in
                 node.card.lines.iter_mut().chain(node.reports.iter_mut().map(|report| &mut report.line))
@@ -227,47 +299,6 @@ impl StageLayout {
             y: if has_room { rect.bottom() + 8.0 } else { (rect.y - 48.0).max(4.0) },
         })
     }
-}
-
-/// Returns the columns. If cards are too narrow for field names, the acceptors' title lists those names instead.
-fn titled_columns(view: &View<'_>, frame: &Frame, cards: &[NodeLayout]) -> Vec<Column> {
-    let mut columns = frame.columns.clone();
-    let tags: Vec<Rect> = cards.iter().filter_map(|card| frame.tag(card)).collect();
-    // A title gives way to a refusal tag.
-    columns.retain(|column| {
-        !frame.medium.is_projected() || tags.iter().all(|tag| tag.overlap(&frame.title(column)) <= 0.0)
-    });
-    for column in &mut columns {
-        let is_below = |placed: &&NodeLayout| (placed.rect.centre().x - column.x).abs() < 1.0;
-        let Some(NodeLayout { card, .. }) =
-            cards.iter().find(is_below).filter(|below| below.card.role == Role::Acceptor)
-        else {
-            continue;
-        };
-        if (frame.is_narrow || frame.is_flat) && depiction(view.setup()).style().has_acceptor_legend {
-            column.title = ["card-promised", "card-accepted"].map(|key| view.terms.say(key, &[])).join(", ");
-        } else if frame.is_flat && view.setup().script().is_some() {
-            let variables = view.world.variables(card.node);
-            let names: Vec<&str> =
-                variables.iter().map(|variable| variable.name.trim_start_matches("disk.")).collect();
-            column.title = shortened(&names.join(", "), 24);
-        }
-        column.x = column.x.min(frame.size.width - 0.55 * frame.title(column).width);
-    }
-    columns
-}
-
-/// Returns the areas that tokens must avoid: the header and everything outside the stage.
-pub(crate) fn edges(size: Size) -> [Rect; 4] {
-    const FAR: f32 = 1000.0;
-    let Size { width, height } = size;
-    let rect = |x, y, width, height| Rect { x, y, width, height };
-    [
-        rect(-FAR, -FAR, width + 2.0 * FAR, FAR + arrange::HEADER),
-        rect(-FAR, height, width + 2.0 * FAR, FAR),
-        rect(-FAR, 0.0, FAR, height),
-        rect(width, 0.0, FAR, height),
-    ]
 }
 
 /// Returns the last steps that take the same kind of message. A wait can span seconds, so the earlier ones are long past.

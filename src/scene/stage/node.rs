@@ -1,14 +1,16 @@
 //! A node on the stage: its card, and the marks that the current step leaves on it.
 
 use super::Recent;
+use super::annotations::{Note, PlacedButton};
 use super::card::{Card, Line, card};
-use super::fit::{PADDING_X, fitted};
+use super::fit::{Fitter, PADDING_X, head_width};
 use super::frame::Frame;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
-use crate::protocol::{NodeId, Timer, saturating_u32};
-use crate::scene::{CardButtons, Flow, View, value_slot};
+use crate::protocol::{NodeId, Role, Timer, saturating_u32};
+use crate::scene::typesetting::Font;
+use crate::scene::{Flow, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
 
@@ -27,7 +29,11 @@ pub struct NodeLayout {
     /// What the current step did to the node.
     pub effect: Option<Effect>,
     pub(crate) countdown: Option<Countdown>,
-    pub(crate) buttons: CardButtons,
+    pub(crate) buttons: Vec<PlacedButton>,
+    /// The refusal as it is drawn.
+    pub(crate) tag: Option<Note>,
+    /// The free width beside the name and the headline, at unit 1.
+    pub(crate) head_room: f32,
     /// Whether the node leads, and no other has been elected since.
     pub(crate) is_leader: bool,
 }
@@ -41,6 +47,14 @@ pub(crate) struct Countdown {
 }
 
 impl NodeLayout {
+    /// Returns the words for the tick of a node that has helped to choose a value. Without room for them, it has no tick.
+    pub(crate) fn quorum_mark(&self, is_in_both: bool) -> Option<String> {
+        const TICK_WIDTH: f32 = 20.0;
+        let keys =
+            is_in_both.then_some("card-meets-short").into_iter().chain(["card-in-quorum", "card-quorum"]);
+        Font::STAGE.fitting(keys.map(|key| say(key, &[])), self.head_room - TICK_WIDTH)
+    }
+
     /// Returns the card's lines from top to bottom, each with whether it is a winning report. The reports follow the line
     /// that counts their promises.
     pub fn lines(&self) -> impl Iterator<Item = (&Line, bool)> {
@@ -76,33 +90,36 @@ impl Effect {
 
 /// Lays out the visible nodes. The cards of proposers grow to hold their reports.
 pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> Vec<NodeLayout> {
+    let fitter = &Fitter::new(view, frame.is_narrow);
     let layout = |node: NodeId| {
         let reports = reports(view, recent, node);
         let limit = frame.grow(node, condensed(reports.clone(), LINES_MAX).len());
         let rect = frame.rects[node.index()];
-        let mut card = fitted(card(view, node), frame, &view.terms.nothing());
+        let room = rect.width / frame.unit - PADDING_X;
+        let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
+        let mut card = fitter.card(card(view, node), room, is_flat);
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
-        for report in lines(view, reports.clone(), LINES_MAX, f32::INFINITY) {
+        for report in lines(view, fitter, reports.clone(), LINES_MAX, f32::INFINITY) {
             card.spoken = format!("{}. {}", card.spoken, spoken(&report));
         }
         NodeLayout {
+            head_room: if is_flat || card.is_down {
+                0.0
+            } else {
+                room - head_width(&card.name, &card.headline)
+            },
             card,
-            reports: lines(view, reports, limit, rect.width / frame.unit - PADDING_X),
+            reports: lines(view, fitter, reports, limit, room),
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),
             countdown: countdown(view.world, node, recent.flow),
-            buttons: CardButtons::default(),
+            buttons: Vec::new(),
+            tag: None,
             is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
     };
-    let mut layouts: Vec<NodeLayout> = view.shown().map(layout).collect();
-    // The buttons have their places only once all cards have grown.
-    frame.remove_covered_buttons();
-    for (layout, node) in layouts.iter_mut().zip(view.shown()) {
-        layout.buttons = frame.buttons[node.index()].clone();
-    }
-    layouts
+    view.shown().map(layout).collect()
 }
 
 fn countdown(world: &World, node: NodeId, flow: Flow) -> Option<Countdown> {

@@ -1,8 +1,5 @@
 //! Short labels explaining why a node rejected or ignored a message.
 
-use super::fit::BOLD;
-use super::measure::text_width;
-use super::place::Rect;
 use crate::protocol::{Fact, NodeId};
 use crate::scene::protocols::depiction;
 use crate::sim::Step;
@@ -42,16 +39,6 @@ pub struct RefusalTag {
     pub text: String,
     /// Only a refusal is shown in colour.
     pub severity: Severity,
-}
-
-impl RefusalTag {
-    /// Estimates the tag's bounds on a card, as `cards.css` places it. It moves aside if there is a button above the card.
-    pub(super) fn rect(&self, card: Rect, is_aside: bool, unit: f32) -> Rect {
-        let width = (BOLD * text_width(&self.text) + 16.0) * unit;
-        let height = 18.0 * unit;
-        let (left, up) = if is_aside { (0.7, -0.15) } else { (1.0, 0.7) };
-        Rect { x: (card.x + card.width - left * width).max(0.0), y: card.y - up * height, width, height }
-    }
 }
 
 /// Returns a node's tag after these steps. A surplus message gets one only if the node did nothing else.

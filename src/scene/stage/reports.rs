@@ -4,11 +4,10 @@
 
 use super::Recent;
 use super::card::{Line, ValuePill};
-use super::fit::line_width;
+use super::fit::{Brevity, Fitter};
 use crate::protocol::{
     Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
 };
-use crate::scene::abbreviation::abbreviated;
 use crate::scene::protocols::depiction;
 use crate::scene::{StepGroup, View, value_slot};
 use crate::sim::World;
@@ -251,10 +250,16 @@ pub(super) fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<Rep
 }
 
 /// The width of the winner's star and the gap before it, at unit 1.
-const STAR_WIDTH: f32 = 21.0;
+const STAR_WIDTH: f32 = 18.0;
 
 /// Formats the reports for a card with this much room for text, at unit 1.
-pub(super) fn lines(view: &View<'_>, reports: Vec<ReportedVote>, limit: usize, room: f32) -> Vec<ReportLine> {
+pub(super) fn lines(
+    view: &View<'_>,
+    fitter: &Fitter,
+    reports: Vec<ReportedVote>,
+    limit: usize,
+    room: f32,
+) -> Vec<ReportLine> {
     let is_by_slot = lists_slots(&reports);
     let format = |report: ReportedVote| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
@@ -262,17 +267,14 @@ pub(super) fn lines(view: &View<'_>, reports: Vec<ReportedVote>, limit: usize, r
             label,
             text,
             value: report.vote.as_ref().map(|vote| ValuePill {
-                text: abbreviated(vote.value.as_str()),
+                text: vote.value.to_string(),
                 slot: value_slot(view.world, &vote.value),
             }),
             dots: None,
             is_changed: report.is_new,
         });
-        let shortest = forms.next_back()?;
-        Some(ReportLine {
-            line: forms.find(|line| line_width(line) <= room).unwrap_or(shortest),
-            wins: report.wins,
-        })
+        let line = forms.find_map(|line| fitter.fitting(&line, Brevity::Names, room))?;
+        Some(ReportLine { line, wins: report.wins })
     };
     condensed(reports, limit).into_iter().filter_map(format).collect()
 }
@@ -285,14 +287,14 @@ fn wordings(view: &View<'_>, report: &ReportedVote, is_by_slot: bool) -> Vec<(St
         return vec![(notation.slot(slot), none()), (format!("{slot}:"), none())];
     }
     let all = notation.nodes(report.from.iter());
-    let first = notation.nodes(report.from.iter().take(1));
-    let few = if report.from.len() > 1 { format!("{first}+{}", report.from.len() - 1) } else { first };
+    let number = report.from.len();
     let with = |key, names: &str| say(key, &[("nodes", names.into())]);
     let Some(vote) = &report.vote else {
         let labels =
-            [with("card-no-vote", &all), with("card-no-vote", &few), format!("{all} –"), format!("{few} –")];
+            [with("card-no-vote", &all), with("card-no-vote", &format!("{number}×")), format!("{all}: OK")];
         return labels.map(|label| (label, none())).to_vec();
     };
-    let labels = [with("card-voted", &all), with("card-voted", &few), all, few, none()];
-    labels.map(|label| (label, notation.ballot(vote.ballot))).into_iter().chain([(none(), none())]).collect()
+    let voted = say("token-voted", &[]);
+    let labels = [with("card-voted", &all), format!("{all}:"), voted.clone()];
+    labels.map(|label| (label, notation.ballot(vote.ballot))).into_iter().chain([(voted, none())]).collect()
 }

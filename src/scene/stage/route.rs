@@ -60,6 +60,24 @@ impl Route {
         [self.to, Point { x: base.x + x, y: base.y + y }, Point { x: base.x - x, y: base.y - y }]
     }
 
+    pub(super) fn is_horizontal(&self) -> bool {
+        (self.to.x - self.from.x).abs() >= (self.to.y - self.from.y).abs()
+    }
+
+    /// Whether a move goes back towards the sender, along the route or along its main axis.
+    pub(super) fn is_backwards(&self, from: Point, to: Point) -> bool {
+        const ROUNDING: f32 = 1.0;
+        let across = (to.x - from.x) * (self.to.x - self.from.x);
+        let down = (to.y - from.y) * (self.to.y - self.from.y);
+        let main = if self.is_horizontal() { across } else { down };
+        main.min(across + down) < -ROUNDING
+    }
+
+    /// Returns fractions of the way in small steps, from the sender to the receiver.
+    pub(super) fn shares() -> impl DoubleEndedIterator<Item = f32> {
+        (0..=50_u8).map(|step| f32::from(step) / 50.0)
+    }
+
     /// Returns a rectangle that contains the route.
     pub(crate) fn bounds(&self) -> Rect {
         let points = || self.via.into_iter().flatten().chain([self.from, self.to]);

@@ -1,43 +1,71 @@
 //! The messages of a timed run. Each stands as far along its route as the clock has taken it.
 
-use super::placer::{Draft, Placer};
+use super::label::Form;
+use super::labeller::Labeller;
+use super::spots::{Draft, Stop};
 use super::tokens::Token;
+use super::{Rect, route::Route};
 use crate::scene::motion::flow::{Flow, Micros};
+use crate::scene::typesetting::Placer;
 use crate::sim::Timetable;
+use std::ops::Range;
 
-/// A token keeps this share of its route away from either end, where the cards would hide it.
-const MARGIN: f32 = 0.12;
-/// With more messages than this, a label for each broadcast would hide the stage, so each kind gets only one.
-const CROWD: usize = 16;
+/// The part of its route that a token travels if no label fits between the cards.
+const DOT_TRACK: Range<f32> = 0.12..0.88;
+/// The least share of its route that a label must travel for its progress to show.
+const TRACK_MIN: f32 = 0.25;
+/// With more messages than this, equal ones get only one label.
+const CROWD: usize = 9;
 
-/// Places tokens where they are at the end of a flow. One message of each broadcast has a label, if there is room.
+/// Places tokens where they are at the end of a flow. Different messages get their labels before equal ones do.
 pub(super) fn place(
-    mut placer: Placer<'_>,
+    mut labeller: Labeller<'_>,
+    cards: &Placer,
     drafts: &[Draft<'_>],
     timetable: &Timetable,
     flow: Flow,
 ) -> Vec<Token> {
-    let share = |draft: &Draft<'_>, time: Micros| {
+    let mut drafts = drafts.to_vec();
+    let mut starts = Vec::new();
+    for draft in &mut drafts {
+        let track = track(&labeller, cards, draft);
         let transit = timetable.transit(draft.packet.id);
-        let progress = transit.map_or(0.0, |transit| time.share_of(transit.sent, transit.arrival));
-        MARGIN + progress * (1.0 - 2.0 * MARGIN)
-    };
-    let mut tokens: Vec<Token> = Vec::new();
-    let mut labelled: Vec<&Draft<'_>> = Vec::new();
-    for draft in drafts {
-        let is_alike = |other: &&Draft<'_>| {
-            let is_same_kind = other.packet.message.kind() == draft.packet.message.kind();
-            other.packet.message == draft.packet.message || is_same_kind && drafts.len() > CROWD
+        let share = |time: Micros| {
+            let progress = transit.map_or(0.0, |transit| time.share_of(transit.sent, transit.arrival));
+            track.start + progress * (track.end - track.start)
         };
-        let shares_label = labelled.iter().any(is_alike);
-        let mut token = placer.place_at(draft, share(draft, flow.until), !shares_label);
-        if !token.is_dot {
-            labelled.push(draft);
+        draft.stop = Stop::Timed(share(flow.until));
+        starts.push(draft.earlier.map_or(draft.route.at(share(flow.from)), |token| token.at));
+    }
+    let mut labels: Vec<Option<Token>> = Vec::new();
+    for draft in &drafts {
+        let mut placed = drafts.iter().zip(&labels).filter(|(_, label)| label.is_some());
+        let is_repeat = placed.any(|(other, _)| other.packet.message == draft.packet.message);
+        labels.push(if is_repeat { None } else { labeller.place_alone(draft) });
+    }
+    if drafts.len() <= CROWD {
+        for (draft, label) in drafts.iter().zip(&mut labels).filter(|(_, label)| label.is_none()) {
+            *label = labeller.place_alone(draft);
         }
+    }
+    let mut tokens = Vec::new();
+    for ((draft, label), start) in drafts.iter().zip(labels).zip(starts) {
         // No timed message is in the background.
-        token.shares_label = token.is_dot;
-        token.start = (flow.from < flow.until).then(|| draft.route.at(share(draft, flow.from)));
-        tokens.push(token);
+        let token = label.unwrap_or_else(|| Token { shares_label: true, ..labeller.force_dot(draft) });
+        let moves = flow.from < flow.until && !draft.route.is_backwards(start, token.at);
+        tokens.push(Token { start: moves.then_some(start), ..token });
     }
     tokens
+}
+
+/// Returns the part of a route along which the message's label is clear of the cards.
+fn track(labeller: &Labeller<'_>, cards: &Placer, draft: &Draft<'_>) -> Range<f32> {
+    let clear_part = |form| {
+        let size = labeller.label_size(draft, form);
+        let is_clear =
+            |share: &f32| cards.is_free(Rect::around(draft.route.at(*share), size.width, size.height));
+        Some(Route::shares().find(is_clear)?..Route::shares().rfind(is_clear)?)
+    };
+    let mut tracks = [Form::Full, Form::Short, Form::Kind].into_iter().filter_map(clear_part);
+    tracks.find(|track| track.end - track.start >= TRACK_MIN).unwrap_or(DOT_TRACK)
 }

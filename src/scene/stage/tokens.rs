@@ -3,11 +3,13 @@
 use super::emphasis::{Exchange, is_reply, labelled};
 use super::frame::Frame;
 use super::label::{Label, labels};
+use super::labeller::Labeller;
 use super::place::{Point, Rect};
-use super::placer::{Draft, Placer, Stop, dot_size};
 use super::route::Route;
-use super::{NodeLayout, Recent, Size};
+use super::spots::{Draft, Stop, dot_size};
+use super::{Recent, Size};
 use crate::protocol::{MessageKind, Setup};
+use crate::scene::typesetting::Placer;
 use crate::scene::{View, node_slot, owner_slot};
 use crate::sim::{Event, MsgId, Notice, Packet};
 
@@ -19,6 +21,8 @@ const TERSE_MAX: usize = 24;
 const PHONE_WIDTH: f32 = 500.0;
 /// The maximum number of copies of one message to draw.
 const COPIES_MAX: usize = 2;
+/// How far an arriving label slides over its receiver, as a fraction of the way that is left when they touch.
+const ARRIVAL_DEPTH: f32 = 0.25;
 /// The lengths of arrowheads at unit 1.
 const HEAD_LENGTH: f32 = 10.0;
 const FAINT_HEAD_LENGTH: f32 = 6.0;
@@ -98,7 +102,7 @@ impl Token {
         unit * if self.is_faint() { FAINT_HEAD_LENGTH } else { HEAD_LENGTH }
     }
 
-    /// Estimates the token's bounds.
+    /// Returns the token's bounds.
     pub fn rect(&self, unit: f32) -> Rect {
         let Size { width, height } = if self.is_dot { dot_size(unit) } else { self.label.size(unit) };
         Rect::around(self.at, width, height)
@@ -106,17 +110,13 @@ impl Token {
 }
 
 /// Returns the tokens in the order of their messages' IDs.
-pub(super) fn tokens(
-    view: &View<'_>,
-    recent: &Recent<'_>,
-    frame: &Frame,
-    nodes: &[NodeLayout],
-) -> Vec<Token> {
+pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer: &Placer) -> Vec<Token> {
     let draft = |(packet, state, stop)| {
         let packet: &Packet = packet;
         let route = frame.route(packet.from, packet.to);
         let labels = labels(view, &packet.message);
-        Draft { packet, state, stop, route, labels }
+        let earlier = recent.earlier.iter().find(|token| token.id == packet.id);
+        Draft { packet, state, stop, route, labels, earlier }
     };
     let exchanges = labelled(view, recent, frame.medium);
     let (arrived, lost): (Vec<_>, Vec<_>) =
@@ -127,30 +127,37 @@ pub(super) fn tokens(
         .map(|packet| draft((packet, state(packet), Stop::Midway)))
         .collect();
 
-    let mut placer = Placer::new(view, frame, nodes);
+    let mut labeller = Labeller::new(view, frame, placer.clone());
     if let Some(timetable) = view.world.timetable() {
-        let mut tokens = placer.place_finished(&lost);
-        tokens.extend(super::timed_tokens::place(placer, &waiting, timetable, recent.flow));
+        let mut tokens = labeller.place_finished(&lost);
+        tokens.extend(super::timed_tokens::place(labeller, placer, &waiting, timetable, recent.flow));
         tokens.sort_by_key(|token| token.id);
         return tokens;
     }
-    let buttons = frame.button_rects();
+    let buttons = &frame.buttons;
     let head = HEAD_LENGTH * frame.unit;
-    placer.arrowheads =
-        waiting.iter().flat_map(|draft| draft.route.with_head_clear_of(&buttons, head).head(head)).collect();
-    placer.always_shares |= frame.size.width < PHONE_WIDTH && exchanges.len() > 1;
+    labeller.arrowheads =
+        waiting.iter().flat_map(|draft| draft.route.with_head_clear_of(buttons, head).head(head)).collect();
+    labeller.always_shares |= frame.size.width < PHONE_WIDTH && exchanges.len() > 1;
     // An arrived token disappears before the others matter, so it takes no room from them.
-    let mut tokens = placer.clone().place_finished(&arrived);
-    tokens.extend(placer.place_finished(&lost));
-    let mut flying = place_waiting(placer.clone(), &waiting, &exchanges, false);
+    let mut tokens = labeller.clone().place_finished(&arrived);
+    for token in &mut tokens {
+        // A label that fills the gap between two cards must still be seen to arrive.
+        let inside = token.at.towards(token.route.to, ARRIVAL_DEPTH);
+        if !token.route.is_backwards(token.at, inside) {
+            token.at = inside;
+        }
+    }
+    tokens.extend(labeller.place_finished(&lost));
+    let mut flying = place_waiting(labeller.clone(), &waiting, &exchanges, false);
     // A message that is not drawn cannot be clicked, so labels give way if that makes room for all.
     if flying.len() < waiting.len() && waiting.len() <= TERSE_MAX {
-        let terse = place_waiting(placer, &waiting, &exchanges[..exchanges.len().min(1)], true);
+        let terse = place_waiting(labeller, &waiting, &exchanges[..exchanges.len().min(1)], true);
         flying = if terse.len() == waiting.len() { terse } else { flying };
     }
     tokens.extend(flying);
     for token in tokens.iter_mut().filter(|token| token.state != TokenState::Lost) {
-        token.route = token.route.with_head_clear_of(&buttons, token.head_length(frame.unit));
+        token.route = token.route.with_head_clear_of(buttons, token.head_length(frame.unit));
     }
     tokens.sort_by_key(|token| token.id);
     if !view.is_back {
@@ -161,7 +168,7 @@ pub(super) fn tokens(
 
 /// Places the messages of these exchanges with labels, and all others as dots.
 fn place_waiting(
-    mut placer: Placer<'_>,
+    mut labeller: Labeller<'_>,
     drafts: &[Draft<'_>],
     exchanges: &[Exchange],
     is_terse: bool,
@@ -169,12 +176,12 @@ fn place_waiting(
     let mut tokens = Vec::new();
     for exchange in exchanges {
         let members: Vec<_> = drafts.iter().filter(|draft| Exchange::of(draft.packet) == *exchange).collect();
-        tokens.extend(placer.place_labelled(&members, is_terse));
+        tokens.extend(labeller.place_labelled(&members, is_terse));
     }
     let mut rest: Vec<_> =
         drafts.iter().filter(|draft| tokens.iter().all(|token| token.id != draft.packet.id)).collect();
     rest.sort_by_key(|draft| draft.packet.id);
-    tokens.extend(rest.into_iter().filter_map(|draft| placer.place_dot(draft)));
+    tokens.extend(rest.into_iter().filter_map(|draft| labeller.place_dot(draft)));
     tokens
 }
 
@@ -228,7 +235,11 @@ fn mark_departures(tokens: &mut [Token], recent: &Recent<'_>) {
             tokens.iter().find(|token| step.event == Event::Duplicate(token.id)).map(|token| token.at);
         for packet in step.sent.iter().chain(&step.lost) {
             if let Some(token) = tokens.iter_mut().find(|token| token.id == packet.id) {
-                token.start = Some(original.unwrap_or(token.route.from));
+                token.start = Some(
+                    original
+                        .filter(|&at| !token.route.is_backwards(at, token.at))
+                        .unwrap_or(token.route.from),
+                );
             }
         }
     }

@@ -7,6 +7,7 @@ use crate::sim::MsgId;
 use crate::text::say;
 use crate::ui::components::common::words::button;
 use crate::ui::platform::{dom, window};
+use crate::ui::store::target_attribute;
 use gloo_events::EventListener;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
@@ -128,10 +129,16 @@ pub fn skip_links() -> Html {
     }
 }
 
+/// Returns the node to whose card or menu a button belongs.
+fn node_of_button(button: &Element) -> Option<Target> {
+    let owner = button.closest(".canvas :is(li, .menu)").ok()??;
+    target_of(&owner.first_element_child()?).filter(|target| matches!(target, Target::Node(_)))
+}
+
 fn held_by(event: &Event) -> Held {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(element) = element else { return Held::Nothing };
-    if dom::is_within(event, ".panel, .narration, .guess, .hall-question") {
+    if dom::is_within(event, ".way-back, .panel, .narration, .guess, .hall-question") {
         return Held::Before(STEP);
     }
     if dom::is_within(event, ".network .pill")
@@ -140,7 +147,10 @@ fn held_by(event: &Event) -> Held {
         return Held::Token(id);
     }
     if dom::is_within(event, ".rounds") {
-        return Held::Before(".round-deliver, .next-step");
+        return Held::Before(".rounds[data-unused=false] .round-deliver:not([aria-disabled]), .next-step");
+    }
+    if let Some(node) = node_of_button(&element) {
+        return Held::Same(format!(".network .card[data-target={}]", target_attribute(node)), 0);
     }
     if !dom::is_within(event, ".network, .side, .grid") {
         return Held::Nothing;

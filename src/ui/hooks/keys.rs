@@ -85,6 +85,9 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return false;
     };
+    if press.key == "Escape" && dom::find(":popover-open").is_some() {
+        return true;
+    }
     // A disabled element handles no keys.
     if element.has_attribute("aria-disabled") {
         return false;
@@ -94,6 +97,11 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
     let kind = element.get_attribute("type").or_else(|| element.get_attribute("role")).unwrap_or_default();
     // A presentation remote sends these keys, so they step wherever the focus is. The exception is a text editor.
     if matches!(press.key.as_str(), "PageUp" | "PageDown") && tag != "TEXTAREA" {
+        return false;
+    }
+    // While a timed run is presented, Space plays whatever the lecturer has clicked last. Enter still presses a button.
+    let is_on_timed_stage = dom::is_within(event, ".hall [data-clock=timed] :is(button, [type=range])");
+    if press.key == " " && is_on_timed_stage {
         return false;
     }
     let is_arrow = press.key.starts_with("Arrow") || matches!(press.key.as_str(), "Home" | "End");

@@ -22,6 +22,8 @@ const SPEED_MAX: i8 = 2;
 pub struct Motion {
     /// The actual state, which may be ahead of the one shown.
     pub actual: Store,
+    /// The stage takes its state from here. As a prop, it could arrive a frame later than its phase.
+    pub shown: Store,
     pub phase: Option<PhaseKind>,
     /// Set during [`PhaseKind::Travel`].
     pub travel: Option<Travel>,
@@ -96,8 +98,14 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let is_waypoint = playing.waypoints.iter().any(|(_, state)| *state == shown);
     let timed = phase.and_then(|phase| phase.flow).map(|flow| Flow { ms: actual.at_speed(flow.ms), ..flow });
     let phase = phase.map(|phase| phase.kind).filter(|_| timed.is_none());
-    let motion =
-        Motion { actual: actual.clone(), phase, travel, is_waypoint, flow: timed.or_else(|| actual.flow()) };
+    let motion = Motion {
+        actual: actual.clone(),
+        shown: shown.clone(),
+        phase,
+        travel,
+        is_waypoint,
+        flow: timed.or_else(|| actual.flow()),
+    };
     (shown, motion, phases.clock)
 }
 

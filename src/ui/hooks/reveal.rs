@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, Focus, VerdictsView};
 use crate::ui::platform::{dom, window};
+use web_sys::ScrollLogicalPosition;
 use yew::prelude::*;
 
 /// The media query of the stacked layout in `overview.css`.
@@ -34,11 +35,19 @@ pub fn use_reveal(state: &AppState) {
         .filter(|_| !state.is_writing())
         .map(|page| (page.course.lesson.slug.clone(), (page.stop, page.is_on_path())));
     let previous = use_mut_ref(|| None);
+    let is_in_task = state.task().is_some() && state.current_question().is_none();
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());
         // A lesson opens at its top, unless it opens at a question.
         let is_open = previous.replace(lesson.clone()) == lesson;
-        if lesson.is_some() && (is_open || *focus == Focus::Question) && is_stacked() {
+        if is_in_task && is_stacked() {
+            // The stage, its controls and the task fit one screen, and no move scrolls it.
+            if *focus == Focus::Question {
+                dom::scroll_to(".overview > .network", ScrollLogicalPosition::Start);
+            } else if *focus == Focus::Feedback {
+                dom::reveal(".question .explanation > b");
+            }
+        } else if lesson.is_some() && (is_open || *focus == Focus::Question) && is_stacked() {
             dom::reveal(match focus {
                 Focus::Stage => ".overview > .network",
                 Focus::Question => ".question .quiz",

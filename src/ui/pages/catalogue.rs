@@ -1,7 +1,7 @@
 //! The lists of a deck's lessons and of the scenarios.
 
 use crate::app::{Chapter, HomeEntry, Progress, Reading, Section, StartGroup};
-use crate::lesson::Deck;
+use crate::lesson::{Deck, decks};
 use crate::share::{Route, write_route};
 use crate::text::{ENGLISH, say};
 use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
@@ -30,8 +30,28 @@ pub fn scenarios() -> Html {
     }
 }
 
+/// The decks' keys, from the easiest to the hardest.
+const DECK_ORDER: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurthy"];
+
+pub fn constructions(progress: &Progress) -> Html {
+    html! {
+        <>
+            <p class="lead">{ localized("constructions-lead") }</p>
+            <div class="tiles">{ for deck_tiles(progress) }</div>
+            <p class="starts"><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
+        </>
+    }
+}
+
+pub fn deck_tiles(progress: &Progress) -> Vec<Html> {
+    DECK_ORDER
+        .into_iter()
+        .filter_map(|key| deck_tile(decks().iter().find(|deck| deck.key == key)?, progress))
+        .collect()
+}
+
 /// Renders the link to a deck's page, unless the site offers none of its lessons.
-pub fn deck_tile(deck: &'static Deck, progress: &Progress) -> Option<Html> {
+fn deck_tile(deck: &'static Deck, progress: &Progress) -> Option<Html> {
     let section = Section::Deck(Some(deck));
     let read = site_catalogue().deck_progress(Some(deck), progress);
     (read.1 > 0).then(|| {

@@ -5,9 +5,8 @@ use super::{catalogue, lectures, section};
 use crate::app::lecture::LectureRoute;
 use crate::app::{
     AuthorAction, FIRST_LESSON, Home, LabRecord, Location, Navigation, Progress, Score, Scores, Section,
-    SyllabusView, ViewChange, first_sandbox,
+    Simulation, SyllabusView, ViewChange, new_sandbox,
 };
-use crate::lesson::decks;
 use crate::protocol::saturating_u32;
 use crate::share::{Route, write_route};
 use crate::text::say;
@@ -49,7 +48,7 @@ pub fn HomePage(HomeProps { progress, scores, lab, query, draft, run }: &HomePro
                     <h1>{ site_catalogue().syllabus().map_or_else(|| say("home-title", &[]), |syllabus| syllabus.title.clone()) }</h1>
                     <p class="lead">{ description.map_or_else(|| say("home-lead", &[]), String::clone) }</p>
                     <p class="starts">
-                        { course.as_ref().map_or_else(|| first_links(record), course_link) }
+                        { course.as_ref().map_or_else(|| first_links(dispatch, record), course_link) }
                         { unfinished_work(dispatch, progress, draft.as_ref(), run.as_ref()) }
                     </p>
                     { search(dispatch, results.as_ref(), query) }
@@ -59,6 +58,9 @@ pub fn HomePage(HomeProps { progress, scores, lab, query, draft, run }: &HomePro
                 }
             </div>
             if let Some(results) = &results {
+                if say("search-deck-words", &[]).contains(&query.trim().to_lowercase()) {
+                    <p class="starts">{ section::link(&Section::Constructions) }{ section::link(&Section::Lectures(LectureRoute::List)) }</p>
+                }
                 <ul class="deck results">{ for results.ranked_in(site_catalogue(), query).into_iter().map(catalogue::entry) }</ul>
             } else {
                 { built_in_lessons(dispatch, record) }
@@ -96,11 +98,7 @@ fn course_list(course: &SyllabusView, record: Record<'_>) -> Html {
 }
 
 fn built_in_lessons(dispatch: &Dispatch, record: Record<'_>) -> Html {
-    // The decks are ordered from easiest to hardest.
-    let tiles: Vec<Html> = ["javed", "marshall", "helwer", "meling", "krishnamurthy"]
-        .into_iter()
-        .filter_map(|key| catalogue::deck_tile(decks().iter().find(|deck| deck.key == key)?, record.progress))
-        .collect();
+    let tiles = catalogue::deck_tiles(record.progress);
     let path = site_catalogue().learning_path(record.progress);
     let has_others = site_catalogue().deck_progress(None, record.progress).1 as usize > path.len();
     html! {
@@ -131,7 +129,7 @@ fn activities() -> Html {
             <section>
                 <h2>{ localized("nav-sandbox") }</h2>
                 <div class="tiles">
-                    { tile(write_route(&first_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
+                    { tile(write_route(&new_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
                     { tile(Section::Scenarios.address(), say("home-break", &[]), "home-break-lead") }
                     if cfg!(feature = "full") { { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") } }
                 </div>
@@ -153,13 +151,14 @@ fn link(class: &'static str, route: &Route, label: String) -> Html {
     html! { <a {class} href={write_route(route)}>{ label }</a> }
 }
 
-/// Renders the three ways in.
-fn first_links(record: Record<'_>) -> Html {
+/// Renders the ways in.
+fn first_links(dispatch: &Dispatch, record: Record<'_>) -> Html {
     html! {
         <>
             { lectures::link("button solid", &LectureRoute::List, "lecture-give") }
             { learn::start(record, "learn-title") }
-            { link("button solid", &first_sandbox(), say("home-open-sandbox", &[])) }
+            { button("line", localized("home-duel"), send(dispatch, Simulation::GuidedDuel)) }
+            { section::link(&Section::Constructions) }
         </>
     }
 }

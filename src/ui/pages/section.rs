@@ -40,6 +40,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
             return html! { <super::measurement::MeasurementView state={state.clone()} /> };
         }
         Section::Raft => super::raft::introduction(record),
+        Section::Constructions => catalogue::constructions(&state.progress),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),
         Section::Challenges => return challenges::break_it(&section, challenges::challenges(state)),

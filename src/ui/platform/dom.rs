@@ -50,18 +50,18 @@ pub fn focus_nth(selector: &str, index: usize) -> bool {
 
 /// Scrolls the first element that matches a selector into view, if necessary.
 pub fn reveal(selector: &str) {
-    if let Some(element) = find(selector) {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&options);
-    }
+    scroll_to(selector, ScrollLogicalPosition::Nearest);
 }
 
 /// Scrolls the first element that matches a selector to the centre of the view.
 pub fn reveal_in_middle(selector: &str) {
-    if let Some(element) = all(selector).first() {
+    scroll_to(selector, ScrollLogicalPosition::Center);
+}
+
+pub fn scroll_to(selector: &str, position: ScrollLogicalPosition) {
+    if let Some(element) = find(selector) {
         let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Center);
+        options.set_block(position);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }

@@ -61,6 +61,9 @@ start-split-quorums-summary = Zwei von vier sind keine Mehrheit: Zwei Werte kön
 start-eyebrow = Szenario
 start-return = Zurück zum Anfang
 home-decks = Vorlesungen
+search-deck-words = vorlesungsfolien foliensatz konstruktionen slides constructions
+constructions-lead = Fünf Foliensätze konstruieren Paxos, jeder auf seine Weise. Folge ihren Folien am laufenden Protokoll. Der leichteste steht vorn.
+constructions-title = Paxos Schritt für Schritt bauen
 home-sandbox = Stell Nachrichten zu, verwirf sie, lass Knoten abstürzen oder wähle ein anderes Protokoll.
 home-break = Mach es kaputt
 challenge-restart = Neu beginnen
@@ -79,7 +82,7 @@ learn-progress = { $done } von { $count } geschafft{ $minutes ->
    *[other] {" "}· noch { $minutes } Min.
 }
 learn-minutes = { $minutes } Min.
-home-open-sandbox = Sandbox öffnen
+home-duel = Ein Duell von Hand
 learn-start = Kurs beginnen
 learn-continue = Kurs fortsetzen
 raft-title = Von Paxos zu Raft

@@ -93,6 +93,7 @@ stage-hidden = { $count ->
     [one] Eine weitere Nachricht ist unterwegs
    *[other] { $count } weitere Nachrichten sind unterwegs
 }
+stage-hidden-short = +{ $count } unterwegs
 stage-table = Tabelle
 table-message = Nachricht
 table-name = Name
@@ -228,7 +229,7 @@ option-eager-yes = sofort
 stepper-fewer = Weniger { $what }
 stepper-more = Mehr { $what }
 
-command-step = Schritt
+command-step = Weiter
 command-back = Zurück
 command-first = Anfang
 command-last = Ende

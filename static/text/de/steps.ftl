@@ -23,8 +23,8 @@ source-reject-prepare = Lamport, Paxos Made Simple §2.2, letzter Absatz: Es dem
 rule-count-promise = { $node } hat { $have } von { $need } Promises, die { $n } braucht
 source-count-promise = Lamport, Paxos Made Simple §2.2, Phase 2(a)
 rule-promise-quorum = { $have ->
-    [one] { $node } hat das eine Promise, das { $n } braucht: Accept darf folgen
-   *[other] { $node } hat { $have } Promises für { $n }, und { $need } genügen: Accept darf folgen
+    [one] { $node } hat das eine Promise, das { $n } braucht: Der Vorschlag darf folgen
+   *[other] { $node } hat { $have } Promises für { $n }, und { $need } genügen: Der Vorschlag darf folgen
   }
 source-promise-quorum = Lamport, Paxos Made Simple §2.2, Phase 2(a)
 rule-stale-promise = { $node } ignoriert ein Promise für { $n }: Dieses Ballot läuft nicht mehr
@@ -33,24 +33,24 @@ rule-late-promise = { $node } braucht für { $n } keine Promises mehr: Das Accep
 source-late-promise = Lamport, Paxos Made Simple §2.2, Phase 2(a)
 rule-repeated-promise = { $node } hat das Promise von { $from } für { $n } schon gezählt
 source-repeated-promise = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
-rule-propose-own = { $node } schickt accept { $n } { $value }: Kein Promise meldet einen Vorschlag, also ist der eigene Wert sicher
+rule-propose-own = { $node } schlägt { $value } in Ballot { $n } vor: Kein Promise meldet einen Vorschlag, also ist der eigene Wert sicher
     .javed = { $node } schickt ACCEPT({ $n }, { $value }): Kein Promise meldet einen Vorschlag, also ist der eigene Wert sicher
 source-propose-own = Lamport, Paxos Made Simple §2.2, Phase 2(a), und P2c (a)
-rule-adopt = { $node } muss accept { $n } { $value } schicken: Der gemeldete Vorschlag mit dem höchsten Ballot ist { $reported }
+rule-adopt = { $node } muss { $value } in Ballot { $n } vorschlagen: Der gemeldete Vorschlag mit dem höchsten Ballot ist { $reported }
     .javed = { $node } muss ACCEPT({ $n }, { $value }) schicken: Der gemeldete Vorschlag mit der höchsten Nummer ist { $reported }
 source-adopt = Lamport, Paxos Made Simple §2.2, Phase 2(a), und P2c (b)
-rule-propose-own-anyway = { $node } schickt accept { $n } { $value }, obwohl ein Promise { $reported } meldet
+rule-propose-own-anyway = { $node } schlägt { $value } in Ballot { $n } vor, obwohl ein Promise { $reported } meldet
     .javed = { $node } schickt ACCEPT({ $n }, { $value }), obwohl ein Promise { $reported } meldet
 source-propose-own-anyway = Nicht Paxos: Diese Variante lässt P2c weg, um zu zeigen, wozu es da ist
 rule-promise-anyway = { $node } verspricht { $n }, obwohl { $promised } versprochen ist
 source-promise-anyway = Nicht Paxos: Diese Variante lässt P1a weg, um zu zeigen, wozu es da ist
 rule-promise-again = { $node } verspricht { $n } noch einmal
 source-promise-again = Van Renesse und Altinbuken, Abbildung 4: Jedes p1a wird beantwortet
-rule-adopt-first = { $node } schickt accept { $n } { $value }: Die Meldung, die zuerst kam, ist { $reported }
+rule-adopt-first = { $node } schlägt { $value } in Ballot { $n } vor: Die Meldung, die zuerst kam, ist { $reported }
 source-adopt-first = Nicht Paxos: P2c (b) verlangt den Vorschlag mit dem höchsten Ballot
-rule-adopt-most-frequent = { $node } schickt accept { $n } { $value }: { $reported } hat den am häufigsten gemeldeten Wert
+rule-adopt-most-frequent = { $node } schlägt { $value } in Ballot { $n } vor: { $reported } hat den am häufigsten gemeldeten Wert
 source-adopt-most-frequent = Nicht Paxos: P2c (b) verlangt den Vorschlag mit dem höchsten Ballot
-rule-propose-early = { $node } schickt accept { $n } { $value } mit { $have } von { $need } Promises
+rule-propose-early = { $node } schlägt { $value } in Ballot { $n } vor, mit { $have } von { $need } Promises
 source-propose-early = Nicht Paxos: Phase 2(a) wartet auf eine Mehrheit
 rule-accept-anyway = { $node } akzeptiert { $proposal }, obwohl { $promised } versprochen ist
 source-accept-anyway = Nicht Paxos: Diese Variante lässt P1a weg, um zu zeigen, wozu es da ist
@@ -64,14 +64,11 @@ source-ignore-accept = Lamport, Paxos Made Simple §2.2, Phase 2(b), P1a
 rule-reject-accept = { $node } lehnt accept { $n } ab: versprochen ist { $promised }
     .javed = { $node } lehnt ACCEPT({ $n }) ab: versprochen ist { $promised }
 source-reject-accept = Lamport, Paxos Made Simple §2.2, letzter Absatz: Es dem Proposer zu sagen ist eine Optimierung
-rule-count-accepted = { $node } hat { $have } von { $need } Stimmen, die nötig sind, um { $proposal } zu wählen
+rule-count-accepted = { $node } kennt { $have } der { $need } Stimmen, die nötig sind, um { $proposal } zu lernen
 source-count-accepted = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
-rule-know-chosen = { $have ->
-    [one] { $node } hat die eine nötige Stimme: { $proposal } ist gewählt
-   *[other] { $node } hat { $have } Stimmen: { $proposal } ist gewählt
-  }
+rule-know-chosen = { $node } hat genug Stimmen gezählt ({ $have }) und lernt { $proposal }
 source-know-chosen = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
-rule-more-accepted = { $node } hat jetzt { $have } Stimmen für { $proposal }, das schon gewählt ist
+rule-more-accepted = { $node } zählt jetzt { $have } Stimmen für { $proposal } und hat es schon gelernt
 source-more-accepted = Lamport, Paxos Made Simple §2.2: Ein Wert ist gewählt, sobald ein Quorum denselben Vorschlag akzeptiert hat
 rule-stale-accepted = { $node } ignoriert eine Stimme für { $n }: Dieses Ballot läuft nicht mehr
 source-stale-accepted = Lamport, Paxos Made Simple §2.2: Ein Vorschlag darf jederzeit aufgegeben werden; was spät kommt, schadet nicht
@@ -83,17 +80,17 @@ rule-hear-repeat = { $node } erhält ein Nack für ein Duplikat von prepare { $n
 source-hear-repeat = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
 rule-stale-rejection = { $node } ignoriert ein Nack für { $n }: Dieses Ballot läuft nicht mehr
 source-stale-rejection = Lamport, Paxos Made Simple §2.2: Ein Vorschlag darf jederzeit aufgegeben werden; was spät kommt, schadet nicht
-rule-announce = { $node } sagt den Learnern, dass { $proposal } gewählt ist
+rule-announce = { $node } gibt das Gelernte an die Learner weiter: { $proposal }
 source-announce = Lamport, Paxos Made Simple §2.3: Ein ausgezeichneter Learner informiert die anderen
 rule-learn-from-proposer = { $node } lernt { $value }
 source-learn-from-proposer = Lamport, Paxos Made Simple §2.3
-rule-count-vote = { $node } hat { $have } von { $need } Stimmen erhalten, die nötig sind, um { $proposal } zu wählen
+rule-count-vote = { $node } kennt { $have } der { $need } Stimmen, die nötig sind, um { $proposal } zu lernen
 source-count-vote = Lamport, Paxos Made Simple §2.3
 rule-learn-from-quorum = { $node } hat { $have } Stimmen für denselben Vorschlag erhalten ({ $need } nötig) und lernt { $value }
 source-learn-from-quorum = Lamport, Paxos Made Simple §2.3
 rule-know-already = { $node } hat { $value } schon gelernt
 source-know-already = Lamport, Paxos Made Simple §2.3
-rule-learn-contradiction = { $node } hat { $learned } gelernt und hört jetzt, dass auch { $value } gewählt ist: Zwei Werte sind gewählt
+rule-learn-contradiction = { $node } hat { $learned } gelernt und hört jetzt auch von einem Quorum für { $value }
 source-learn-contradiction = Lamport, Paxos Made Simple §2.1: Nur ein einziger Wert darf gewählt werden
 
 # Schritte des Netzes, von Abstürzen und von der Person.
@@ -144,7 +141,7 @@ notice-chosen = { $value } ist gewählt, in Ballot { $ballot }, von { $nodes }
 event-request = { $node } um den Vorschlag { $value } bitten
 event-prepare = { $node } bereitet { $n } vor
     .krishnamurthy = { $node } tritt mit { $n } an
-event-send-accept = { $node } schickt accept
+event-send-accept = { $node } schlägt vor
     .javed = { $node } schickt ACCEPT
 event-send-success = { $node } sagt es den Learnern
 event-fire = { $timer } von { $node } läuft ab
@@ -191,7 +188,7 @@ offer-prepare = { $n } vorbereiten
     .krishnamurthy = Antreten, { $n }
 offer-prepare-again = Neu vorbereiten, { $n }
     .krishnamurthy = Wieder antreten, { $n }
-offer-send-accept = Accept schicken
+offer-send-accept = Vorschlagen
     .javed = ACCEPT schicken
 offer-send-success = Den Learnern sagen
 

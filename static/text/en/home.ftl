@@ -61,6 +61,9 @@ start-split-quorums-summary = Two of four is not a majority, so two values can b
 start-eyebrow = Scenario
 start-return = Back to the starting point
 home-decks = Lecture decks
+search-deck-words = lecture slides decks constructions
+constructions-lead = Five lecture decks construct Paxos, each in its own way. Follow their slides on the running protocol. The easiest comes first.
+constructions-title = Build Paxos step by step
 home-sandbox = Deliver and drop messages, crash nodes, or pick another protocol.
 home-break = Break it
 challenge-restart = Start again
@@ -79,7 +82,7 @@ learn-progress = { $done } of { $count } finished{ $minutes ->
    *[other] {" "}· { $minutes } min left
 }
 learn-minutes = { $minutes } min
-home-open-sandbox = Open the sandbox
+home-duel = Run a duel by hand
 learn-start = Start the course
 learn-continue = Continue the course
 raft-title = From Paxos to Raft

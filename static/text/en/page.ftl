@@ -73,6 +73,7 @@ stage-hidden = { $count ->
     [one] One more message is in flight
    *[other] { $count } more messages are in flight
 }
+stage-hidden-short = +{ $count } in flight
 stage-table = Table
 table-message = message
 table-name = name
@@ -208,7 +209,7 @@ option-eager-yes = immediately
 stepper-fewer = Fewer { $what }
 stepper-more = More { $what }
 
-command-step = Step
+command-step = Next
 command-back = Back
 command-first = First
 command-last = Last

@@ -23,8 +23,8 @@ source-reject-prepare = Lamport, Paxos Made Simple §2.2, last paragraph: tellin
 rule-count-promise = { $node } has { $have } of the { $need } promises needed for { $n }
 source-count-promise = Lamport, Paxos Made Simple §2.2, phase 2(a)
 rule-promise-quorum = { $have ->
-    [one] { $node } has the one promise needed for { $n }: it may send accept
-   *[other] { $node } has { $have } promises for { $n } ({ $need } needed): it may send accept
+    [one] { $node } has the one promise needed for { $n }: it may propose
+   *[other] { $node } has { $have } promises for { $n } ({ $need } needed): it may propose
   }
 source-promise-quorum = Lamport, Paxos Made Simple §2.2, phase 2(a)
 rule-stale-promise = { $node } ignores a promise for { $n }: it is no longer running that ballot
@@ -33,24 +33,24 @@ rule-late-promise = { $node } needs no more promises for { $n }: it has already 
 source-late-promise = Lamport, Paxos Made Simple §2.2, phase 2(a)
 rule-repeated-promise = { $node } has already counted the promise from { $from } for { $n }
 source-repeated-promise = Lamport, Paxos Made Simple §2.1: messages can be duplicated
-rule-propose-own = { $node } sends accept { $n } { $value }: no promise reports a proposal, so its own value is safe
+rule-propose-own = { $node } proposes { $value } in ballot { $n }: no promise reports a proposal, so its own value is safe
     .javed = { $node } sends ACCEPT({ $n }, { $value }): no promise reports a proposal, so its own value is safe
 source-propose-own = Lamport, Paxos Made Simple §2.2, phase 2(a), and P2c (a)
-rule-adopt = { $node } must send accept { $n } { $value }: the highest-numbered proposal reported is { $reported }
+rule-adopt = { $node } must propose { $value } in ballot { $n }: the highest-numbered proposal reported is { $reported }
     .javed = { $node } must send ACCEPT({ $n }, { $value }): the highest-numbered proposal reported is { $reported }
 source-adopt = Lamport, Paxos Made Simple §2.2, phase 2(a), and P2c (b)
-rule-propose-own-anyway = { $node } sends accept { $n } { $value } although a promise reports { $reported }
+rule-propose-own-anyway = { $node } proposes { $value } in ballot { $n } although a promise reports { $reported }
     .javed = { $node } sends ACCEPT({ $n }, { $value }) although a promise reports { $reported }
 source-propose-own-anyway = Not Paxos: this variant omits P2c to show why it is needed
 rule-promise-anyway = { $node } promises { $n } although it has promised { $promised }
 source-promise-anyway = Not Paxos: this variant omits P1a to show why it is needed
 rule-promise-again = { $node } promises { $n } again
 source-promise-again = Van Renesse and Altinbuken, figure 4: every p1a is answered
-rule-adopt-first = { $node } sends accept { $n } { $value }: the first proposal reported was { $reported }
+rule-adopt-first = { $node } proposes { $value } in ballot { $n }: the first proposal reported was { $reported }
 source-adopt-first = Not Paxos: P2c (b) requires the highest-numbered proposal
-rule-adopt-most-frequent = { $node } sends accept { $n } { $value }: { $reported } has the most frequently reported value
+rule-adopt-most-frequent = { $node } proposes { $value } in ballot { $n }: { $reported } has the most frequently reported value
 source-adopt-most-frequent = Not Paxos: P2c (b) requires the highest-numbered proposal
-rule-propose-early = { $node } sends accept { $n } { $value } with { $have } of { $need } promises
+rule-propose-early = { $node } proposes { $value } in ballot { $n } with { $have } of { $need } promises
 source-propose-early = Not Paxos: phase 2(a) waits for a majority
 rule-accept-anyway = { $node } accepts { $proposal } although it has promised { $promised }
 source-accept-anyway = Not Paxos: this variant omits P1a to show why it is needed
@@ -64,14 +64,11 @@ source-ignore-accept = Lamport, Paxos Made Simple §2.2, phase 2(b), P1a
 rule-reject-accept = { $node } rejects accept { $n }: it promised { $promised }
     .javed = { $node } rejects ACCEPT({ $n }): it promised { $promised }
 source-reject-accept = Lamport, Paxos Made Simple §2.2, last paragraph: telling the proposer is an optimisation
-rule-count-accepted = { $node } has { $have } of the { $need } acceptances needed to choose { $proposal }
+rule-count-accepted = { $node } has heard { $have } of the { $need } votes that it needs to learn { $proposal }
 source-count-accepted = Lamport, Paxos Made Simple §2.2: a value is chosen once a quorum has accepted the same proposal
-rule-know-chosen = { $have ->
-    [one] { $node } has the one acceptance it needs: { $proposal } is chosen
-   *[other] { $node } has { $have } acceptances: { $proposal } is chosen
-  }
+rule-know-chosen = { $node } has counted enough votes ({ $have }), so it learns { $proposal }
 source-know-chosen = Lamport, Paxos Made Simple §2.2: a value is chosen once a quorum has accepted the same proposal
-rule-more-accepted = { $node } now has { $have } acceptances of { $proposal }, which is already chosen
+rule-more-accepted = { $node } has now counted { $have } votes for { $proposal }, which it has already learned
 source-more-accepted = Lamport, Paxos Made Simple §2.2: a value is chosen once a quorum has accepted the same proposal
 rule-stale-accepted = { $node } ignores an acceptance of { $n }: it is no longer running that ballot
 source-stale-accepted = Lamport, Paxos Made Simple §2.2: a proposal may be abandoned at any time; late messages do no harm
@@ -83,17 +80,17 @@ rule-hear-repeat = { $node } receives a nack for a duplicate of prepare { $n }: 
 source-hear-repeat = Lamport, Paxos Made Simple §2.1: messages can be duplicated
 rule-stale-rejection = { $node } ignores a nack for { $n }: it is no longer running that ballot
 source-stale-rejection = Lamport, Paxos Made Simple §2.2: a proposal may be abandoned at any time; late messages do no harm
-rule-announce = { $node } tells the learners that { $proposal } is chosen
+rule-announce = { $node } tells the learners what it has learned: { $proposal }
 source-announce = Lamport, Paxos Made Simple §2.3: a distinguished learner informs the others
 rule-learn-from-proposer = { $node } learns { $value }
 source-learn-from-proposer = Lamport, Paxos Made Simple §2.3
-rule-count-vote = { $node } has received { $have } of the { $need } acceptances needed to choose { $proposal }
+rule-count-vote = { $node } has heard { $have } of the { $need } votes that it needs to learn { $proposal }
 source-count-vote = Lamport, Paxos Made Simple §2.3
 rule-learn-from-quorum = { $node } has received { $have } acceptances of the same proposal ({ $need } needed): it learns { $value }
 source-learn-from-quorum = Lamport, Paxos Made Simple §2.3
 rule-know-already = { $node } has already learned { $value }
 source-know-already = Lamport, Paxos Made Simple §2.3
-rule-learn-contradiction = { $node } has learned { $learned }, and now hears that { $value } is chosen too: two values are chosen
+rule-learn-contradiction = { $node } has learned { $learned }, and now hears of a quorum for { $value } too
 source-learn-contradiction = Lamport, Paxos Made Simple §2.1: only a single value may be chosen
 
 # Network events, crashes and user actions.
@@ -144,7 +141,7 @@ notice-chosen = { $value } is chosen in ballot { $ballot } by { $nodes }
 event-request = ask { $node } to propose { $value }
 event-prepare = { $node } prepares { $n }
     .krishnamurthy = { $node } runs for office with { $n }
-event-send-accept = { $node } sends accept
+event-send-accept = { $node } proposes
     .javed = { $node } sends ACCEPT
 event-send-success = { $node } tells the learners
 event-fire = { $node }’s { $timer } fires
@@ -191,7 +188,7 @@ offer-prepare = Prepare { $n }
     .krishnamurthy = Run for office, { $n }
 offer-prepare-again = Prepare again, { $n }
     .krishnamurthy = Run for office again, { $n }
-offer-send-accept = Send accept
+offer-send-accept = Propose
     .javed = Send ACCEPT
 offer-send-success = Tell learners
 

@@ -1,6 +1,7 @@
 //! Mouse and touch input.
 
 use anyhow::{Context, Result};
+use fantoccini::Locator;
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
 
@@ -27,6 +28,10 @@ impl Pointer {
 impl Session {
     /// Clicks or taps the centre of an element at its current position. Fails if another element covers it.
     pub async fn press_on(&self, pointer: Pointer, element: &Element) -> Result<()> {
+        // Some of a card's buttons appear only while the pointer is over the card.
+        if element.attr("data-on-demand").await?.as_deref() == Some("true") {
+            self.hover(&element.find(Locator::XPath("ancestor::li[1]/button")).await?).await?;
+        }
         let (x, y) = self.centre_of(element).await?;
         self.press_at(pointer, x, y).await
     }

@@ -181,7 +181,7 @@ impl Session {
     /// The browser reports a new address in a task of its own, and the page draws its deferred regions from a timer, so
     /// our timers queue behind both. Yew interrupts rendering after 16 ms and continues from a timer, so a timer that
     /// takes that long is repeated. A headless browser may stop producing frames, so each wait has its own deadline,
-    /// after which Chromium is made to draw one. The page uses system fonts, so there is no need to wait for any.
+    /// after which Chromium is made to draw one.
     pub async fn settle(&self) -> Result<()> {
         const SCRIPT: &str = "const [seconds, done] = arguments;
             const isFetching = () => document.querySelector('.fetching:not(:empty)');
@@ -196,7 +196,7 @@ impl Session {
             const check = () => deadline && isFetching() ? draw() : (clearTimeout(deadline), done(null));
             afterRender(() => {
                 if (document.querySelector('.network[data-phase]')) dispatchEvent(new KeyboardEvent('keydown'));
-                draw();
+                document.fonts.status === 'loaded' ? draw() : document.fonts.ready.then(draw);
             });";
         // The deadlines grow, so that a page that is merely slow settles too.
         const DEADLINES_IN_SECONDS: [u32; 5] = [3, 3, 6, 6, 12];

@@ -104,7 +104,7 @@ fn preamble(workspace: &Workspace) -> Result<String> {
     writeln!(text, "The Paxoscope page and the paxoscope command contain the following software and fonts.")?;
     writeln!(text, "The source code of each crate is at https://crates.io/crates/NAME/VERSION.")?;
     text += &section("Paxoscope, under the MIT licence or the Apache License 2.0", &read("LICENSE-MIT")?);
-    text += &section("The DejaVu fonts, in exported pictures", &read("static/fonts/LICENSE")?);
+    text += &section("The Inter font", &read("static/fonts/LICENSE")?);
     let (_, editor_license) = banner.context("static/codemirror.js has no banner")?;
     text += &section("CodeMirror, the editor", editor_license);
     text += &section(

@@ -28,6 +28,8 @@ pub(super) const PACKED: [&str; 8] = [
     "codemirror.js",
 ];
 
+const FONT_PREFIX: &str = "inter-";
+
 /// The folder of the files that the page fetches. The loader answers for them.
 const LECTURES: &str = "lectures/";
 
@@ -59,7 +61,9 @@ impl Site {
         for line in self.text(INDEX)?.lines().filter(|line| !line.contains(PLACEHOLDER)) {
             let file = attribute(line, "href").unwrap_or_default();
             match attribute(line, "rel") {
-                Some("stylesheet") => writeln!(page, "<style>{}</style>", self.text(file)?)?,
+                Some("stylesheet") => {
+                    writeln!(page, "<style>{}</style>", self.inline(self.text(file)?, FONT_PREFIX))?
+                }
                 Some("icon") => {
                     let icon = BASE64_STANDARD.encode(self.text(file)?);
                     writeln!(page, r#"<link rel="icon" href="data:image/svg+xml;base64,{icon}" />"#)?;
@@ -67,7 +71,7 @@ impl Site {
                 Some("modulepreload") => packed.push(("bindings.js", file)),
                 Some("preload") => packed.push(("module.wasm", file)),
                 _ if line.trim_start().starts_with(COURSE_TAG) => {
-                    writeln!(page, "{}", self.inline_pictures(line))?;
+                    writeln!(page, "{}", self.inline(line, PICTURE_PREFIX))?;
                 }
                 _ if attribute(line, "src") == Some(OLD_BROWSERS) => {
                     writeln!(page, "<script>{}</script>", self.text(OLD_BROWSERS)?)?;
@@ -91,12 +95,12 @@ impl Site {
         Ok(page.replacen("</head>", &(scripts + "</head>"), 1))
     }
 
-    /// Replaces the names of a course's pictures with data URLs.
-    fn inline_pictures(&self, syllabus: &str) -> String {
-        let pictures = self.files().filter(|(name, _)| name.starts_with(PICTURE_PREFIX));
-        pictures.fold(syllabus.to_owned(), |syllabus, (name, bytes)| {
+    /// Replaces the names of the files that start with a prefix with data URLs.
+    fn inline(&self, text: &str, prefix: &str) -> String {
+        let files = self.files().filter(|(name, _)| name.starts_with(prefix));
+        files.fold(text.to_owned(), |text, (name, bytes)| {
             let kind = mime_guess::from_path(name).first_raw().unwrap_or_default();
-            syllabus.replace(name, &format!("data:{kind};base64,{}", BASE64_STANDARD.encode(bytes)))
+            text.replace(name, &format!("data:{kind};base64,{}", BASE64_STANDARD.encode(bytes)))
         })
     }
 }

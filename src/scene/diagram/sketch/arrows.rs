@@ -4,8 +4,8 @@ use super::{Pen, Reason, point};
 use crate::scene::Target;
 use crate::scene::diagram::{End, Flight};
 use crate::scene::drawing::{Anchor, Delivery, Ink, Shape, distance};
-use crate::scene::stage::measure::count;
 use crate::scene::stage::place::Point;
+use crate::scene::typesetting::count;
 
 /// The arrow length, in pixels, for a message that is known to be sent but whose outcome is unknown.
 const STUB: f32 = 26.0;

@@ -1,6 +1,6 @@
 //! The display of the early consensus attempts, which have no ballots.
 
-use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::attempts::{Config, Rule};
 use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -11,7 +11,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: None,
             has_self_messages: true,
-            has_acceptor_legend: false,
             adopts_reports: false,
             has_routine_steps: false,
             served_key: None,
@@ -24,8 +23,8 @@ impl Depiction for Config {
         (builder.server_headline(), builder.server_lines())
     }
 
-    fn text_size(&self, _: Role, value: f32) -> TextSize {
-        TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 3 }
+    fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
+        samples.server()
     }
 
     fn pseudocode(&self) -> Pseudocode {

@@ -1,6 +1,6 @@
 //! The display of the replicated bank account.
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::bank::{Config, Order, Rule};
 use crate::protocol::{self, Cluster, FieldKey, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -11,7 +11,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: Some(LogStyle::Requests),
             has_self_messages: true,
-            has_acceptor_legend: false,
             adopts_reports: false,
             has_routine_steps: false,
             served_key: None,
@@ -24,8 +23,8 @@ impl Depiction for Config {
         (String::new(), builder.labelled(FieldKey::Balance, "card-balance").into_iter().collect())
     }
 
-    fn text_size(&self, _: Role, _: f32) -> TextSize {
-        TextSize { wide: 100.0, narrow: 90.0, lines: 1 }
+    fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
+        Template { headlines: Vec::new(), lines: vec![samples.text("card-balance", "$4000")], rows: 1 }
     }
 
     fn pseudocode(&self) -> Pseudocode {

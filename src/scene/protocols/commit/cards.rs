@@ -2,7 +2,7 @@
 
 use crate::protocol::{FieldKey, FieldValue, NodeState};
 use crate::scene::outcome_slot;
-use crate::scene::stage::card::{CardBuilder, Line, ValuePill};
+use crate::scene::stage::card::{CardBuilder, Dots, Line, ValuePill};
 use crate::text::state_word;
 
 impl CardBuilder<'_> {
@@ -39,7 +39,8 @@ impl CardBuilder<'_> {
             matches!(self.field(FieldKey::Undecided), Some(FieldValue::Count(count)) if count.have > 0);
         let key = if has_undecided_peers { FieldKey::Undecided } else { FieldKey::Vote };
         // Use text, because a participant has no colour in which to draw dots.
-        let text = self.field(key).map(|value| self.view.notation().value(value)).unwrap_or_default();
+        let vote = || self.field(key).map(|value| self.view.notation().value(value));
+        let text = self.dots(key).map(Dots::tally).or_else(vote).unwrap_or_default();
         vec![self.state_line(), Line { text, ..self.line(key, self.view.terms.field(key)) }]
     }
 }

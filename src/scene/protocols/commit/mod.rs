@@ -2,7 +2,7 @@
 
 pub(crate) mod cards;
 
-use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::commit::{Config, Rule};
 use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -13,7 +13,6 @@ impl Depiction for Config {
             summary: Summary::Decision,
             entries: None,
             has_self_messages: true,
-            has_acceptor_legend: false,
             adopts_reports: false,
             has_routine_steps: false,
             served_key: None,
@@ -30,8 +29,9 @@ impl Depiction for Config {
         }
     }
 
-    fn text_size(&self, _: Role, _: f32) -> TextSize {
-        TextSize { wide: 140.0, narrow: 100.0, lines: 2 }
+    fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
+        let state = samples.text("field-state", &crate::text::state_word(protocol::NodeState::PreCommit));
+        Template { headlines: Vec::new(), lines: vec![state, samples.count("field-yes-votes")], rows: 2 }
     }
 
     fn pseudocode(&self) -> Pseudocode {

@@ -1,6 +1,6 @@
 //! The display of leader election.
 
-use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::election::{Config, Drives, Rule};
 use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -11,7 +11,6 @@ impl Depiction for Config {
             summary: Summary::Leader,
             entries: None,
             has_self_messages: true,
-            has_acceptor_legend: false,
             adopts_reports: self.paxos.style().adopts_reports,
             has_routine_steps: false,
             served_key: None,
@@ -24,10 +23,14 @@ impl Depiction for Config {
         (builder.server_headline(), builder.server_lines())
     }
 
-    fn text_size(&self, _: Role, value: f32) -> TextSize {
+    fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
         match self.drives {
-            Drives::Nothing => TextSize { wide: 100.0, narrow: 80.0, lines: 1 },
-            Drives::Paxos => TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 4 },
+            Drives::Nothing => Template {
+                headlines: vec![samples.word("card-leads")],
+                lines: vec![samples.count("card-silence")],
+                rows: 1,
+            },
+            Drives::Paxos => Template { rows: 4, ..samples.server() },
         }
     }
 

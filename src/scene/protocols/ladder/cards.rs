@@ -1,9 +1,10 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
 use crate::protocol::ladder::{Config, Server, Takeover};
-use crate::protocol::{Context, FieldKey, FieldValue, NodeId, NodeState, Sequence, Setup};
+use crate::protocol::{Context, FieldKey, FieldValue, NodeId, Sequence, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
-use crate::text::{Terms, say, state_word};
+use crate::scene::stage::card_size::{Samples, Template};
+use crate::text::{Terms, say};
 
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
@@ -13,21 +14,21 @@ pub(super) fn counts_votes(config: &Config) -> bool {
     config.waits_for_learn && config.servers > 2 || config.takeover == Takeover::Prepare
 }
 
+impl Samples<'_> {
+    pub(crate) fn client(&self) -> Template {
+        let lines = vec![
+            self.value("card-waits-for"),
+            self.value("card-answered"),
+            self.text("field-seen", "m4, m4"),
+        ];
+        Template { headlines: Vec::new(), lines, rows: 2 }
+    }
+}
+
 impl CardBuilder<'_> {
     fn server(&self) -> Option<(&Server, Context<'_, Config>)> {
         let Setup::Ladder(config) = self.view.setup() else { return None };
         Some((self.view.world.node(self.node).server()?, Context { config, me: self.node }))
-    }
-
-    /// Returns a server's role, or an empty string for a follower.
-    pub(crate) fn role_headline(&self) -> String {
-        match self.server() {
-            Some((server, _)) if server.is_candidate() => say("card-candidate", &[]),
-            Some((server, _)) if server.duty != NodeState::Follower => state_word(server.duty),
-            Some((server, ctx)) if server.has_retired(ctx) => say("card-retired", &[]),
-            Some((server, ctx)) if !server.members(ctx).contains(self.node) => say("card-outside", &[]),
-            _ => String::new(),
-        }
     }
 
     /// Returns a server's round (or its state, if there are no rounds), its pending requests, and the replies that it counts.
@@ -92,7 +93,7 @@ impl CardBuilder<'_> {
             [] => return None,
             [only] => only.to_string(),
             [first, second] => format!("{first}, {second}"),
-            [first, rest @ ..] => format!("{first} +{}", rest.len()),
+            all => say("card-in-all", &[("count", all.len().to_string().into())]),
         };
         Some(Line { text, ..self.line(FieldKey::Pending, self.label("card-pending")) })
     }

@@ -5,13 +5,14 @@ pub(crate) mod neighbour;
 pub(crate) mod reach;
 pub(crate) mod rungs;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Rule};
-use crate::protocol::{self, Cluster, Context, NodeId, Role, Value};
+use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
 use crate::scene::View;
 use crate::scene::stage::card::{CardBuilder, Line};
-use crate::text::say;
+use crate::sim::World;
+use crate::text::{say, state_word};
 
 impl Depiction for Config {
     fn style(&self) -> Style {
@@ -19,7 +20,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: Some(LogStyle::Rounds),
             has_self_messages: false,
-            has_acceptor_legend: false,
             adopts_reports: true,
             has_routine_steps: true,
             served_key: Some("costs-served"),
@@ -31,18 +31,37 @@ impl Depiction for Config {
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>) {
         match role {
             Role::Client => (String::new(), builder.client_lines()),
-            Role::Server => (builder.role_headline(), builder.ladder_lines()),
+            Role::Server => {
+                (self.standing(builder.view.world, builder.node).unwrap_or_default(), builder.ladder_lines())
+            }
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }
 
-    fn text_size(&self, role: Role, _: f32) -> TextSize {
-        match role {
-            Role::Client => TextSize { wide: 94.0, narrow: 70.0, lines: 2 },
-            Role::Server => {
-                TextSize { wide: 108.0, narrow: 86.0, lines: 2 + u8::from(cards::counts_votes(self)) }
-            }
-            _ => unreachable!("this protocol has no {role:?}"),
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
+        if role == Role::Client {
+            return samples.client();
+        }
+        let lines = vec![
+            samples.text("card-commit-index", "40"),
+            samples.text("card-pending", "m4, m4"),
+            samples.count("card-promises"),
+        ];
+        Template {
+            headlines: vec![samples.word("card-candidate")],
+            lines,
+            rows: 2 + u8::from(cards::counts_votes(self)),
+        }
+    }
+
+    fn standing(&self, world: &World, node: NodeId) -> Option<String> {
+        let ctx = Context { config: self, me: node };
+        match world.node(node).server()? {
+            server if server.is_candidate() => Some(say("card-candidate", &[])),
+            server if server.duty != NodeState::Follower => Some(state_word(server.duty)),
+            server if server.has_retired(ctx) => Some(say("card-retired", &[])),
+            server if !server.members(ctx).contains(node) => Some(say("card-outside", &[])),
+            _ => None,
         }
     }
 

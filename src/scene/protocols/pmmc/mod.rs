@@ -3,7 +3,7 @@
 pub(crate) mod cards;
 pub(crate) mod election_chart;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
@@ -16,7 +16,6 @@ impl Depiction for Config {
             summary: Summary::Slots,
             entries: Some(LogStyle::Ballots),
             has_self_messages: true,
-            has_acceptor_legend: false,
             adopts_reports: self.adoption == Adoption::Highest,
             has_routine_steps: true,
             served_key: Some("costs-commands"),
@@ -37,21 +36,24 @@ impl Depiction for Config {
         }
     }
 
-    fn text_size(&self, role: Role, _: f32) -> TextSize {
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
+        let ballot = samples.ballot("grid-ballot");
         match role {
-            Role::Client => TextSize { wide: 92.0, narrow: 72.0, lines: 2 },
-            Role::Replica => TextSize {
-                wide: 88.0,
-                narrow: 76.0,
-                lines: 1 + u8::from(self.application != Application::Nothing),
+            Role::Client => {
+                let lines = vec![samples.value("card-waits-for"), samples.text("card-result", "$4000")];
+                Template { headlines: Vec::new(), lines, rows: 2 }
+            }
+            Role::Replica => {
+                let slots = crate::text::say("card-slots", &[("in", "4".into()), ("out", "4".into())]);
+                let rows = 1 + u8::from(self.application != Application::Nothing);
+                Template { headlines: Vec::new(), lines: vec![Line::plain(String::new(), slots)], rows }
+            }
+            Role::Leader => Template {
+                headlines: vec![samples.word("card-active")],
+                lines: vec![ballot, samples.count("card-silence")],
+                rows: 2 + u8::from(self.office == ElectionPolicy::Ping),
             },
-            Role::Leader => TextSize {
-                wide: 94.0,
-                narrow: 62.0,
-                lines: 2 + u8::from(self.office == ElectionPolicy::Ping),
-            },
-            Role::Acceptor => TextSize { wide: 72.0, narrow: 44.0, lines: 1 },
-            _ => unreachable!("this protocol has no {role:?}"),
+            _ => Template { headlines: Vec::new(), lines: vec![ballot], rows: 1 },
         }
     }
 

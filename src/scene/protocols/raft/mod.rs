@@ -7,7 +7,7 @@ mod differences;
 #[cfg(feature = "full")]
 pub(crate) mod reach;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::raft::{Config, KEY, Rule};
 use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -19,7 +19,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: Some(LogStyle::Terms),
             has_self_messages: false,
-            has_acceptor_legend: false,
             adopts_reports: false,
             has_routine_steps: false,
             served_key: Some("costs-served"),
@@ -53,10 +52,14 @@ impl Depiction for Config {
         (headline, [if_set(FieldKey::Round, "card-round"), commit, election].into_iter().flatten().collect())
     }
 
-    fn text_size(&self, role: Role, _: f32) -> TextSize {
-        match role {
-            Role::Client => TextSize { wide: 94.0, narrow: 70.0, lines: 2 },
-            _ => TextSize { wide: 108.0, narrow: 86.0, lines: 3 },
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
+        if role == Role::Client {
+            return samples.client();
+        }
+        Template {
+            headlines: vec![samples.word("card-candidate"), samples.word("card-deposed")],
+            lines: vec![samples.text("card-commit", "4000"), samples.count("card-promises")],
+            rows: 3,
         }
     }
 

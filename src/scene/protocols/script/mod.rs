@@ -1,16 +1,16 @@
 //! The display of a student's code. Cards show the script's own fields.
 
-use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::saturating_u32;
 use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
 use crate::protocol::{self, Cluster, NodeId, Role, Value};
 use crate::scene::lab::sample_ballot;
 use crate::scene::stage::card::{CardBuilder, Line};
-use crate::scene::stage::measure::text_width;
 use crate::text::say;
 
 /// The most lines on a card. The inspector lists every field in full.
 const LINES_MAX: usize = 6;
+const LINES_MIN: usize = 2;
 /// The most characters of a field's name, and of its value.
 const NAME_MAX: usize = 14;
 const VALUE_MAX: usize = 9;
@@ -21,7 +21,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: None,
             has_self_messages: false,
-            has_acceptor_legend: false,
             adopts_reports: false,
             has_routine_steps: false,
             served_key: None,
@@ -64,7 +63,7 @@ impl Depiction for Config {
             }
         };
         let mut lines: Vec<Line> = node.variables(self).iter().map(line).collect();
-        let room = usize::from(self.text_size(role, 0.0).lines);
+        let room = sample(self, role).variables(self).len().clamp(LINES_MIN, LINES_MAX);
         if lines.len() > room {
             let rest = lines.split_off(room - 1);
             let text = say("card-more-fields", &[("count", saturating_u32(rest.len()).into())]);
@@ -79,20 +78,14 @@ impl Depiction for Config {
         (headline(builder, node, role), lines)
     }
 
-    fn text_size(&self, role: Role, _: f32) -> TextSize {
-        let node = sample(self, role);
-        let variables = node.variables(self);
-        let width = |variable: &Variable<'_>| {
-            let value =
-                if matches!(variable.value, Data::Array(_) | Data::Map(_)) { "[1, 2, 3]" } else { "0 → 0" };
-            text_width(&label(variable)) + 16.0 + text_width(value).max(text_width(&brief(variable.value)))
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
+        let line = |variable: &Variable<'_>| {
+            let is_collection = matches!(variable.value, Data::Array(_) | Data::Map(_));
+            Line::plain(label(variable), if is_collection { "[0, 4, 4]" } else { "0 → 0" }.to_owned())
         };
-        let wide = variables.iter().take(LINES_MAX).map(width).fold(104.0, f32::max);
-        TextSize {
-            wide,
-            narrow: wide,
-            lines: u8::try_from(variables.len().clamp(2, LINES_MAX)).expect("a few lines"),
-        }
+        let lines: Vec<Line> = sample(self, role).variables(self).iter().take(LINES_MAX).map(line).collect();
+        let rows = u8::try_from(lines.len().max(LINES_MIN)).expect("a few lines");
+        Template { headlines: vec![samples.word("card-decided")], lines, rows }
     }
 
     fn pseudocode(&self) -> Pseudocode {

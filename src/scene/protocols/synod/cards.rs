@@ -2,7 +2,22 @@
 
 use crate::protocol::{FieldKey, FieldValue, Phase};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
+use crate::scene::stage::card_size::{Samples, Template};
 use crate::text::{Arg, say};
+
+impl Samples<'_> {
+    /// The template of a server that proposes and accepts.
+    pub(crate) fn server(&self) -> Template {
+        let headlines = vec![self.word("card-wants"), self.with_value("field-learned")];
+        let lines = vec![
+            Self::counted(self.ballot("card-prepares")),
+            Self::counted(self.vote("card-votes-for")),
+            self.ballot("card-promised"),
+            self.vote("card-accepted"),
+        ];
+        Template { headlines, lines, rows: 3 }
+    }
+}
 
 impl CardBuilder<'_> {
     pub(crate) fn proposer_lines(&self) -> Vec<Line> {
@@ -69,7 +84,7 @@ impl CardBuilder<'_> {
                 text: notation.ballot(proposal.ballot),
                 dots: Some(Dots { have: count.have, need: count.need, of: count.of }),
                 value: Some(self.pill(&proposal.value)),
-                ..self.line(FieldKey::Votes, String::new())
+                ..self.line(FieldKey::Votes, self.label("card-votes-for"))
             }));
         }
         lines
@@ -130,8 +145,7 @@ impl CardBuilder<'_> {
             Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
             _ => None,
         };
-        // Omit the label to save space when the value already shows that a proposal is in progress.
-        let label = if value.is_some() { String::new() } else { say(label, &[]) };
+        let label = say(if value.is_some() { "card-votes-for" } else { label }, &[]);
         Some(Line {
             text: ballot.unwrap_or_default(),
             value,

@@ -1,11 +1,12 @@
 //! The display of single-decree Paxos.
 
 mod cards;
+pub(crate) mod phases;
 pub(crate) mod prospects;
 pub(crate) mod reach;
 pub(crate) mod specification;
 
-use super::{Depiction, Pseudocode, Refusal, Style, Summary, TextSize};
+use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::synod::{Adoption, Config, Layout, Learning, Rule};
 use crate::protocol::{self, Cluster, MessageKind, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -17,7 +18,6 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: None,
             has_self_messages: true,
-            has_acceptor_legend: true,
             adopts_reports: self.adoption != Adoption::Own,
             has_routine_steps: false,
             served_key: None,
@@ -39,14 +39,27 @@ impl Depiction for Config {
         }
     }
 
-    fn text_size(&self, role: Role, value: f32) -> TextSize {
-        match role {
-            Role::Proposer => TextSize { wide: 100.0 + value, narrow: 60.0 + value, lines: 2 },
-            Role::Acceptor => TextSize { wide: 116.0 + value, narrow: 54.0 + value, lines: 2 },
-            Role::Learner => TextSize { wide: 72.0 + value, narrow: 42.0 + value, lines: 2 },
-            Role::Server => TextSize { wide: 112.0 + value, narrow: 76.0 + value, lines: 3 },
-            _ => unreachable!("this protocol has no {role:?}"),
-        }
+    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
+        let (headlines, lines) = match role {
+            Role::Proposer => {
+                let counts = ["field-promises", "kind-accepted"].map(|label| samples.count(label));
+                let lines = [samples.vote("card-number"), samples.report()].into_iter().chain(counts);
+                (vec![samples.word("card-wants")], lines.collect())
+            }
+            Role::Acceptor => {
+                (Vec::new(), vec![samples.ballot("card-promised"), samples.vote("card-accepted")])
+            }
+            Role::Learner => (
+                Vec::new(),
+                vec![samples.value("field-learned"), Samples::counted(samples.vote("card-votes-for"))],
+            ),
+            _ => return samples.server(),
+        };
+        Template { headlines, lines, rows: 2 }
+    }
+
+    fn has_phases(&self) -> bool {
+        true
     }
 
     fn pseudocode(&self) -> Pseudocode {

@@ -2,8 +2,8 @@
 
 use super::Pen;
 use crate::scene::drawing::{Anchor, ExportInk, Ink, Shape};
-use crate::scene::stage::label::{GAP, ROW_HEIGHT};
-use crate::scene::stage::measure::count;
+use crate::scene::stage::label::{GAP, LabelRow, ROW_HEIGHT};
+use crate::scene::typesetting::{Font, count};
 use crate::scene::{Point, Rect, Target, Token, TokenState};
 
 impl Pen {
@@ -22,12 +22,6 @@ impl Pen {
     pub(super) fn token(&mut self, token: &Token) {
         let unit = self.unit;
         let rect = token.rect(self.unit);
-        // A picture sets every row in bold, so a label with several needs a little more width.
-        let rect = if token.label.rows.len() > 1 {
-            Rect::around(token.at, 1.08 * rect.width, rect.height)
-        } else {
-            rect
-        };
         let is_filled = !token.is_reply() && token.state == TokenState::Flying;
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
@@ -40,7 +34,7 @@ impl Pen {
         part.target = Some(Target::Message(token.id));
         part.title.clone_from(&token.spoken);
         if !token.is_dot {
-            self.label(token, ExportInk::TokenText { is_filled });
+            self.label(token, is_filled);
         }
         if token.state == TokenState::Lost {
             let left = rect.x;
@@ -53,26 +47,39 @@ impl Pen {
             }
         }
         if token.is_copy {
-            self.text(Point { x: rect.x + rect.width, y: rect.y }, Anchor::Middle, "×2", Ink::Copy);
+            self.copy_mark(rect);
         }
     }
 
-    fn label(&mut self, token: &Token, ink: ExportInk) {
+    fn copy_mark(&mut self, token: Rect) {
+        const MARK: &str = "×2";
+        let width = Font::STAGE.width(MARK) * self.unit;
+        let height = Font::STAGE.size * self.unit;
+        let corners = [
+            (token.right(), token.y),
+            (token.x - width, token.y),
+            (token.x, token.y - height),
+            (token.x, token.bottom()),
+        ];
+        if let Some(rect) = self.placer.place_among(corners.map(|(x, y)| Rect { x, y, width, height })) {
+            self.text(rect.centre(), Anchor::Middle, MARK, Ink::Copy);
+        }
+    }
+
+    fn label(&mut self, token: &Token, is_filled: bool) {
         let unit = self.unit;
         let rows = &token.label.rows;
         let middle = token.at.x;
         for (index, row) in rows.iter().enumerate() {
             let y = token.at.y + (count(index) - count(rows.len() - 1) / 2.0) * ROW_HEIGHT * unit;
             let (words, value) = row.widths(index);
-            let centre = Point { x: middle - value / 2.0 * unit, y: y + 4.5 * unit };
+            let centre = Point { x: middle - value / 2.0 * unit, y };
+            let ink = ExportInk::TokenText { is_filled, weight: LabelRow::font(index).weight };
             if !row.text.is_empty() {
                 self.text(centre, Anchor::Middle, &row.text, ink);
             }
             if let Some(pill) = &row.value {
-                let x = middle + words.midpoint(GAP) * unit;
-                let rect = Rect::around(Point { x, y }, (value - GAP) * unit, 15.0 * unit);
-                self.add(Shape::Rect(rect, 7.5 * unit), Ink::Value(pill.slot));
-                self.text(Point { x, y: y + 4.0 * unit }, Anchor::Middle, &pill.text, Ink::ValueText);
+                self.pill(Point { x: middle + words.midpoint(GAP) * unit, y }, pill);
             }
         }
     }

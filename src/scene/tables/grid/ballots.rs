@@ -99,12 +99,7 @@ impl Table<'_> {
             let value = record.value.as_ref().map(|value| pill(self.view, value));
             GridCell { state, value, ..plain(CellState::Accepted, step_that_made(self.history, has_voted)) }
         } else if self.shows_closed && is_closed(self.view.world, record, node) {
-            let mut cell = plain(
-                CellState::Closed,
-                step_that_made(self.history, |world| is_closed(world, record, node)),
-            );
-            cell.lines.splice(0..0, promised.map(|_| CellState::Promised.label()));
-            cell
+            plain(CellState::Closed, step_that_made(self.history, |world| is_closed(world, record, node)))
         } else {
             promised.map(|&step| plain(CellState::Promised, step)).unwrap_or_default()
         }

@@ -1,8 +1,7 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
 use super::{CellState, Grid, GridKind, GridWindow, grid, terms};
-use crate::scene::abbreviation::abbreviated;
-use crate::scene::stage::measure::{count, em_width};
+use crate::scene::typesetting::{Font, abbreviated, count};
 use crate::scene::{Size, ValuePill, View};
 use crate::sim::{History, World};
 use crate::text::Label as _;
@@ -18,7 +17,6 @@ const ROWS: [f32; 2] = [1.85, 2.9];
 /// The padding, border and spacing of a column, and the margins of the table.
 const PADDING: f32 = 1.0;
 const MARGINS: Size = Size { width: 1.0, height: 0.5 };
-const BOLD: f32 = 1.14;
 
 /// A way to set a table that holds all its rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -84,10 +82,10 @@ impl GridFormat {
     }
 
     fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool, has_takeover: bool) -> Self {
-        let width = |text: &str| text.chars().map(em_width).sum::<f32>();
+        let width = |text: &str| Font::EM_BOLD.width(text);
         let takeover = |key| if has_takeover { width(&say(key, &[])) } else { 0.0 };
         let value =
-            |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |pill| BOLD * width(&pill.text) + PADDING);
+            |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |pill| width(&pill.text) + PADDING);
         let words: &[CellState] = match (table.kind, has_second_line) {
             _ if table.is_by_term => &[],
             (GridKind::Ballots, _) => &[CellState::Promised, CellState::Closed],
@@ -103,17 +101,14 @@ impl GridFormat {
             .chain(lines.map(|line| width(line)))
             .chain(["takeover-no-vote", "takeover-no-report"].map(takeover))
             .chain(cells.map(|cell| value(&cell.value)))
-            .chain(table.columns.iter().skip(1).map(|header| BOLD * width(header)))
+            .chain(table.columns.iter().skip(1).map(|header| width(header)))
             .fold(0.0, f32::max);
         let longest = if table.is_by_term { "card-candidate" } else { "card-down" };
         let down = if table.kind == GridKind::Log { width(&say(longest, &[])) + 0.3 } else { 0.0 };
         let status = |index: usize| if index + 1 < table.rows.len() { down } else { 0.0 };
-        let names = table
-            .rows
-            .iter()
-            .enumerate()
-            .map(|(at, row)| BOLD * width(&row.name) + value(&row.value) + status(at));
-        let first = names.fold(BOLD * width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
+        let names =
+            table.rows.iter().enumerate().map(|(at, row)| width(&row.name) + value(&row.value) + status(at));
+        let first = names.fold(width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
         let columns = [first, column].map(|width| width + PADDING);
         let size = Size {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),

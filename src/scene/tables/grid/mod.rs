@@ -3,7 +3,7 @@
 mod argument;
 mod ballots;
 pub(crate) mod format;
-mod records;
+pub(in crate::scene) mod records;
 mod sketch;
 mod slots;
 mod takeover;

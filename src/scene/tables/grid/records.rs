@@ -5,7 +5,7 @@ use crate::sim::{History, Packet, World};
 
 /// One ballot. A ballot that was wrongly used for two values has two records.
 #[derive(Clone)]
-pub(super) struct Record {
+pub(in crate::scene) struct Record {
     /// The record's index in order of first appearance.
     pub id: usize,
     pub ballot: Ballot,
@@ -31,7 +31,7 @@ impl Record {
 }
 
 /// Returns the ballots up to the cursor, lowest first.
-pub(super) fn records(history: &History) -> Vec<Record> {
+pub(in crate::scene) fn records(history: &History) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
     for (at, &id) in history.line()[..=history.position()].iter().enumerate() {
         let moment = history.moment(id);

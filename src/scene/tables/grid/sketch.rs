@@ -1,12 +1,13 @@
 //! Converts a grid to a drawing for export.
 
 use super::{Emphasis, Grid, GridCell};
-use crate::scene::stage::measure::{count, text_width};
+use crate::scene::typesetting::{Font, count};
 use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Rect, Shape, Size};
 use crate::text::say;
 
 const LINE: f32 = 16.0;
 const GAP: f32 = 8.0;
+const HEADER_FONT: Font = Font::bold(15.0);
 
 impl GridCell {
     /// Formats the votes so far, such as "2 of 3 votes".
@@ -38,11 +39,11 @@ impl Grid {
             .flatten()
             .chain(values)
             .chain(self.columns.clone())
-            .chain(self.rows.iter().map(|row| row.name.clone()));
-        let width = texts.map(|text| 1.15 * text_width(&text) + 2.0 * GAP).fold(90.0, f32::max);
+            .chain(self.rows.iter().flat_map(|row| [row.name.clone(), row.status.clone()]));
+        let width = texts.map(|text| HEADER_FONT.width(&text) + 2.0 * GAP).fold(90.0, f32::max);
         let height = LINE * count(cells().map(|texts| texts.len()).fold(3, usize::max)) + GAP;
         // Raft's many short entries do not need the width of the row headers.
-        let entries = cells().flatten().map(|text| text_width(&text) + GAP);
+        let entries = cells().flatten().map(|text| Font::STAGE.width(&text) + GAP);
         let cell_width = if self.is_by_term { entries.fold(2.0 * LINE, f32::max) } else { width };
         let rect = |row: usize, column: usize| Rect {
             x: GAP + count(column) * (cell_width + GAP) + if column == 0 { 0.0 } else { width - cell_width },

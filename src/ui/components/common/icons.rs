@@ -25,11 +25,6 @@ pub fn icon(name: &str) -> Html {
         "menu" => "M4 10l4-4 4 4",
         "disk" => "M3 3h8l2 2v8H3zM5.5 3v3.5h4V3M5 13V9.5h6V13",
         "check" => "M3 8.5 6.5 12 13 4.5",
-        "system" => "M8 2a6 6 0 1 0 .01 0M8 2v12M8 5h4M8 8h6M8 11h4",
-        "light" => {
-            "M8 5a3 3 0 1 0 .01 0M8 1v1.5M8 13.5V15M1 8h1.5M13.5 8H15M3 3l1 1M12 12l1 1M13 3l-1 1M4 12l-1 1"
-        }
-        "dark" => "M12.5 10A5.5 5.5 0 0 1 6 3.5a5.5 5.5 0 1 0 6.5 6.5z",
         "up" => "M3 10.5 8 5.5l5 5",
         "down" => "M3 5.5 8 10.5l5-5",
         "present" => "M2 3h12v8H2zM8 11v3M5 14h6",
@@ -37,6 +32,7 @@ pub fn icon(name: &str) -> Html {
         "plus" => "M8 3.5v9M3.5 8h9",
         "list" => "M2.5 4h1M6 4h7.5M2.5 8h1M6 8h7.5M2.5 12h1M6 12h7.5",
         "undo" => "M5.5 3 2.5 6l3 3M2.5 6h7a3.5 3.5 0 0 1 0 7H7",
+        "redo" => "M10.5 3l3 3-3 3M13.5 6h-7a3.5 3.5 0 0 0 0 7H9",
         "grid" => "M2 3h12v10H2zM2 8h12M6 3v10M10 3v10",
         "view" => "M2 3h12v4.5H2zM2 9.5h12V13H2z",
         "spotlight" => {

@@ -68,6 +68,9 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
             }
             <p class="grid-notes" aria-live={window.selected.map(|_| "polite")}>{ grid.notes.join(" ") }</p>
+            if grid.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.state == crate::scene::CellState::Closed) {
+                <p class="quiet">{ localized("grid-closed-meaning") }</p>
+            }
             if can_select {
                 <p class="quiet">{ localized("grid-explain") }</p>
             }

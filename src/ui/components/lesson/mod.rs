@@ -5,14 +5,12 @@ pub mod narration;
 pub mod quiz;
 pub mod task;
 
-use super::common::words::{button, flag, lang_attr, leaf, localized, localized_attr};
+use super::common::words::{button, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
-use crate::app::{
-    AppState, Author, Jump, LayoutChange, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
-};
+use crate::app::{AppState, Author, Jump, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView};
 use crate::article::lesson::illustration;
 use crate::lesson::{Block, Figure, Item, Part};
-use crate::text::{Arg, Met, Terms, say};
+use crate::text::{Arg, Met, say};
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
@@ -98,18 +96,12 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
             </div>
             { for props.standing.clone().map(|standing| standing.render(&dispatch)) }
             if !page.follows_script() {
-                <div class="aside-note">
-                    { leaf("p", "", localized("lesson-off-path")) }
-                    <button type="button" class="line" onclick={send(&dispatch, Navigation::Return)}>
-                        { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
-                    </button>
-                </div>
+                { leaf("p", "aside-note", localized("lesson-off-path")) }
             }
             <p class="actions">
                 <button type="button" class="line" onclick={send(&dispatch, Navigation::Explore)}>
                     { localized("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
                 </button>
-                { terms_switch(&dispatch, page) }
                 if can_duel {
                     { button("line", localized("keep-duelling"), send(&dispatch, Playback::KeepDuelling)) }
                 }
@@ -189,14 +181,4 @@ pub fn new_figure(page: &LessonPage) -> Option<Html> {
         Item::Figure(figure) if page.is_news(index) => Some(figure_html(page, *figure)),
         _ => None,
     })
-}
-
-/// Renders the button that switches a deck's lesson to the standard terms.
-pub fn terms_switch(dispatch: &Dispatch, page: &LessonPage) -> Html {
-    html! {
-        if page.course.lesson.terms != Terms::Standard {
-            <button type="button" class="line small terms" aria-pressed={flag(page.session.terms == Terms::Standard)}
-                onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ localized("lesson-standard-terms") }</button>
-        }
-    }
 }

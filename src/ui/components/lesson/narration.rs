@@ -25,10 +25,11 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         }
     });
     use_reveal(state);
-    let Some(view) = state.view() else { return nothing() };
+    if state.session().is_none() {
+        return nothing();
+    }
     let lesson = state.page.shown_lesson();
     let met = Met::default();
-    let step = scene::step_panel(&view);
     let story: Html = super::text_of(state).map(|block| prose::block(block, &met)).collect();
     let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
         Item::Ask(question) => {
@@ -43,17 +44,12 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         .iter()
         .any(Option::is_some)
         .then(|| cards.into_iter().map(Option::unwrap_or_default).collect::<Html>());
-    // Sources cite the decks' slides, which a reader of any other lesson does not have.
-    let has_sources = lesson.is_none_or(|page| page.course.lesson.deck.is_some());
     let lang = lesson.and_then(|page| lang_attr(page.course.language));
     let last_step = html! {
         <div class="last-step" tabindex="0">
             <p class="why">{ state.caption(caption_width(state)) }</p>
-            if let Some(reason) = step.reasons.last().filter(|_| has_sources) {
-                <p class="source">{ &reason.source }</p>
-            }
             { counters(state) }
-            if is_enabled(state, "return") {
+            if is_enabled(state, "return") && !state.is_off_script() {
                 { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
             }
         </div>
@@ -67,7 +63,6 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                         }
-                        { crate::ui::components::lesson::terms_switch(dispatch, page) }
                         if state.shows_cluster() {
                             { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
                         }
@@ -106,14 +101,13 @@ fn caption_width(state: &AppState) -> f32 {
     }
 }
 
-/// Renders the run's costs so far, in lessons that request them and in the sandbox. A presenter can request them anywhere,
-/// and must do so in the sandbox.
+/// Renders the run's costs so far, in lessons that request them. A presenter can request them anywhere.
 pub fn counters(state: &AppState) -> Html {
     let is_presented = state.presentation().is_seen();
     let is_usual = state
         .page
         .lesson()
-        .map_or(!is_presented, |page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
+        .is_some_and(|page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
     let costs = state
         .view()

@@ -7,7 +7,7 @@ use crate::protocol::synod::{Config, Setting, SettingKind};
 use crate::text::{Arg, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::platform::dom;
-use crate::ui::store::{send, use_dispatch, use_language};
+use crate::ui::store::{use_dispatch, use_language};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -32,7 +32,6 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
         _ => Draft::of(&props.setup),
     };
     let built = shown.build();
-    let restart = send(&dispatch, Simulation::Rebuild(Setup::clone(&props.setup)));
     let running = Rc::clone(&props.setup);
     let draft = Callback::from(move |draft: Draft| match draft.build() {
         Ok(setup) => {
@@ -52,7 +51,10 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
         move |_| shows_all.set(!*shows_all)
     };
     let onsubmit = |event: SubmitEvent| event.prevent_default();
-    let choose = draft.reform(|key: String| Draft::usual(&key));
+    let choose = draft.reform(|key: String| {
+        let duel = crate::app::new_cluster();
+        if key == duel.key() { Draft::of(&duel) } else { Draft::usual(&key) }
+    });
     html! {
         <form class="cluster" {onsubmit}>
             <h3>{ localized("cluster-title") }</h3>
@@ -75,7 +77,6 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
                     <p class="warning">{ message }</p>
                 }
             </div>
-            <p class="actions"><button type="button" class="line" onclick={restart} disabled={built.is_err()}>{ localized("cluster-apply") }</button></p>
         </form>
     }
 }

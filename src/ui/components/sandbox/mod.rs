@@ -59,9 +59,6 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
                     { button("line", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                 </p>
             }
-            { check_panel(dispatch, state, setup) }
-            // The clock is the scheduler of a timed run.
-            if state.shown_time().is_none() { <ScheduleForm player={sandbox.session.player.clone()} /> }
             if Terms::of_deck(setup).is_some() || uses_deck {
                 <label class="rule">
                     <input type="checkbox" role="switch" checked={uses_deck} onchange={send(dispatch, LayoutChange::ToggleTerms)} />
@@ -75,6 +72,9 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
                     if !skipped.is_empty() { { folded_list(&say("cluster-skipped", &[]), skipped.iter().map(String::as_str)) } }
                 }
             </div>
+            // The clock is the scheduler of a timed run.
+            if state.shown_time().is_none() { <ScheduleForm player={sandbox.session.player.clone()} /> }
+            { check_panel(dispatch, state, setup) }
         </>
     }
 }

@@ -1,133 +1,118 @@
-//! The page header: brand, current location and navigation.
+//! The page header: the brand, the current location, a few actions and the menu.
 
+use super::menu::{self, MenuItem};
 use crate::app::lecture::player::Player;
-use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{
-    AppState, CheckAction, DialogKind, Layout, LayoutChange, LocaleSource, PreferenceChange,
-    PresentationAction, Request, Section, Theme, ViewChange, WhatIfAction, first_sandbox,
+    AppState, CheckAction, DialogKind, LayoutChange, PresentationAction, Request, Section, Simulation,
+    ViewChange, WhatIfAction, new_sandbox,
 };
 use crate::share::{Route, write_route};
-use crate::text::Label as _;
-use crate::text::{languages, say, spoken};
+use crate::text::say;
 use crate::ui::components::common::icons::{icon, logo};
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
 use crate::ui::pages::lectures::slide_controls;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use crate::ui::titles::{page_key, site_name, trail};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct BannerProps {
     trail: Vec<String>,
     page: &'static str,
-    theme: Theme,
-    layout: Layout,
-    is_checker_open: bool,
+    is_setup_open: bool,
     is_editing: bool,
+    can_restart: bool,
     /// The slide counter of a lecture.
     counter: Option<String>,
-    can_add_to_lecture: bool,
+    menu: Vec<MenuItem>,
 }
 
 impl BannerProps {
     pub fn of(state: &AppState) -> Self {
+        let is_note = state.page.lesson().is_some() && !state.shows_cluster()
+            || state.section().is_some_and(Section::has_steps);
+        let page = if is_note { "note" } else { page_key(state) };
+        let layout = state.layout();
+        let has_panel = layout.is_setup_open || page == "sandbox" && layout.preferences.details;
         BannerProps {
             trail: trail(state),
-            page: if state.page.lesson().is_some() && !state.shows_cluster()
-                || state.section().is_some_and(Section::has_steps)
-            {
-                "note"
-            } else {
-                page_key(state)
-            },
-            counter: state.player().map(Player::counter),
-            can_add_to_lecture: !state.clips().is_empty(),
-            theme: state.progress.theme,
-            layout: state.layout(),
-            is_checker_open: state.checker.is_open,
+            page,
+            is_setup_open: has_panel && !state.checker.is_open,
             is_editing: state.is_writing() || state.lab_stage().is_some(),
+            can_restart: page == "sandbox"
+                && state.player().is_none()
+                && state.active_challenge().is_none()
+                && !state.is_in_what_if(),
+            counter: state.player().map(Player::counter),
+            menu: menu::items(state),
         }
     }
 }
 
-/// The page header, with the breadcrumb trail, navigation and theme switch.
 #[component]
 pub fn Banner(props: &BannerProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let &BannerProps {
-        ref trail,
-        page,
-        theme,
-        layout,
-        is_checker_open,
-        is_editing,
-        ref counter,
-        can_add_to_lecture,
-    } = props;
-    let toggle = |label, is_on, change: LayoutChange| {
-        html! {
-            <button type="button" class="tab" aria-pressed={flag(is_on)} onclick={send(dispatch, change)}>{ localized(label) }</button>
-        }
-    };
-    let label = say("theme-label", &[("theme", theme.label().into())]);
+    let page = props.page;
     let has_run = ["lesson", "sandbox", "lab"].contains(&page);
+    let action = |label, command, key, request: Request| {
+        let title = format!("{} ({key})", say(command, &[]));
+        html! { <button type="button" class="tab" {title} onclick={send(dispatch, request)}>{ localized(label) }</button> }
+    };
+    let check = action("nav-check", "command-check", "K", Request::Check(CheckAction::Open));
+    let is_lecture = props.counter.is_some();
+    let in_menu = html! {
+        <>
+            if has_run || is_lecture { { main_links(page) } }
+            if page == "lesson" && !is_lecture { { check.clone() } }
+        </>
+    };
     html! {
         <header class="banner">
-            if has_run {
-                { skip_links() }
-            }
+            if has_run { { skip_links() } }
             <a class="brand" href={write_route(&Route::Home)}>{ logo() }<span>{ site_name() }</span></a>
-            <p class="trail">
-                for (index, crumb) in trail.iter().enumerate() {
-                    if index + 1 < trail.len() {
-                        <span class="trail-deck">{ crumb }<span aria-hidden="true">{ " ›" }</span>{ " " }</span>
-                    } else {
-                        { leaf("b", "", crumb) }
-                    }
-                }
-            </p>
+            if page == "sandbox" || page == "lab" { { setup_buttons(dispatch, props) } } else { { breadcrumbs(&props.trail) } }
             <nav aria-label={localized_attr("nav-label")}>
-                { counter.as_ref().map_or_else(|| main_links(page), |counter| slide_controls(dispatch, counter)) }
-                if has_run && !is_editing {
-                    <button type="button" class="tab ask-what-if" aria-label={localized_attr("command-what-if")} title={format!("{} (Shift W)", say("command-what-if", &[]))}
-                        onclick={send(dispatch, WhatIfAction::Open)}>{ icon("fork") }{ leaf("span", "", localized("command-what-if")) }</button>
+                if let Some(counter) = &props.counter {
+                    { slide_controls(dispatch, counter) }
+                } else if !has_run {
+                    { main_links(page) }
                 }
-                if page != "lab" && (counter.is_none() || page == "sandbox") {
-                    <button type="button" class="tab" title={format!("{} (K)", say("command-check", &[]))}
-                        onclick={send(dispatch, Request::Check(CheckAction::Open))}>{ localized("nav-check") }</button>
-                }
-                if page == "lab" || page == "sandbox" && !layout.preferences.details {
-                    { toggle("nav-setup", layout.is_setup_open && !is_checker_open, LayoutChange::ToggleSetup) }
-                }
-                if has_run {
-                    if !is_editing { { toggle("nav-details", layout.preferences.details, LayoutChange::ToggleDetails) } }
-                    <button type="button" class="tab" title={format!("{} (L)", say("command-share", &[]))}
-                        onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Share))}>{ localized("nav-share") }</button>
-                }
-                if can_add_to_lecture {
-                    <button type="button" class={classes!("icon", has_run.then_some("add-run"))} aria-label={localized_attr("lecture-add")} title={localized_attr("lecture-add")}
-                        onclick={send(dispatch, LectureAction::Toggle(LectureDialog::Add))}>{ icon("add") }</button>
-                }
-                if has_run || page == "note" {
-                    <button type="button" class="icon" aria-label={localized_attr("nav-present")} title={format!("{} (F)", say("command-present", &[]))}
-                        onclick={send(dispatch, Request::Presentation(PresentationAction::Present))}>{ icon("present") }</button>
-                }
-                <button type="button" class="icon" aria-label={localized_attr("command-rules")} title={format!("{} (Shift R)", say("command-rules", &[]))}
-                    onclick={send(dispatch, LayoutChange::ToggleRules)}>{ icon("rules") }</button>
-                { language_choice(dispatch) }
-                <button type="button" class="icon" aria-label={label.clone()} title={label}
-                    onclick={send(dispatch, PreferenceChange::NextTheme)}>
-                    { icon(theme.key()) }
-                </button>
-                <button type="button" class="icon" aria-label={localized_attr("command-help")}
-                    title={format!("{} (?)", say("command-help", &[]))} onclick={send(dispatch, ViewChange::ToggleDialog(DialogKind::Help))}>
-                    { icon("help") }
-                </button>
+                if has_run && !props.is_editing { { action("command-what-if", "command-what-if", "Shift W", WhatIfAction::Open.into()) } }
+                if page == "sandbox" || !has_run && !is_lecture { { check } }
+                if has_run { { action("nav-share", "command-share", "L", ViewChange::ToggleDialog(DialogKind::Share).into()) } }
+                if has_run || page == "note" { { action("nav-present", "command-present", "F", PresentationAction::Present.into()) } }
+                { menu::menu(dispatch, in_menu, &props.menu) }
             </nav>
         </header>
+    }
+}
+
+fn breadcrumbs(trail: &[String]) -> Html {
+    html! {
+        <p class="trail">
+            if let Some((last, above)) = trail.split_last() {
+                for crumb in above {
+                    <span class="trail-deck">{ crumb }<span aria-hidden="true">{ " ›" }</span>{ " " }</span>
+                }
+                { leaf("b", "", last) }
+            }
+        </p>
+    }
+}
+
+/// Renders the protocol's name, which opens the settings, and the button for a new run.
+fn setup_buttons(dispatch: &Dispatch, props: &BannerProps) -> Html {
+    let name = props.trail.last().cloned().unwrap_or_default();
+    html! {
+        <p class="trail trail-setup">
+            <button type="button" class="tab" aria-expanded={flag(props.is_setup_open)} title={localized_attr("nav-setup")}
+                aria-label={format!("{name}: {}", say("nav-setup", &[]))} onclick={send(dispatch, LayoutChange::ToggleSetup)}>
+                { leaf("b", "", &name) }{ icon("down") }
+            </button>
+            if props.can_restart { { button("tab", localized("nav-new-run"), send(dispatch, Simulation::NewRun)) } }
+        </p>
     }
 }
 
@@ -135,31 +120,8 @@ fn main_links(page: &str) -> Html {
     let current = |name: &str| (page == name).then_some("page");
     html! {
         <>
-            <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>
-                { localized("nav-lessons") }
-            </a>
-            <a class="tab" href={write_route(&first_sandbox())} aria-current={current("sandbox")}>
-                { localized("nav-sandbox") }
-            </a>
+            <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>{ localized("nav-lessons") }</a>
+            <a class="tab" href={write_route(&new_sandbox())} aria-current={current("sandbox")}>{ localized("nav-sandbox") }</a>
         </>
-    }
-}
-
-/// Renders the language selector: an icon over a native `select` that lists each language by its own name.
-fn language_choice(dispatch: &Dispatch) -> Html {
-    let dispatch = dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        dispatch.dispatch(PreferenceChange::Language(select.value(), LocaleSource::Person));
-    });
-    html! {
-        <span class="icon languages" title={localized_attr("nav-language")}>
-            { icon("language") }
-            <select aria-label={localized_attr("nav-language")} {onchange}>
-                for language in languages() {
-                    <option value={language.tag} lang={language.tag} selected={language.tag == spoken()}>{ language.name }</option>
-                }
-            </select>
-        </span>
     }
 }

@@ -1,6 +1,6 @@
 //! The tour's hint, and the outline around the control that it describes.
 
-use crate::app::{TourStop, ViewChange};
+use crate::app::{AppState, DuelHint, TourStop, ViewChange};
 use crate::scene::Size;
 use crate::text::Label as _;
 use crate::ui::components::common::words::{button, localized, localized_attr};
@@ -12,8 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The elements that a hint must not cover.
-const CONTENT: &str =
-    ".card, .pill:enabled, .menu, .chip, .round button:not([aria-disabled]), .table tr, .transport";
+const CONTENT: &str = ".card, .card-action, .round-label, .pill:enabled, .menu, .chip, .round button:not([aria-disabled]), .table tr, .transport";
 
 /// Returns the selector of the control to press, in the picture or in the table.
 fn selector(stop: TourStop) -> String {
@@ -27,15 +26,37 @@ fn selector(stop: TourStop) -> String {
     }
 }
 
+fn duel_selector(hint: DuelHint) -> &'static str {
+    match hint {
+        DuelHint::Prepare => ".card[data-target=n0] ~ [data-edge=bottom] button",
+        DuelHint::Preempt => ".card[data-target=n1] ~ [data-edge=bottom] button",
+        DuelHint::Propose => ".card[data-target=n0] ~ [data-edge=top] button",
+        DuelHint::DeliverPrepares | DuelHint::DeliverPromises | DuelHint::DeliverAccepts => {
+            ".round .round-deliver"
+        }
+        DuelHint::DeliverRival | DuelHint::GoOn => ".round + .round .round-deliver",
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct TourProps {
-    pub stop: TourStop,
-    pub size: Size,
+    /// The selector of the control to press.
+    control: String,
+    text: String,
+    size: Size,
+}
+
+impl TourProps {
+    pub fn of(state: &AppState) -> Option<Self> {
+        let in_duel = || state.duel_hint().map(|hint| (duel_selector(hint).to_owned(), hint.label()));
+        let (control, text) = state.tour().map(|stop| (selector(stop), stop.label())).or_else(in_duel)?;
+        Some(TourProps { control, text, size: state.stage_size })
+    }
 }
 
 /// The current hint of the tour.
 #[component]
-pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
+pub fn TourHint(TourProps { control, text, size }: &TourProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let hint = use_node_ref();
@@ -43,8 +64,9 @@ pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
     let put = {
         let hint = hint.clone();
         let frame = frame.clone();
+        let selector = control.clone();
         move || {
-            let control = dom::all(&selector(stop)).into_iter().next();
+            let control = dom::find(&selector);
             if let (Some(control), Some(hint), Some(frame)) =
                 (control, hint.cast::<Element>(), frame.cast::<Element>())
             {
@@ -53,23 +75,26 @@ pub fn TourHint(&TourProps { stop, size }: &TourProps) -> Html {
             }
         }
     };
-    use_effect_with((stop, size.width.to_bits(), size.height.to_bits()), move |_| {
-        put();
-        // The control moves during animations, and when the window is resized or scrolled.
-        let listeners = ["animationend", "transitionend", "resize", "scroll"].map(|kind| {
-            let put = put.clone();
-            let options = gloo_events::EventListenerOptions::run_in_capture_phase();
-            EventListener::new_with_options(&window(), kind, options, move |_| put())
-        });
-        move || drop(listeners)
-    });
+    use_effect_with(
+        (control.clone(), text.clone(), size.width.to_bits(), size.height.to_bits()),
+        move |_| {
+            put();
+            // The control moves during animations, and when the window is resized or scrolled.
+            let listeners = ["animationend", "transitionend", "resize", "scroll"].map(|kind| {
+                let put = put.clone();
+                let options = gloo_events::EventListenerOptions::run_in_capture_phase();
+                EventListener::new_with_options(&window(), kind, options, move |_| put())
+            });
+            move || drop(listeners)
+        },
+    );
     // Focus the control, so that keyboard users can complete the tour with Enter.
-    use_effect_with(stop, |stop| dom::focus_first(&selector(*stop)));
+    use_effect_with(control.clone(), |control| dom::focus_first(control));
     html! {
         <aside class="tour" aria-label={localized_attr("tour-title")}>
             <div class="tour-frame" ref={frame} aria-hidden="true"></div>
             <div class="hint" ref={hint}>
-                <p aria-live="polite">{ stop.label() }</p>
+                <p aria-live="polite">{ text }</p>
                 { button("small", localized("tour-skip"), send(&dispatch, ViewChange::Tour(false))) }
             </div>
         </aside>

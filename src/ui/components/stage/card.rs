@@ -1,12 +1,12 @@
 //! A node on the stage: its state, its next actions, and why it refused its last message.
 
+use super::{Buttons, rect_style};
 use crate::app::Simulation;
 use crate::picture::number as px;
 use crate::protocol::Act;
+use crate::scene::stage::annotations::PlacedButton;
 use crate::scene::stage::node::Countdown;
-use crate::scene::{
-    CardButtons, Dots, Effect, Line, Marks, NodeLayout, Offer, Severity, Target, ValuePill, Verb,
-};
+use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Severity, Target, ValuePill};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -19,9 +19,7 @@ use yew::prelude::*;
 pub struct CardProps {
     pub placed: NodeLayout,
     pub marks: Marks,
-    pub buttons: CardButtons,
-    /// The fraction of the stage to the left of the card's centre.
-    pub share: f32,
+    pub buttons: Buttons,
     /// Whether two quorums intersect in this node.
     pub in_intersection: bool,
     /// Whether the stage shows this node's knowledge.
@@ -52,8 +50,8 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let effect = placed.effect.filter(|_| is_observable);
     let chose_now = if let Some(Effect::Quorum(value)) = effect { Some(value) } else { None };
     let state = if is_down { "down" } else { "up" };
-    let below = props.buttons.below.iter().map(|action| (action, "bottom", rect.bottom()));
-    let above = props.buttons.above.iter().map(|action| (action, "top", rect.y));
+    let buttons = placed.buttons.iter().filter(|_| is_observable && props.buttons != Buttons::None);
+    let mark = chose.or(chose_now).and_then(|_| placed.quorum_mark(*in_intersection));
     html! {
         <li>
             <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
@@ -66,12 +64,9 @@ pub fn NodeCard(props: &CardProps) -> Html {
                     if !card.headline.is_empty() {
                         <span class="card-headline">{ &card.headline }</span>
                     }
-                    if chose.or(chose_now).is_some() {
+                    if let Some(mark) = mark {
                         <span class="card-mark" title={say(if *in_intersection { "card-meets" } else { "card-chose" }, &[])}>
-                            { icon("check") }
-                            if *in_intersection {
-                                <span class="card-meets">{ localized("card-meets-short") }</span>
-                            }
+                            { icon("check") }{ mark }
                         </span>
                     }
                     if let Some(last_message) = last_message {
@@ -90,37 +85,37 @@ pub fn NodeCard(props: &CardProps) -> Html {
             if effect == Some(Effect::Timeout) {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>
             }
-            if let Some(tag) = placed.refusal.as_ref().filter(|_| is_observable) {
-                <span class="refusal" style={format!("--right:{}px;top:{y}px", px(rect.x + rect.width))} role="img"
-                    data-aside={flag(placed.buttons.above.is_some())} data-refused={flag(tag.severity == Severity::Refused)}
-                    aria-label={say("refusal-label", &[("reason", tag.text.as_str().into())])}>{ &tag.text }</span>
+            if let Some((tag, refusal)) = placed.tag.as_ref().zip(placed.refusal.as_ref()).filter(|_| is_observable) {
+                <span class="refusal" style={rect_style(tag.rect)} role="img" data-refused={flag(refusal.severity == Severity::Refused)}
+                    aria-label={say("refusal-label", &[("reason", refusal.text.as_str().into())])}>{ &tag.text }</span>
             }
-            for (action, edge, y) in below.chain(above).filter(|_| is_observable) {
-                <span class="card-actions" key={edge} data-edge={edge} style={format!("left:{x}px;top:{}px;width:{width}px;--share:{}", px(y), px(props.share))}>
-                    <span>{ action_buttons(&dispatch, &card.name, action, restrictions.forbid(&action.event)) }</span>
-                </span>
+            for placed in buttons {
+                { action_buttons(&dispatch, props, placed, restrictions.forbid(&placed.button.offer.event)) }
             }
         </li>
     }
 }
 
 /// Renders an action's button. A client's request has a second one, which also runs the command to its end.
-fn action_buttons(dispatch: &Dispatch, name: &str, action: &Offer, is_forbidden: bool) -> Html {
+fn action_buttons(dispatch: &Dispatch, props: &CardProps, placed: &PlacedButton, is_forbidden: bool) -> Html {
+    let name = &props.placed.card.name;
+    let action = &placed.button.offer;
+    let edge: &str = placed.button.edge.into();
+    let is_shown = placed.button.is_natural && props.buttons == Buttons::Natural && !is_forbidden;
     let event = &action.event;
     let finish = say("offer-finish", &[("action", action.label.as_str().into())]);
     html! {
-        <>
-            <button type="button" class="card-action" aria-label={format!("{name}: {}", action.label)}
-                disabled={is_forbidden} title={is_forbidden.then(|| say("move-disabled", &[]))} data-verb={action.verb.name()} data-primary={flag(matches!(event, Event::Act(_, Act::SendAccept)))}
+        <span class="card-actions" key={edge} data-edge={edge} style={rect_style(placed.label.rect)}>
+            <button type="button" class="plain card-action" aria-label={format!("{name}: {}", action.label)}
+                disabled={is_forbidden} title={is_forbidden.then(|| say("move-disabled", &[]))} data-verb={action.verb.name()} data-on-demand={flag(!is_shown)}
                 onclick={send(dispatch, Simulation::Do(event.clone()))}>
-                if action.verb == Verb::Fire { { icon("fire") } }
-                { &action.label }
+                { &placed.label.text }
             </button>
             if matches!(event, Event::Act(_, Act::Ask)) && !is_forbidden {
-                <button type="button" class="card-action" data-verb="finish" aria-label={format!("{name}: {finish}")} title={finish}
+                <button type="button" class="plain card-action" data-on-demand="true" data-verb="finish" aria-label={format!("{name}: {finish}")} title={finish}
                     onclick={send(dispatch, Simulation::Finish(Some(event.clone())))}>{ icon("decide") }</button>
             }
-        </>
+        </span>
     }
 }
 

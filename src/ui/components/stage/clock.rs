@@ -1,6 +1,6 @@
 //! The stage's clock, and the panel with its settings.
 
-use crate::app::{ClockAction, MeasurementAction, Page};
+use crate::app::{ClockAction, MeasurementAction, Page, Playback};
 use crate::scene::{FRAME_MS, Flow, Micros};
 use crate::text::{milliseconds, say};
 use crate::ui::components::common::icons::icon;
@@ -30,19 +30,24 @@ pub fn Clock(ClockProps { state, flow }: &ClockProps) -> Html {
     let name = reading.as_ref().map(|time| say("clock-label", &[("time", time.as_str().into())]));
     let is_open = state.is_clock_open();
     let is_sandbox = matches!(state.page, Page::Sandbox(_));
+    let is_playing = state.session().is_some_and(|session| session.is_playing);
+    let play = if is_playing { "transport-pause" } else { "command-play" };
     let on_change = {
         let dispatch = dispatch.clone();
         Callback::from(move |timing| dispatch.dispatch(ClockAction::Set(Rc::new(timing))))
     };
     let wait = world.timing().map(|timing| timing.longest_timeout().rounded_up()).map(|duration| {
         let label = say("clock-wait", &[("time", milliseconds(duration.0).into())]);
-        button("line small", label, send(dispatch, ClockAction::Wait(duration)))
+        button("plain small", label, send(dispatch, ClockAction::Wait(duration)))
     });
     html! {
         <div class="clock" data-on={flag(reading.is_some())}>
             // A task has no Play, so this is how its time passes.
             if state.task().is_some() { { wait } }
-            <button type="button" class="line small clock-face" aria-label={name} aria-expanded={flag(is_open)}
+            else if reading.is_some() && state.presentation().is_seen() {
+                { button("plain small clock-play", localized(play), send(dispatch, Playback::Play)) }
+            }
+            <button type="button" class="plain small clock-face" aria-label={name} aria-expanded={flag(is_open)}
                 onclick={send(dispatch, ClockAction::TogglePanel)}>
                 { icon("fire") }{ reading.unwrap_or_else(|| say("clock-off", &[])) }
             </button>

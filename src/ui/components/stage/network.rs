@@ -2,16 +2,17 @@
 
 use super::chips::{choice_chip, status_chips};
 use super::clock::Clock;
+use super::layouts::{Layouts, has_actions};
 use super::menu::{StageMenu, act_on_stage};
+use super::phases::phases;
 use super::rounds::RoundBar;
 use super::table::{table_region, table_switch};
-use super::{Scene, contents};
+use super::token::Movement;
+use super::{Buttons, Scene, contents, rect_style};
 use crate::app::{AppState, Page, ViewChange};
 use crate::picture::decimal;
-use crate::protocol::saturating_u32;
-use crate::scene::{self, Flow, Medium, PhaseKind, Size, StageLayout, Target, Verb, View};
+use crate::scene::{self, Flow, PhaseKind, Target, Verb};
 use crate::sim::Schedule;
-use crate::text::say;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
 use crate::ui::hooks::double_click::use_double_click_guard;
 use crate::ui::hooks::focus::rescue;
@@ -29,7 +30,7 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
     if !state.progress.reads_tables {
-        return html! { <StageView state={state.clone()} /> };
+        return html! { <StageView /> };
     }
     let table = scene::table(&view);
     let rules = scene::unsafe_rules(view.setup());
@@ -45,9 +46,9 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
 
 /// The stage's frame. Only this component is rendered again when the phase of the motion changes.
 #[component]
-fn StageView(StateProps { state }: &StateProps) -> Html {
+fn StageView() -> Html {
     let dispatch = use_dispatch();
-    let Motion { actual, phase, travel, is_waypoint, flow } =
+    let Motion { actual, shown: ref state, phase, travel, is_waypoint, flow } =
         use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
     use_double_click_guard();
@@ -57,20 +58,27 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
     let flow = state
         .shown_time()
         .map(|now| flow.map_or(Flow::paused(now), |flow| Flow { from: flow.from.max(now), ..flow }));
-    let beat = use_beat(flow);
+    let movement = use_flow_movement(flow).or(phase.map(Movement::Step));
+    let buttons = match () {
+        () if !has_actions || is_waypoint => Buttons::None,
+        () if actual.is_driven_by_hand() => Buttons::Natural,
+        () => Buttons::OnDemand,
+    };
     let style = format!("{};--flow:{}ms", phase_style(actual.at_speed(1000)), flow.map_or(0, |flow| flow.ms));
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
-            data-clock={clock(&actual)} data-flow={beat} {style}>
+            data-clock={clock(&actual)} data-flow={flow.filter(|flow| flow.ms > 0).map(|_| "true")} {style}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
-            <Canvas state={state.clone()} {travel} {flow} has_actions={has_actions && !is_waypoint} />
+            <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} />
             <div class="stage-bar">
                 if has_actions {
                     <RoundBar state={actual.clone()} shown={state.clone()} />
                 }
                 <Clock state={actual} {flow} />
             </div>
+            // A slide has them in its heading.
+            if !state.presentation().is_seen() { { phases(state) } }
             if !changed_rules.is_empty() {
                 <p class="changed-rules">{ changed_rules }</p>
             }
@@ -80,11 +88,11 @@ fn StageView(StateProps { state }: &StateProps) -> Html {
 
 /// Alternates with every frame of a timed run, which restarts the tokens' animations.
 #[hook]
-fn use_beat(flow: Option<Flow>) -> Option<&'static str> {
+fn use_flow_movement(flow: Option<Flow>) -> Option<Movement> {
     let last = use_mut_ref(|| (flow, false));
     let (last_flow, is_odd) = &mut *last.borrow_mut();
     *is_odd ^= std::mem::replace(last_flow, flow) != flow;
-    flow.filter(|flow| flow.ms > 0).map(|_| if *is_odd { "odd" } else { "even" })
+    flow.filter(|flow| flow.ms > 0).map(|flow| Movement::Flow { ms: flow.ms, is_odd: *is_odd })
 }
 
 /// Timers count down only in a timed run, or while a scheduler follows them. A lesson's script and the random scheduler do not.
@@ -98,33 +106,24 @@ fn clock(state: &AppState) -> Option<&'static str> {
     Some(if session.is_playing { "running" } else { "paused" })
 }
 
-/// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
-fn has_actions(state: &AppState) -> bool {
-    let is_slide = matches!(&state.page, Page::Lesson(page) if page.is_on_path()) && state.task().is_none();
-    !(state.presentation().is_seen() && is_slide)
-}
-
 #[derive(PartialEq, Properties)]
 struct CanvasProps {
     state: Store,
     travel: Option<Travel>,
     flow: Option<Flow>,
-    has_actions: bool,
+    movement: Option<Movement>,
+    buttons: Buttons,
 }
 
 #[component]
-fn Canvas(&CanvasProps { ref state, ref travel, flow, has_actions }: &CanvasProps) -> Html {
+fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons }: &CanvasProps) -> Html {
     let dispatch = use_dispatch();
     let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
     let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
-    let stage = match flow {
-        Some(_) => layout(state, state.stage_size, flow),
-        None => layouts.borrow_mut().of(state, state.stage_size),
-    };
-    let Some(mut stage) = stage else { return nothing() };
+    let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size, flow) else { return nothing() };
     if let Some(travel) = travel
-        && let Some(next) = layouts.borrow_mut().of(&travel.next, state.stage_size)
+        && let Some(next) = layouts.borrow_mut().of(&travel.next, state.stage_size, None)
     {
         stage = Rc::new(stage.travelling(&next, &travel.messages));
     }
@@ -141,9 +140,9 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, has_actions }: &CanvasProp
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
-                { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), has_actions, own: None }) }
-                if stage.hidden > 0 {
-                    <p class="hidden-messages" data-ring={flag(stage.columns.len() < 2)}>{ say("stage-hidden", &[("count", saturating_u32(stage.hidden).into())]) }</p>
+                { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), buttons, movement, own: None }) }
+                if let Some(note) = &stage.overflow {
+                    <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>
                 }
                 if let Some((target, run)) = menu {
                     <StageMenu {run} stage={Rc::clone(stage)} {target} is_presented={state.presentation().is_seen()} />
@@ -151,41 +150,6 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, has_actions }: &CanvasProp
             </div>
         </>
     }
-}
-
-/// The layouts of the last two states. A step needs each of them twice: while its messages travel, and at rest.
-#[derive(Default)]
-struct Layouts(Vec<(Store, Rc<StageLayout>)>);
-
-impl Layouts {
-    fn of(&mut self, state: &Store, size: Size) -> Option<Rc<StageLayout>> {
-        if let Some((_, layout)) = self.0.iter().find(|(known, layout)| known == state && layout.size == size)
-        {
-            return Some(Rc::clone(layout));
-        }
-        let layout = layout(state, size, None)?;
-        self.0.insert(0, (state.clone(), Rc::clone(&layout)));
-        self.0.truncate(2);
-        Some(layout)
-    }
-}
-
-fn layout(state: &AppState, size: Size, flow: Option<Flow>) -> Option<Rc<StageLayout>> {
-    let medium = match (state.presentation().is_on, has_actions(state)) {
-        (true, true) => Medium::Projector,
-        (true, false) => Medium::Slide,
-        (false, true) => Medium::Screen,
-        (false, false) => Medium::Picture,
-    };
-    let view = state.view()?;
-    let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
-    let hidden = view.hidden.iter().chain(slides.map(|deck| deck.idle).unwrap_or_default().iter()).collect();
-    let view = View { hidden, ..view };
-    let group = state.step_group()?;
-    Some(Rc::new(match flow {
-        Some(flow) => StageLayout::during(&view, &group, size, medium, flow),
-        None => StageLayout::new(&view, &group, size, medium),
-    }))
 }
 
 /// Returns the click handler that selects a target or clears the selection. Clicking a selected message delivers it, so

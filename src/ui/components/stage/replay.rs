@@ -1,5 +1,6 @@
 //! A small stage that plays a run automatically, for pages without a session.
 
+use super::token::Movement;
 use super::{Scene, contents};
 use crate::picture::decimal;
 use crate::protocol::NodeId;
@@ -13,6 +14,7 @@ use crate::ui::platform::document;
 use crate::ui::platform::geometry::SizeWatch;
 use crate::ui::store::use_language;
 use gloo_timers::callback::Timeout;
+use std::cell::RefCell;
 use std::cmp::Ordering;
 use std::rc::Rc;
 use web_sys::Element;
@@ -84,16 +86,19 @@ pub fn Replay(props: &ReplayProps) -> Html {
     };
     let view =
         &if is_setting { View { step: None, before: None, ..view_of(history) } } else { view_of(history) };
-    let mut stage = StageLayout::new(view, &group, *size, Medium::Picture);
+    let earlier = use_earlier_stage(history.position(), *size);
+    let mut stage =
+        StageLayout::during(view, &group, *size, Medium::Picture, None, earlier.borrow().before.as_ref());
+    earlier.borrow_mut().now = Some(stage.clone());
     if let Some(phase) = travelling {
-        let next =
-            StageLayout::new(&view_of(&after), &StepGroup::since(&after, start), *size, Medium::Picture);
+        let next = stage.followed_by(&view_of(&after), &StepGroup::since(&after, start), Medium::Picture);
         stage = stage.travelling(&next, &phase.messages);
     }
     let stage = &stage;
     let safety = &scene::safety(view);
     let phase = phases.current.as_ref().map(|phase| phase.kind);
-    let scene = Scene { own: props.own, ..Scene::passive(stage, safety) };
+    let scene =
+        Scene { own: props.own, movement: phase.map(Movement::Step), ..Scene::passive(stage, safety) };
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {
@@ -111,6 +116,27 @@ pub fn Replay(props: &ReplayProps) -> Html {
             { phases.clock }
         </div>
     }
+}
+
+/// The stage at one position, and the one that was shown before it.
+#[derive(Default)]
+struct Stages {
+    position: usize,
+    now: Option<StageLayout>,
+    before: Option<StageLayout>,
+}
+
+#[hook]
+fn use_earlier_stage(position: usize, size: Size) -> Rc<RefCell<Stages>> {
+    let cell = use_mut_ref(Stages::default);
+    let last = cell.take();
+    let before = match last.position.cmp(&position) {
+        Ordering::Less => last.now,
+        Ordering::Equal => last.before,
+        Ordering::Greater => None,
+    };
+    cell.replace(Stages { position, now: None, before: before.filter(|stage| stage.size == size) });
+    cell
 }
 
 /// Returns the wave that leads to a history's cursor, in a replay that starts at position `from`.

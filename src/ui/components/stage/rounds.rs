@@ -1,15 +1,17 @@
 //! The bar that delivers or drops a broadcast, or its replies.
 //!
-//! Every button is always in its place, and the text that varies comes last. A button with nothing to do is only marked
+//! Every button is always in its place. A button with nothing to do is only marked
 //! as disabled, so that it keeps the keyboard's focus.
 
-use crate::app::{Fate, LayoutChange, Request, Simulation, ViewChange};
+use crate::app::{Fate, Request, Simulation, ViewChange};
 use crate::protocol::saturating_u32;
-use crate::scene::{self, RoundRow};
+use crate::scene::RoundRow;
+use crate::scene::stage::fit::SHORT_LENGTH;
+use crate::scene::typesetting::{Font, ShortForms};
 use crate::sim::{Event, MsgId};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::moves::{Move, use_restrictions};
+use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
 use crate::ui::store::{Dispatch, Store, send, slot_attribute, use_dispatch, use_language};
 use yew::prelude::*;
@@ -35,21 +37,19 @@ pub fn RoundBar(RoundBarProps { state, shown }: &RoundBarProps) -> Html {
     }
     let is_unused = view.step.is_none() && view.world.in_flight().is_empty();
     let finish = state.task().is_none().then(|| Simulation::Finish(None).into());
-    let longest_name = view.setup().nodes().map(|node| view.setup().name(node).chars().count()).max();
+    let short_forms = ShortForms::new(&view);
+    let short = |name: &str| short_forms.name(name, SHORT_LENGTH);
+    let widths = view.setup().nodes().map(|node| Font::EM_BOLD.width(&short(&view.notation().node(node))));
+    let style = format!("--name:{:.2}em", widths.fold(0.0, f32::max));
+    for row in &mut rows {
+        row.owner = short(&row.owner);
+        row.chips.iter_mut().for_each(|(name, _)| *name = short(name));
+    }
     html! {
-        <div class="rounds" role="group" aria-label={localized_attr("round-list")} data-unused={flag(is_unused)}
-            style={format!("--name:{}ch", longest_name.unwrap_or(1))}>
+        <div class="rounds" role="group" aria-label={localized_attr("round-list")} {style}
+            data-unused={flag(is_unused || !state.is_driven_by_hand())} data-secondary={flag(state.is_off_script())}>
             <div>for (index, row) in rows.into_iter().enumerate() { <Row {index} {row} /> }</div>
-            <p class="round-shortcuts">
-                { steady_button(dispatch, "round-finish", say("command-finish", &[]), icon("decide"), finish) }
-                if scene::has_routine_steps(view.setup()) {
-                    <label title={localized_attr("round-automatic-hint")}>
-                        <input type="checkbox" checked={state.layout().preferences.automatic_steps}
-                            onchange={send(dispatch, LayoutChange::ToggleAutomaticSteps)} />
-                        { localized("round-automatic") }
-                    </label>
-                }
-            </p>
+            { steady_button(dispatch, "round-finish", say("command-finish", &[]), icon("decide"), finish) }
         </div>
     }
 }
@@ -77,17 +77,19 @@ fn Row(RowProps { index, row }: &RowProps) -> Html {
     let drop = apply(Fate::Drop, &row.messages).filter(|_| may_drop);
     let turn = (row.waiting > 0).then(|| ViewChange::NextRound(*index).into());
     let waiting = [("count", saturating_u32(row.waiting).into()), ("round", row.next_label.as_str().into())];
+    let next = say("round-deliver-next", &waiting);
+    let more = if row.waiting > 1 { format!("+{}", row.waiting).into() } else { icon("compare") };
     html! {
-        <div class="round" role="group" aria-label={named(&row.label)} data-owner={row.hue.map(slot_attribute)} data-unused={flag(row.owner.is_empty())}>
+        <div class="round" role="group" aria-label={named(&row.label)} data-owner={row.hue.map(slot_attribute)} data-idle={flag(row.messages.is_empty())}>
             { leaf("b", "round-owner", &row.owner) }
             { steady_button(dispatch, "round-deliver", named(&say("round-deliver", &[])), localized("offer-deliver"), deliver) }
-            <span class="round-chips">{ for row.chips.iter().map(chip) }</span>
             { steady_button(dispatch, "round-drop", named(&say("round-drop", &[])), localized("offer-drop"), drop) }
-            { steady_button(dispatch, "round-more", named(&say("round-more", &waiting)), format!("+{}", row.waiting).into(), turn) }
-            <b class="round-label" title={row.label.clone()}>{ &row.label }{ leaf("small", "", &row.next_label) }</b>
-            if let Some(retry) = &row.retry {
-                <Move class="line round-retry" label={named(&retry.label)} event={retry.event.clone()}>{ &retry.label }</Move>
-            }
+            { leaf("b", "round-label", &row.label) }
+            <span class="round-chips">{ for row.chips.iter().map(chip) }</span>
+            <span class="round-others">
+                { steady_button(dispatch, "round-next", named(&next), next.as_str().into(), apply(Fate::Deliver, &row.next_messages)) }
+                { steady_button(dispatch, "round-more", named(&say("round-more", &waiting)), more, turn) }
+            </span>
         </div>
     }
 }
@@ -101,7 +103,7 @@ fn steady_button(
 ) -> Html {
     let onclick = request.map(|request| send(dispatch, request));
     html! {
-        <button type="button" class={classes!("line", class)} aria-label={name.clone()} title={name}
+        <button type="button" class={classes!("plain", class)} aria-label={name.clone()} title={name}
             aria-disabled={onclick.is_none().then_some("true")} tabindex={onclick.is_none().then_some("-1")} {onclick}>{ content }</button>
     }
 }

@@ -2,14 +2,36 @@
 
 use super::card::value_pill;
 use crate::picture::number as px;
-use crate::scene::{Marks, Target, Token, TokenState};
+use crate::scene::{Marks, PhaseKind, Target, Token, TokenState};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::flag;
 use crate::ui::store::{messages_attribute, slot_attribute, target_attribute};
 use yew::prelude::*;
 
+/// A token's animation. It is set together with the token's positions, or else it could start with the last step's.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Movement {
+    Step(PhaseKind),
+    /// A frame of a timed run. Odd and even frames have different animations, so that each starts afresh.
+    Flow {
+        ms: u32,
+        is_odd: bool,
+    },
+}
+
+impl Movement {
+    fn key(self) -> &'static str {
+        match self {
+            Movement::Step(phase) => phase.key(),
+            Movement::Flow { is_odd: true, .. } => "odd",
+            Movement::Flow { is_odd: false, .. } => "even",
+        }
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct TokenProps {
+    pub movement: Option<Movement>,
     pub token: Token,
     pub marks: Marks,
     /// Whether the message is unknown to the node whose knowledge is shown.
@@ -17,9 +39,14 @@ pub struct TokenProps {
 }
 
 #[component]
-pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Html {
+pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenProps) -> Html {
     let start = token.start.map(|at| format!("--x0:{}px;--y0:{}px;", px(at.x), px(at.y))).unwrap_or_default();
-    let style = format!("{start}translate:{}px {}px", px(token.at.x), px(token.at.y));
+    let duration = if let Some(Movement::Flow { ms, .. }) = movement {
+        format!("--flow:{ms}ms;")
+    } else {
+        String::new()
+    };
+    let style = format!("{start}{duration}translate:{}px {}px", px(token.at.x), px(token.at.y));
     let target = Target::Message(token.id);
     let is_gone = !token.state.is_in_flight();
     // The accessible name includes the visible label, because voice control users say what they read.
@@ -36,7 +63,7 @@ pub fn MessageToken(TokenProps { token, marks, is_unknown }: &TokenProps) -> Htm
     html! {
         <li>
             <button type="button" class={classes!("pill", motion_classes(token))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
-                data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
+                data-movement={movement.map(Movement::key)} data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
                 data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
                 data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
                 disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>

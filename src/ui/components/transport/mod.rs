@@ -4,7 +4,7 @@ pub mod run_to;
 
 use super::common::icons::icon;
 use super::common::words::{button, icon_button, localized, localized_attr};
-use crate::app::{AppState, Goal, Jump, LayoutChange, Page, Playback, Quiz, Request, Session, is_enabled};
+use crate::app::{AppState, Goal, Jump, Navigation, Page, Playback, Quiz, Request, Session, is_enabled};
 use crate::picture::{decimal, number};
 use crate::protocol::Setup;
 use crate::scene::{self, Tick, Timeline};
@@ -41,8 +41,8 @@ pub struct TransportProps {
     terms: Terms,
     is_playing: bool,
     speed: i8,
-    /// `None` in a lecture, which sets its own pace.
-    by_round: Option<bool>,
+    /// The label of the main button, once the user has left a lesson's script.
+    way_back: Option<String>,
     can_undo: bool,
     can_redo: bool,
     /// The description of the next step.
@@ -60,7 +60,7 @@ impl TransportProps {
             terms: session.terms,
             is_playing: session.is_playing,
             speed: state.speed,
-            by_round: state.is_between_slides().is_none().then_some(state.layout().preferences.by_round),
+            way_back: state.is_off_script().then(|| state.return_label()),
             can_undo: is_enabled(state, "undo"),
             can_redo: is_enabled(state, "redo"),
             next: state.next_words(),
@@ -73,7 +73,6 @@ impl TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let step_size = props.by_round.map(|by_round| if by_round { "by-round" } else { "by-message" });
     html! {
         <footer>
             <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
@@ -81,10 +80,10 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
                 { scrubber(dispatch, &props.timeline, &props.owners) }
                 <div class="next">
-                    { icon_button(localized_attr("command-undo"), "↶".into(), !props.can_undo, send(dispatch, Playback::Undo)) }
-                    { icon_button(localized_attr("command-redo"), "↷".into(), !props.can_redo, send(dispatch, Playback::Redo)) }
+                    { icon_button(localized_attr("command-undo"), icon("undo"), !props.can_undo, send(dispatch, Playback::Undo)) }
+                    { icon_button(localized_attr("command-redo"), icon("redo"), !props.can_redo, send(dispatch, Playback::Redo)) }
                     { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
-                    { step_size.map(|label| button("line step-size", localized(label), send(dispatch, LayoutChange::ToggleStepSize))) }
+                    { props.way_back.as_ref().map(|label| button("solid way-back", label.as_str(), send(dispatch, Navigation::Return))) }
                     <button type="button" class="next-step" onclick={send(dispatch, Playback::Step)}>
                         <span class="quiet">{ localized("next-label") }</span>{ " " }<b>{ &props.next }</b><kbd aria-hidden="true">{ "→" }</kbd>
                     </button>

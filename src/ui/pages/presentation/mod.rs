@@ -18,6 +18,7 @@ use crate::ui::components::lesson::figure;
 use crate::ui::components::shell::class;
 use crate::ui::components::stage::chips::{choice_chip, status_chips};
 use crate::ui::components::stage::network::Network;
+use crate::ui::components::stage::phases::phases;
 use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::focus::skip_links;
@@ -81,6 +82,7 @@ fn head(
     // The stage names the unsafe rules itself.
     let needs_warning = backdrop != Backdrop::Nothing && !has_stage(state, layout, backdrop);
     let warning = state.view().filter(|_| needs_warning).and_then(|view| scene::violation_cause(&view));
+    let phases = phases(state).filter(|_| backdrop == Backdrop::Picture && state.shows_cluster());
     let subtitle = warning.map_or_else(|| leaf("p", "quiet", above), |text| leaf("p", "changed-rules", text));
     html! {
         <header class="hall-head">
@@ -91,7 +93,7 @@ fn head(
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>
-            <div>{ subtitle }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
+            <div>{ subtitle }{ phases }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
         </header>
     }
 }

@@ -47,7 +47,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     { tools(dispatch, presentation, &report.address) }
                     // It comes last, because a step can make it appear.
                     if is_enabled(state, "return") {
-                        { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
+                        { button("solid small", state.return_label(), send(dispatch, Navigation::Return)) }
                     }
                 </div>
             </div>

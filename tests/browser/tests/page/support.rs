@@ -222,6 +222,13 @@ impl Visit {
         self.press_on(Pointer::Mouse, &button).await
     }
 
+    /// Opens the header's menu, and clicks one of its items.
+    pub async fn in_menu(&self, role: &str, name: &str) -> Result<()> {
+        self.click("button", "Menu").await?;
+        self.click(role, name).await?;
+        self.settle().await
+    }
+
     /// Clicks a button in the transport bar.
     pub async fn transport(&self, name: &str) -> Result<()> {
         let transport = self.by_role("toolbar", "Transport").await?;

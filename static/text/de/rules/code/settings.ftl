@@ -42,7 +42,6 @@ cluster-why-keep-promise = übersteht einen Absturz
 cluster-why-keep-acceptance = übersteht einen Absturz
 cluster-why-keep-number = kein Ballot wird zweimal benutzt
 cluster-majority = Mehrheit
-cluster-apply = Neuen Lauf beginnen
 quorums-title = Welche Größen sind sicher?
 quorums-corner = Promises ↓ Accepts →
 quorums-safe = { $promise } Promises und { $accept } Accepts: sicher, die Quoren schneiden sich immer

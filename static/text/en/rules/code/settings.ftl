@@ -42,7 +42,6 @@ cluster-why-keep-promise = survives a crash
 cluster-why-keep-acceptance = survives a crash
 cluster-why-keep-number = no ballot is used twice
 cluster-majority = majority
-cluster-apply = Start a new run
 quorums-title = Which sizes are safe?
 quorums-corner = promises ↓ acceptances →
 quorums-safe = { $promise } promises and { $accept } acceptances: safe, the quorums always intersect

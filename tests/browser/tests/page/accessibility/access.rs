@@ -7,12 +7,12 @@ use crate::support::{DESKTOP, PHONE, Visit, visit};
 /// Clicks the theme button until the named theme is selected.
 async fn select_theme(page: &Visit, name: &str) -> Result<()> {
     for _ in 0..3 {
-        let button = page.wait_for("button[aria-label^='Theme:']").await?;
-        if button.attr("aria-label").await?.is_some_and(|label| label == format!("Theme: {name}")) {
+        let label =
+            page.eval_text("document.querySelector('.main-menu > button:last-of-type').textContent").await?;
+        if label == format!("Theme: {name}") {
             return Ok(());
         }
-        button.click().await?;
-        page.settle().await?;
+        page.in_menu("button", &label).await?;
     }
     anyhow::bail!("there is no theme called {name}")
 }

@@ -197,6 +197,8 @@ async fn focus_moves_to_the_next_message_after_a_menu_action() -> Result<()> {
 #[tokio::test]
 async fn help_dialog_traps_and_restores_focus() -> Result<()> {
     visit("#/lesson/two-proposers/5", async |page| {
+        tab_to(page, "Menu").await?;
+        page.key("Enter").await?;
         tab_to(page, "Help").await?;
         page.key("Enter").await?;
         page.by_role("dialog", "Controls and messages").await?;
@@ -211,7 +213,7 @@ async fn help_dialog_traps_and_restores_focus() -> Result<()> {
         assert_eq!(page.status().await?, before, "the dialog disables the page's shortcuts");
         page.key("Escape").await?;
         ensure!(page.holds("!document.querySelector('dialog')").await?, "Escape closes the dialog");
-        assert_eq!(page.focus().await?, "Help");
+        assert_eq!(page.focus().await?, "Menu");
         page.keys(&["?", "?"]).await?;
         ensure!(page.holds("!document.querySelector('dialog')").await?, "? closes the dialog");
         page.key("ArrowRight").await?;
@@ -269,7 +271,7 @@ async fn single_key_shortcuts_can_be_turned_off() -> Result<()> {
             page.holds("getComputedStyle(document.querySelector('.digit')).display === 'none'").await?,
             "key hints should be hidden"
         );
-        page.click("button", "Help").await?;
+        page.in_menu("button", "Help").await?;
         page.click("checkbox", SINGLE_KEYS).await?;
         page.keys(&["?", "n"]).await?;
         page.wait_for_status("receives prepare").await

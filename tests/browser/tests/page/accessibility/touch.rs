@@ -161,6 +161,10 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         names.extend(control_names(page).await?);
         page.goto_route("#/sandbox").await?;
         page.wait_for_status("to send the first messages").await?;
+        let menu = page.by_role("button", "Menu").await?;
+        tap(page, &menu).await?;
+        names.extend(control_names(page).await?);
+        tap(page, &menu).await?;
         let more = page.wait_for(".more").await?;
         tap(page, &more).await?;
         names.extend(control_names(page).await?);

@@ -118,7 +118,7 @@ async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
         page.check_light_and_dark("a marked test").await?;
         press(page, ".exam-result li a").await?;
         page.wait_for(".narration").await?;
-        page.click("button", "The rules of Paxos").await?;
+        page.in_menu("button", "The rules of Paxos").await?;
         wait_for_text(page, ".rule-card", "raise your promised ballot").await?;
         page.check_light_and_dark("the rules").await
     })

@@ -72,7 +72,7 @@ async fn site_serves_the_licences_that_its_help_dialog_links_to() -> Result<()> 
         let follow =
             "fetch(document.querySelector('.about a').href).then(it => it.text()).then(arguments[0]);";
         let text = page.client.execute_async(follow, Vec::new()).await?;
-        for name in ["Crate: yew ", "Crate: rhai ", "DejaVu", "@codemirror/view"] {
+        for name in ["Crate: yew ", "Crate: rhai ", "Inter Project", "@codemirror/view"] {
             ensure!(text.as_str().is_some_and(|text| text.contains(name)), "{name} has no notice");
         }
         Ok(())

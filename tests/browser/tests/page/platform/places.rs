@@ -28,7 +28,7 @@ async fn back_and_forward_restore_the_lesson_step() -> Result<()> {
         page.keys(&["ArrowRight", "ArrowRight"]).await?;
         page.wait_for_hash("#/lesson/first-minute/2").await?;
         let status = page.status().await?;
-        page.click("link", "Sandbox").await?;
+        page.in_menu("link", "Sandbox").await?;
         page.wait_until("location.hash.startsWith('#/sandbox')").await?;
         page.wait_for_status("to send the first messages").await?;
         page.client.back().await?;

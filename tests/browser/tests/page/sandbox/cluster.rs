@@ -60,8 +60,6 @@ async fn invalid_setting_shows_an_error_and_keeps_the_run() -> Result<()> {
         page.fill("Promise quorum", "9").await?;
         page.key("Tab").await?;
         page.shows("Lesson", "The quorum size must be between 1 and the number of acceptors, not 9.").await?;
-        let button = page.by_role("button", "Start a new run").await?;
-        ensure!(!button.is_enabled().await?, "an invalid cluster should disable the button");
         page.key("Enter").await?;
         assert_eq!(page.status().await?, before);
         assert_eq!(acceptors(page).await?, 3);

@@ -88,12 +88,12 @@ async fn held_message_waits_until_it_is_released() -> Result<()> {
         assert!(page.rows().await?.contains(&held));
         page.shows("In flight", "held").await?;
         // Step delivers the oldest message that is not held.
-        page.transport("Step").await?;
+        page.transport("Next").await?;
         page.wait_for_status("A₂ receives prepare (1,A) from A.").await?;
         page.click_in("In flight", "button", &held).await?;
         page.choose("Release").await?;
         page.wait_for_status("prepare (1,A) from A to A₁ is released.").await?;
-        page.transport("Step").await?;
+        page.transport("Next").await?;
         page.wait_for_status("A₁ receives prepare (1,A) from A.").await
     })
     .await

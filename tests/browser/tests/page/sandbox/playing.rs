@@ -50,7 +50,7 @@ async fn play_with_seed(page: &Visit, scheduler: &str, seed: &str) -> Result<Vec
     page.open(&page.server.url("/#/")).await?;
     page.evaluate("localStorage.clear()").await?;
     page.open(&page.server.url("/#/sandbox?eager=yes")).await?;
-    page.click("button", "Details").await?;
+    page.in_menu("button", "Details").await?;
     let select = page.by_role("combobox", "Scheduler").await?;
     select.select_by_label(scheduler).await?;
     page.settle().await?;

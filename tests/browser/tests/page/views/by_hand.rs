@@ -15,12 +15,12 @@ const PRESS_AT_RANDOM: &str = "const [presses, done] = arguments;
     const all = selector => [...document.querySelectorAll(selector)];
     const atCentre = box => document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)?.closest(ACTIONS);
     const meaning = it => [it.className, it.dataset.verb, it.closest('li')?.firstChild.dataset.target, it.matches('.round-chip') && it.textContent].join();
-    const places = () => JSON.stringify(all('.round button:not(.round-retry)').map(it => it.getBoundingClientRect()));
+    const places = () => JSON.stringify(all('.round button').map(it => it.getBoundingClientRect()));
     const frames = async () => { for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame); };
     (async () => {
         const faults = [], start = places();
         for (let press = 0, seed = location.hash.length; press < presses; press++) {
-            const usable = all(ACTIONS).filter(it => !it.ariaDisabled && it.checkVisibility({ visibilityProperty: true }));
+            const usable = all(ACTIONS).filter(it => !it.ariaDisabled && it.checkVisibility({ visibilityProperty: true, opacityProperty: true }));
             const preferred = usable.filter(it => it.matches(press % 3 ? '.round-deliver, .round-chip' : '.card-action, .round-drop'));
             const choices = preferred.length ? preferred : usable;
             const button = choices[(seed = seed * 16807 % 2147483647) % choices.length];
@@ -151,11 +151,11 @@ async fn split_vote_takes_six_clicks() -> Result<()> {
 }
 
 #[tokio::test]
-async fn takeover_with_a_gap_takes_fourteen_clicks() -> Result<()> {
-    const STORY: &str = "C₁: Send m1; C₁: Deliver all; S₁: Propose m1; S₁: Drop all; C₂: Send m2; C₂: Deliver all; S₁: Propose m2;
+async fn takeover_with_a_gap_takes_twelve_clicks() -> Result<()> {
+    const STORY: &str = "C₁: Send m1; C₁: Deliver all; S₁: Drop all; C₂: Send m2; C₂: Deliver all;
         S₁: Deliver only S₃; server S₁; Crash; S₂: Take over; S₂: Deliver all; S₂: Deliver all; Run to the end";
     first_visit("?present#/sandbox?protocol=textbook-multi-paxos&servers=5", async |page| {
-        tell(page, STORY, 14).await?;
+        tell(page, STORY, 12).await?;
         assert_eq!(logs(page).await?[5], "no-op,m2,m1");
         Ok(())
     })

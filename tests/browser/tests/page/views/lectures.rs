@@ -32,7 +32,7 @@ async fn add_lesson(page: &Visit, name: &str, end: &str, part: usize) -> Result<
 
 /// Builds a lecture from the home page, and returns its link's fragment.
 async fn build(page: &Visit) -> Result<String> {
-    const DUEL: &str = "A: Prepare (1,A); A: Deliver all; A: Deliver all; B: Prepare (2,B); B: Deliver all; A: Propose foo; A: Deliver all";
+    const DUEL: &str = "A: Prepare 1; A: Deliver all; A: Deliver all; B: Prepare 2; B: Deliver all; A: Propose foo; A: Deliver all";
     // Choosing from a list takes two clicks, which the driver does not make.
     const COUNT_CLICKS: &str = "(window.clicks = 0,
         addEventListener('click', event => window.clicks += !event.target.closest('select'), true),
@@ -49,7 +49,7 @@ async fn build(page: &Visit) -> Result<String> {
     page.check_light_and_dark("an outline").await?;
     page.click("link", "Sandbox").await?;
     tell(page, DUEL, 7).await?;
-    page.click("button", "Add to lecture").await?;
+    page.in_menu("button", "Add to lecture").await?;
     press(page, "dialog .tile").await?;
     page.click("link", "Open the lecture").await?;
     shows(page, ".item-row[aria-current]", "Recorded run, 15 steps").await?;

@@ -9,5 +9,6 @@ pub mod projector;
 pub mod slides;
 pub mod spacetime;
 mod by_hand;
+mod calm;
 mod time;
 mod what_if;

@@ -176,3 +176,63 @@ async fn stage_keeps_its_height_when_presentation_toggles() -> Result<()> {
     })
     .await
 }
+
+/// Follows each visible token from frame to frame. In single-decree Paxos, requests go right and replies go left.
+const WATCH_POSITIONS: &str = "window.moves = { forwards: 0, backwards: [] };
+    const last = new Map();
+    const look = () => {
+        for (const token of document.querySelectorAll('.pill')) {
+            if (!token.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+            const box = token.getBoundingClientRect(), x = box.x + box.width / 2;
+            const progress = (x - (last.get(token.dataset.target) ?? x)) * (token.dataset.reply === 'true' ? -1 : 1);
+            if (progress > 1) moves.forwards++;
+            if (progress < -1) moves.backwards.push(`${token.title}: ${progress} px in ${token.dataset.movement}`);
+            last.set(token.dataset.target, x);
+        }
+        requestAnimationFrame(look);
+    };
+    look();";
+
+async fn moves_only_forwards(route: &str, keys: &[&str]) -> Result<()> {
+    first_visit(route, async |page| {
+        page.wait_for(".card").await?;
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        page.settle().await?;
+        page.client.execute(WATCH_POSITIONS, Vec::new()).await?;
+        for key in keys {
+            page.evaluate("moves.forwards = 0").await?;
+            page.press(key).await?;
+            page.wait_until("moves.forwards > 0").await?;
+            page.wait_until("!document.querySelector('.motion-clock')").await?;
+        }
+        assert_eq!(page.list("moves.backwards").await?, [""; 0], "{route}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn messages_move_only_forwards_in_steps_rounds_and_slides() -> Result<()> {
+    moves_only_forwards("#/sandbox?learners=0", &["1", "n", "n", "Shift+d"]).await?;
+    moves_only_forwards("?present#/lecture/marshall/13/21", &["PageDown"]).await
+}
+
+#[tokio::test]
+async fn space_plays_a_presented_timed_run_with_labels_that_move_forwards() -> Result<()> {
+    first_visit("?present#/sandbox?learners=0", async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        page.click_on_stage("Time").await?;
+        let is_clear = "[...document.querySelectorAll('.card')].every(card =>
+            card.getBoundingClientRect().right <= document.querySelector('.clock-panel')?.getBoundingClientRect().left)";
+        page.wait_until(is_clear).await?;
+        page.by_role("button", "Play").await?;
+        page.client.execute(WATCH_POSITIONS, Vec::new()).await?;
+        page.press("Space").await?;
+        page.wait_for(".pill[data-kind=accept][data-dot=false]").await?;
+        page.key("Space").await?;
+        ensure!(page.holds("moves.forwards > 0").await?);
+        assert_eq!(page.list("moves.backwards").await?, [""; 0]);
+        Ok(())
+    })
+    .await
+}

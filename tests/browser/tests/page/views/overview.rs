@@ -71,7 +71,7 @@ async fn keys_deliver_to_chosen_nodes_and_drop_a_round() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.key("1").await?;
         page.evaluate("document.querySelector('.round button').focus()").await?;
-        page.keys(&["Tab", "Enter", "Tab", "Tab", "Space"]).await?;
+        page.keys(&["Tab", "Tab", "Enter", "Tab", "Tab", "Space"]).await?;
         page.wait_until("document.activeElement.matches('.round button')").await?;
         page.key("Shift+x").await?;
         assert_eq!(page.messages().await?, ["prepare (1,A), A to A₂"]);
@@ -95,8 +95,8 @@ async fn grid_explains_a_ballot_and_jumps_to_its_step() -> Result<()> {
 #[tokio::test]
 async fn details_and_step_size_are_remembered() -> Result<()> {
     first_visit("#/sandbox", async |page| {
-        page.click("button", "Step by: message").await?;
-        page.click("button", "Details").await?;
+        page.in_menu("button", "A round at a time").await?;
+        page.in_menu("button", "Details").await?;
         page.wait_for(".workbench").await?;
         page.settle().await?;
         page.reload().await?;

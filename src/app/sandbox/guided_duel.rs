@@ -1,0 +1,83 @@
+//! A new sandbox, and the tour of a duel in it. Each hint follows from the run, so the tour cannot get stuck.
+
+use crate::app::{AppState, Page};
+use crate::protocol::synod::Config;
+use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup};
+use crate::share::Route;
+
+const FIRST: NodeId = NodeId(0);
+const RIVAL: NodeId = NodeId(1);
+
+/// The cluster of a new sandbox. Its ballots are plain numbers, as on the home page and in the course.
+pub(crate) fn new_cluster() -> Setup {
+    Setup::Synod(Config { numbering: Numbering::Plain, ..Config::apart(2, 3, 1) })
+}
+
+pub(crate) fn new_sandbox() -> Route {
+    Route::Sandbox(new_cluster())
+}
+
+/// The moves of the tour, in order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[cfg_attr(test, derive(strum::VariantNames))]
+#[strum(serialize_all = "kebab-case")]
+#[doc(hidden)]
+pub enum DuelHint {
+    Prepare,
+    DeliverPrepares,
+    DeliverPromises,
+    Preempt,
+    DeliverRival,
+    Propose,
+    DeliverAccepts,
+    GoOn,
+}
+
+impl DuelHint {
+    pub(crate) fn key(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl AppState {
+    /// Opens the sandbox. If it holds an earlier run, the tour begins with *New run*.
+    pub(super) fn start_guided_duel(&mut self) {
+        self.go(&new_sandbox());
+        self.extension_mut().layout.is_duel_guided = true;
+    }
+
+    /// Returns `None` once the user has gone their own way.
+    #[doc(hidden)]
+    pub fn duel_hint(&self) -> Option<DuelHint> {
+        let Page::Sandbox(sandbox) = &self.page else { return None };
+        let world = sandbox.session.history.world();
+        let is_in_view =
+            !self.presentation().is_seen() && !self.is_in_what_if() && !self.progress.reads_tables;
+        if !self.layout().is_duel_guided
+            || !is_in_view
+            || **world.setup() != new_cluster()
+            || world.time().is_some()
+        {
+            return None;
+        }
+        let flies = |kind, owner| {
+            let mut of_kind = world.in_flight().iter().filter(|packet| packet.message.kind() == kind);
+            of_kind.any(|packet| packet.message.ballot().is_some_and(|ballot| ballot.proposer == owner))
+        };
+        let round = |node| world.node(node).last_ballot(node).map(|ballot| ballot.round);
+        let can_propose = world.acts(FIRST).contains(&Act::SendAccept);
+        let was_refused =
+            world.node(FIRST).phase() == Phase::Accepting && world.ledger().acceptances.is_empty();
+        Some(match (round(FIRST), round(RIVAL)) {
+            (None, None) => DuelHint::Prepare,
+            (Some(1), None) if flies(MessageKind::Prepare, FIRST) => DuelHint::DeliverPrepares,
+            (Some(1), None) if flies(MessageKind::Promise, FIRST) => DuelHint::DeliverPromises,
+            (Some(1), None) if can_propose => DuelHint::Preempt,
+            (Some(1), Some(2)) if flies(MessageKind::Prepare, RIVAL) => DuelHint::DeliverRival,
+            (Some(1), Some(2)) if can_propose => DuelHint::Propose,
+            (Some(1), Some(2)) if flies(MessageKind::Accept, FIRST) => DuelHint::DeliverAccepts,
+            (Some(1), Some(2)) if was_refused && flies(MessageKind::Promise, RIVAL) => DuelHint::GoOn,
+            _ => return None,
+        })
+    }
+}

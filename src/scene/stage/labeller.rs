@@ -1,0 +1,180 @@
+//! Decides which tokens get which form of their label, and which share one.
+
+use super::Size;
+use super::frame::Frame;
+use super::label::Form;
+use super::place::Point;
+use super::spots::{Draft, Spot, Stop, dot_size};
+use super::tokens::{Token, hue};
+use crate::protocol::Role;
+use crate::scene::View;
+use crate::scene::narration::message_spoken;
+use crate::scene::typesetting::Placer;
+use crate::sim::Packet;
+
+/// The reach of a dot that finds no room on its route.
+const FAR_REACH: f32 = 2.6;
+/// The forms of a label, from the fullest to the shortest.
+const FORMS: [Form; 4] = [Form::Full, Form::Stacked, Form::Short, Form::Kind];
+/// More equal messages than this always share a label.
+const SEPARATE_LABELS_MAX: usize = 3;
+/// The largest fraction of a dot's touch target that may cover something else.
+const DOT_COVERS_MAX: f32 = 0.17;
+
+#[derive(Clone)]
+pub(super) struct Labeller<'a> {
+    view: &'a View<'a>,
+    placer: Placer,
+    unit: f32,
+    is_projected: bool,
+    /// Whether even a few equal messages share a label.
+    pub always_shares: bool,
+    /// The arrowheads, which a label avoids if it has another free spot.
+    pub arrowheads: Vec<Point>,
+}
+
+impl<'a> Labeller<'a> {
+    pub fn new(view: &'a View<'a>, frame: &Frame, placer: Placer) -> Self {
+        let is_projected = frame.medium.is_projected();
+        Labeller {
+            view,
+            placer,
+            unit: frame.unit,
+            is_projected,
+            always_shares: is_projected,
+            arrowheads: Vec::new(),
+        }
+    }
+
+    /// A duplicate keeps its own label, which has a mark. Messages to learners go the other way, so they need one too.
+    fn can_share_label(&self, one: &Draft<'_>, other: &Draft<'_>) -> bool {
+        let fate = |draft: &Draft<'_>| {
+            (draft.state, draft.stop, self.view.setup().role(draft.packet.to) == Role::Learner)
+        };
+        one.packet.message == other.packet.message
+            && fate(one) == fate(other)
+            && one.packet.copy_of.or(other.packet.copy_of).is_none()
+    }
+
+    /// Places the tokens of one exchange, and omits those that fit nowhere. Equal messages share a label, unless a few fit
+    /// on the user's own screen.
+    pub fn place_labelled(&mut self, drafts: &[&Draft<'_>], is_terse: bool) -> Vec<Token> {
+        let mut groups: Vec<Vec<&Draft<'_>>> = Vec::new();
+        for &draft in drafts {
+            match groups.iter_mut().find(|group| self.can_share_label(group[0], draft)) {
+                Some(group) => group.push(draft),
+                None => groups.push(vec![draft]),
+            }
+        }
+        if !is_terse && !self.always_shares && groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX) {
+            let mut trial = self.clone();
+            if let Some(tokens) = drafts.iter().map(|draft| trial.place_label(draft, Form::Full)).collect() {
+                *self = trial;
+                return tokens;
+            }
+        }
+        let forms = if is_terse { &FORMS[2..] } else { &FORMS[..] };
+        let mut tokens: Vec<Token> =
+            groups.iter().filter_map(|group| self.place_shared(group, forms)).collect();
+        for draft in drafts {
+            let id = draft.packet.id;
+            if tokens.iter().any(|token| token.id != id && token.stands_for.contains(&id)) {
+                tokens.extend(self.place_dot(draft).map(|dot| Token { shares_label: true, ..dot }));
+            }
+        }
+        tokens
+    }
+
+    /// Places the label of equal messages on the first whose route has room for the fullest form.
+    fn place_shared(&mut self, group: &[&Draft<'_>], forms: &[Form]) -> Option<Token> {
+        let packets: Vec<&Packet> = group.iter().map(|draft| draft.packet).collect();
+        let labels = group[0].labels.shared_by(self.view, &packets);
+        let mut members: Vec<Draft<'_>> =
+            group.iter().map(|&member| Draft { labels: labels.clone(), ..*member }).collect();
+        // The label stays with the token that had it.
+        members.sort_by_key(|member| member.earlier.is_none_or(|token| token.is_dot));
+        let token = forms
+            .iter()
+            .find_map(|&form| members.iter().find_map(|member| self.place_label(member, form)))?;
+        Some(Token { stands_for: packets.iter().map(|packet| packet.id).collect(), ..token })
+    }
+
+    /// Places arrived or lost tokens. One whose label fits nowhere becomes a dot.
+    pub fn place_finished(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
+        let mut tokens = self.place_labelled(&drafts.iter().collect::<Vec<_>>(), false);
+        for draft in drafts {
+            if tokens.iter().all(|token| token.id != draft.packet.id) {
+                tokens.push(self.force_dot(draft));
+            }
+        }
+        tokens
+    }
+
+    /// Places a token with the fullest label that fits.
+    pub fn place_alone(&mut self, draft: &Draft<'_>) -> Option<Token> {
+        FORMS.into_iter().find_map(|form| self.place_label(draft, form))
+    }
+
+    pub fn label_size(&self, draft: &Draft<'_>, form: Form) -> Size {
+        let Size { width, height } = draft.labels.get(form).size(self.unit);
+        let margin = if self.is_projected { 5.0 * self.unit } else { 2.0 };
+        Size { width: width + margin, height: height + 2.0 }
+    }
+
+    fn place_label(&mut self, draft: &Draft<'_>, form: Form) -> Option<Token> {
+        let spots = draft.spots(Some(form), self.label_size(draft, form), 1.0);
+        let hides_arrowhead = |spot: &Spot| self.arrowheads.iter().any(|&head| spot.rect.contains(head));
+        let candidates = spots.iter().filter(|spot| !hides_arrowhead(spot)).chain(&spots);
+        let (spot, _) = self.placer.place(candidates.map(|spot| (*spot, spot.rect)))?;
+        Some(self.token(draft, spot))
+    }
+
+    /// Places a token as a dot, if there is room.
+    pub fn place_dot(&mut self, draft: &Draft<'_>) -> Option<Token> {
+        // A slide has no list of the messages in flight, so a dot may leave a route that a label hides.
+        let reaches = [1.0].into_iter().chain(self.is_projected.then_some(FAR_REACH));
+        let mut spots = reaches.map(|reach| self.least_covered(draft, reach));
+        let spot = spots.find(|spot| self.placer.conflict(spot.rect) <= DOT_COVERS_MAX * spot.rect.area())?;
+        self.placer.occupy([spot.rect]);
+        Some(self.token(draft, spot))
+    }
+
+    /// Places a token as a dot, even if it covers something.
+    pub fn force_dot(&mut self, draft: &Draft<'_>) -> Token {
+        let spot = match draft.stop {
+            // A moving dot would wobble if it gave way.
+            Stop::Timed(_) => draft.spots(None, dot_size(self.unit), 0.0)[0],
+            _ => self.least_covered(draft, 1.0),
+        };
+        self.placer.occupy([spot.rect]);
+        self.token(draft, spot)
+    }
+
+    fn least_covered(&self, draft: &Draft<'_>, reach: f32) -> Spot {
+        let side = dot_size(self.unit).width + 2.0;
+        let spots = draft.spots(None, Size { width: side, height: side }, reach);
+        let near = self.placer.near(draft.route.bounds().inset(-(reach + 1.0) * side));
+        let free = spots.iter().find(|spot| near.is_free(spot.rect));
+        let least = || spots.iter().min_by(|a, b| near.conflict(a.rect).total_cmp(&near.conflict(b.rect)));
+        *free.or_else(least).expect("a token has at least one spot")
+    }
+
+    fn token(&self, draft: &Draft<'_>, spot: Spot) -> Token {
+        let Draft { packet, state, stop, route, .. } = *draft;
+        Token {
+            id: packet.id,
+            kind: packet.message.kind(),
+            label: draft.labels.get(spot.form.unwrap_or(Form::Full)).clone(),
+            spoken: message_spoken(&self.view.notation(), packet),
+            route: if stop == Stop::Short { route.until(spot.share) } else { route },
+            at: spot.rect.centre(),
+            start: None,
+            state,
+            owner: hue(self.view.setup(), packet),
+            is_dot: spot.form.is_none(),
+            is_copy: packet.copy_of.is_some(),
+            shares_label: false,
+            stands_for: vec![packet.id],
+        }
+    }
+}

@@ -1,0 +1,14 @@
+//! Text in pictures: its width in our font, its shorter forms, and a place where it covers nothing.
+
+mod font;
+mod placer;
+mod short_forms;
+
+pub(crate) use font::{Font, Weight};
+pub(crate) use placer::Placer;
+pub(crate) use short_forms::{ShortForms, abbreviated};
+
+/// Converts a small count to a factor for lengths.
+pub(crate) fn count(number: usize) -> f32 {
+    f32::from(u16::try_from(number).unwrap_or(u16::MAX))
+}

@@ -1,0 +1,81 @@
+//! The layouts of the latest frames. Each follows from the one before it, so that messages move only forwards.
+
+use crate::app::AppState;
+use crate::scene::{Flow, Medium, Size, StageLayout, View};
+use crate::sim::History;
+use crate::ui::store::Store;
+use std::rc::Rc;
+
+/// A step needs the frames before and after it twice: while its messages travel, and at rest.
+const FRAMES_KEPT: usize = 2;
+
+struct Frame {
+    state: Store,
+    flow: Option<Flow>,
+    layout: Rc<StageLayout>,
+    /// The layout that this one followed from.
+    earlier: Option<Rc<StageLayout>>,
+}
+
+impl Frame {
+    /// Returns the number of steps from this frame to a history's cursor, if they lead there.
+    fn steps_to(&self, history: &History) -> Option<usize> {
+        let own = &self.state.session()?.history;
+        let is_same_run = Rc::ptr_eq(own.world().setup(), history.world().setup());
+        let is_on_line = history.line().get(own.position()) == Some(&own.cursor());
+        history.position().checked_sub(own.position()).filter(|_| is_same_run && is_on_line)
+    }
+}
+
+/// The newest frame comes first.
+#[derive(Default)]
+pub struct Layouts(Vec<Frame>);
+
+impl Layouts {
+    pub fn of(&mut self, state: &Store, size: Size, flow: Option<Flow>) -> Option<Rc<StageLayout>> {
+        self.0.retain(|frame| frame.layout.size == size);
+        if let Some(frame) = self.0.iter().find(|frame| frame.state == *state && frame.flow == flow) {
+            return Some(Rc::clone(&frame.layout));
+        }
+        let history = &state.session()?.history;
+        let same = self.0.iter().position(|frame| frame.steps_to(history) == Some(0) && frame.flow == flow);
+        let earlier = if let Some(index) = same {
+            // A hover or a selection must not move anything.
+            self.0.remove(index).earlier
+        } else {
+            self.0
+                .first()
+                .filter(|frame| frame.steps_to(history).is_some())
+                .map(|frame| Rc::clone(&frame.layout))
+        };
+        let layout = Rc::new(layout(state, size, flow, earlier.as_deref())?);
+        self.0.insert(0, Frame { state: state.clone(), flow, layout: Rc::clone(&layout), earlier });
+        self.0.truncate(FRAMES_KEPT);
+        Some(layout)
+    }
+}
+
+/// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
+pub fn has_actions(state: &AppState) -> bool {
+    let is_slide =
+        state.page.lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
+    !(state.presentation().is_seen() && is_slide)
+}
+
+fn layout(
+    state: &AppState,
+    size: Size,
+    flow: Option<Flow>,
+    earlier: Option<&StageLayout>,
+) -> Option<StageLayout> {
+    let medium = match (state.presentation().is_on, has_actions(state)) {
+        (true, true) => Medium::Projector,
+        (true, false) => Medium::Slide,
+        (false, true) => Medium::Screen,
+        (false, false) => Medium::Picture,
+    };
+    let view = state.view()?;
+    let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
+    let hidden = view.hidden.iter().chain(slides.map(|deck| deck.idle).unwrap_or_default().iter()).collect();
+    Some(StageLayout::during(&View { hidden, ..view }, &state.step_group()?, size, medium, flow, earlier))
+}
