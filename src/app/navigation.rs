@@ -94,6 +94,8 @@ impl AppState {
             Page::Lesson(page) => {
                 page.session.is_playing = false;
                 page.session.player = Schedule::InOrder;
+                // This makes the script the current line again, which Next and the scrubber describe.
+                page.session.history.travel(page.course.moment(page.course.last_stop()));
                 page.go(page.stop);
             }
             Page::Sandbox(sandbox) => {

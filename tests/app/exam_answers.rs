@@ -162,7 +162,7 @@ fn proposer(ExamProblem { question, .. }: &ExamProblem) -> String {
     let reports = between(question, "so far: ", ". What").split("; ");
     Cluster::new(between(question, "want ", "."), numbers(question)[0])
         .propose(reports.map(|report| (subscripts(report)[0], vote(report))))
-        .map_or("Wait for more promises".into(), |value| format!("Send accept with {value}"))
+        .map_or("Wait for more promises".into(), |value| format!("Propose {value}"))
 }
 
 fn learner(ExamProblem { question, .. }: &ExamProblem) -> String {

@@ -30,9 +30,11 @@ fn lesson_offers_the_bar_only_in_a_task_or_after_a_move_by_hand() {
     assert_eq!(offered(&state), (true, false));
     state.handle(Playback::Step);
     assert_eq!(offered(&state), (false, false));
+    let next = state.next_words();
     state.handle(Simulation::Do(Event::Crash(NodeId(0))));
     assert_eq!(offered(&state), (true, true));
     state.handle(Navigation::Return);
+    assert_eq!(state.next_words(), next);
     assert_eq!(offered(&state), (false, false));
     assert_eq!(offered(&at_task("takeover")), (true, false));
 }

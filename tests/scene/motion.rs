@@ -137,7 +137,7 @@ fn round_is_narrated_as_a_whole() {
     );
     assert_eq!(
         told(&played(DUEL, PROMISED), 4),
-        "A receives promise 1 from X, Y and Z. A has 3 promises for 1 (2 needed): it may send accept."
+        "A receives promise 1 from X, Y and Z. A has 3 promises for 1 (2 needed): it may propose."
     );
 }
 

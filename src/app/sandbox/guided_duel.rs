@@ -51,8 +51,10 @@ impl AppState {
     pub fn duel_hint(&self) -> Option<DuelHint> {
         let Page::Sandbox(sandbox) = &self.page else { return None };
         let world = sandbox.session.history.world();
-        let is_in_view =
-            !self.presentation().is_seen() && !self.is_in_what_if() && !self.progress.reads_tables;
+        let is_in_view = !self.presentation().is_seen()
+            && !self.is_in_what_if()
+            && !self.progress.reads_tables
+            && !self.layout().is_setup_open;
         if !self.layout().is_duel_guided
             || !is_in_view
             || **world.setup() != new_cluster()

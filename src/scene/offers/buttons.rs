@@ -41,6 +41,8 @@ fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
     let has_leader = || world.leaders().iter().any(|leader| leader == node || is_reachable(leader));
     let has_clients = world.setup().with_role(Role::Client).next().is_some();
     match event {
+        // The clock fires timers.
+        Event::Fire(..) if world.time().is_some() => false,
         Event::Act(_, Act::Prepare { .. }) | Event::Fire(_, Timer::Detector) => {
             world.node(node).phase() != Phase::Chosen
                 && (world.setup().role(node) == Role::Proposer || !has_leader())

@@ -9,6 +9,7 @@ use crate::protocol::{Role, saturating_u32};
 use crate::scene::offers::buttons::{CardButton, Edge, card_buttons};
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Severity, View};
+use crate::sim::Restrictions;
 use crate::text::say;
 
 /// The size of a button without its text.
@@ -36,6 +37,7 @@ pub(crate) struct PlacedButton {
 /// Places the cards' buttons. One that finds no room appears on demand, like those that are not the natural next move.
 pub(super) fn place_buttons(
     view: &View<'_>,
+    task: Option<&Restrictions>,
     frame: &mut Frame,
     placer: &mut Placer,
     nodes: &mut [NodeLayout],
@@ -58,7 +60,9 @@ pub(super) fn place_buttons(
             // The pointer must get from the card to a button on demand without leaving both.
             let attached = at(card.x, touching);
             let spots = [at(card.x, apart), attached, at(card.right(), level), at(card.x - width, level)];
-            let reserved = button.is_natural.then(|| placer.place_among(spots)).flatten();
+            // In a task, any move that is allowed may be the one to find.
+            let is_wanted = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
+            let reserved = is_wanted.then(|| placer.place_among(spots)).flatten();
             button.is_natural = reserved.is_some();
             frame.buttons.extend(reserved);
             node.buttons

@@ -14,6 +14,7 @@ const MARGIN: f32 = 8.0;
 const COLUMN_TITLE: f32 = 20.0;
 /// The space below a card for its button.
 pub(crate) const BUTTON: f32 = 20.0;
+const BUTTON_ABOVE: f32 = 16.5;
 /// The space above a ring for messages that a node sends to itself.
 const LOOP: f32 = 34.0;
 const FLAT_HEIGHT: f32 = 26.0;
@@ -187,7 +188,7 @@ impl Arrangement {
         match groups {
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
-                let top = style.unit * if has_loops { LOOP } else { 0.7 * BUTTON };
+                let top = style.unit * if has_loops { LOOP } else { BUTTON_ABOVE };
                 this.ring(servers, Rect { y: area.y + top, height: area.height - top, ..area });
             }
             [clients, servers] if servers.role == Role::Server => {
@@ -198,8 +199,8 @@ impl Arrangement {
                     Rect {
                         x: area.x + used,
                         width: area.width - used,
-                        y: area.y + BUTTON * style.unit * 0.7,
-                        height: area.height - BUTTON * style.unit * 0.7,
+                        y: area.y + BUTTON_ABOVE * style.unit,
+                        height: area.height - BUTTON_ABOVE * style.unit,
                     },
                 );
             }

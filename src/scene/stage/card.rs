@@ -106,8 +106,9 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
         .rev()
         .enumerate()
         .take_while(|(age, choice)| *age == 0 || choice.slot.is_none());
-    // In Raft's grid a check mark has another meaning.
-    let is_marked = !view.is_secret && depiction(view.setup()).style().entries != Some(LogStyle::Terms);
+    // The log grid shows which servers have voted.
+    let has_log = matches!(depiction(view.setup()).style().entries, Some(LogStyle::Terms | LogStyle::Rounds));
+    let is_marked = !view.is_secret && !has_log;
     let chose = choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && is_marked);
     let name = notation.node(node);
     let state = field_rows(&notation, world, node).iter().map(FieldRow::text).collect::<Vec<_>>().join(", ");

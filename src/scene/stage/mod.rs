@@ -26,7 +26,7 @@ pub(crate) mod tokens;
 
 use super::{Flow, StepGroup, Target, View};
 use crate::protocol::Link;
-use crate::sim::{Choice, MsgId, Step};
+use crate::sim::{Choice, MsgId, Restrictions, Step};
 use annotations::Note;
 use arrange::Medium;
 use frame::Frame;
@@ -91,6 +91,17 @@ pub struct Wire {
     pub is_cut: bool,
 }
 
+/// What the page knows about a stage, besides the run.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct StageContext<'a> {
+    /// The time that passes in a timed run.
+    pub flow: Option<Flow>,
+    /// The stage that was shown before.
+    pub earlier: Option<&'a StageLayout>,
+    /// The restrictions of the task that the user is working on.
+    pub task: Option<&'a Restrictions>,
+}
+
 /// The steps that led to the moment on the stage.
 pub(crate) struct Recent<'a> {
     /// `None` if only the last step is known.
@@ -105,6 +116,7 @@ pub(crate) struct Recent<'a> {
     flow: Flow,
     /// The tokens of the stage that was shown before.
     earlier: &'a [Token],
+    task: Option<&'a Restrictions>,
 }
 
 /// Returns a clock that stands at the view's moment.
@@ -126,14 +138,20 @@ impl<'a> Recent<'a> {
 impl StageLayout {
     /// Lays out the stage after a group of steps that ends at the view's moment.
     pub fn new(view: &View<'_>, group: &StepGroup<'_>, size: Size, medium: Medium) -> Self {
-        Self::during(view, group, size, medium, None, None)
+        Self::during(view, group, size, medium, StageContext::default())
     }
 
     /// Lays out the stage that follows this one. No message moves backwards between the two.
     #[doc(hidden)]
     #[must_use]
     pub fn followed_by(&self, view: &View<'_>, group: &StepGroup<'_>, medium: Medium) -> Self {
-        Self::during(view, group, self.size, medium, None, Some(self))
+        Self::during(
+            view,
+            group,
+            self.size,
+            medium,
+            StageContext { earlier: Some(self), ..StageContext::default() },
+        )
     }
 
     /// Like [`StageLayout::new`], while time passes in a timed run, or after an earlier stage.
@@ -142,8 +160,7 @@ impl StageLayout {
         group: &StepGroup<'_>,
         size: Size,
         medium: Medium,
-        flow: Option<Flow>,
-        earlier: Option<&StageLayout>,
+        StageContext { flow, earlier, task }: StageContext<'_>,
     ) -> Self {
         let flow = flow.unwrap_or_else(|| paused(view));
         let earlier = earlier.map_or(&[][..], |stage| &stage.tokens);
@@ -160,7 +177,7 @@ impl StageLayout {
         let choices = group.choices();
         Self::after(
             &view,
-            &Recent { group: Some(*group), steps, wave_length, choices, flow, earlier },
+            &Recent { group: Some(*group), steps, wave_length, choices, flow, earlier, task },
             size,
             medium,
         )
@@ -178,6 +195,7 @@ impl StageLayout {
                 choices: Vec::new(),
                 flow: paused(view),
                 earlier: &[],
+                task: None,
             },
             size,
             medium,
@@ -195,7 +213,7 @@ impl StageLayout {
         let mut columns =
             Vec::from_iter(legend.and_then(|legend| annotations::place_title(placer, legend, unit)));
         if medium.has_buttons() {
-            annotations::place_buttons(view, &mut frame, placer, &mut nodes);
+            annotations::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
         }
         for node in &mut nodes {
             annotations::place_refusal(placer, node, unit);

@@ -47,12 +47,12 @@ pub(crate) struct Countdown {
 }
 
 impl NodeLayout {
-    /// Returns the words for the tick of a node that has helped to choose a value. Without room for them, it has no tick.
+    /// Returns the words for the tick of a node that has helped to choose a value. A full heading has only the tick.
     pub(crate) fn quorum_mark(&self, is_in_both: bool) -> Option<String> {
         const TICK_WIDTH: f32 = 20.0;
         let keys =
             is_in_both.then_some("card-meets-short").into_iter().chain(["card-in-quorum", "card-quorum"]);
-        Font::STAGE.fitting(keys.map(|key| say(key, &[])), self.head_room - TICK_WIDTH)
+        Font::STAGE.fitting(keys.map(|key| say(key, &[])).chain([String::new()]), self.head_room - TICK_WIDTH)
     }
 
     /// Returns the card's lines from top to bottom, each with whether it is a winning report. The reports follow the line

@@ -74,7 +74,8 @@ fn fallback_bound(character: char) -> f32 {
         // Combining accents and joiners take no room.
         '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{fe0f}' => 0.0,
         '⟨' | '⟩' => 0.6,
-        // Alphabets up to Hebrew, and Chinese, Japanese and Korean.
+        'א'..='ת' => 0.85,
+        // Other European alphabets, and Chinese, Japanese and Korean.
         ..='\u{5ff}' | '\u{2e80}'..='\u{d7ff}' => 1.1,
         _ => 1.4,
     }

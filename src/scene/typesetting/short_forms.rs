@@ -29,10 +29,9 @@ impl ShortForms {
     }
 
     pub fn value(&self, value: &str, length: usize) -> String {
-        let short = abbreviated(value);
-        let is_ambiguous = || self.values.iter().any(|other| other != value && abbreviated(other) == short);
-        let is_usable = short != value && short.chars().count() <= length + 1 && !is_ambiguous();
-        if is_usable { short } else { elided(value, &self.values, length) }
+        let is_short = |form: &String| form != value && form.chars().count() <= length + 1;
+        let short = distinct_abbreviation(value, &self.values).filter(is_short);
+        short.unwrap_or_else(|| elided(value, &self.values, length))
     }
 
     /// Shortens the names and values within a text, such as the proposer in a ballot.
@@ -78,6 +77,11 @@ fn elided(text: &str, others: &[String], length: usize) -> String {
     text.to_owned()
 }
 
+pub(crate) fn distinct_abbreviation(value: &str, others: &[String]) -> Option<String> {
+    let short = abbreviated(value);
+    others.iter().all(|other| other == value || abbreviated(other) != short).then_some(short)
+}
+
 /// Writes `Withdraw $20` as `W $20`, as the decks do. A longer phrase keeps its first words instead.
 pub(crate) fn abbreviated(value: &str) -> String {
     const PHRASE_MAX: usize = 12;
@@ -93,6 +97,13 @@ pub(crate) fn abbreviated(value: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn values_with_the_same_abbreviation_get_none() {
+        let values = ["Withdraw $20", "Wire $20", "Deposit $20"].map(String::from);
+        let short = values.each_ref().map(|value| super::distinct_abbreviation(value, &values));
+        assert_eq!(short, [None, None, Some("D $20".to_owned())]);
+    }
+
     #[test]
     fn similar_names_keep_the_letters_that_differ() {
         let names = ["Frankfurt-East", "Frankfurt-West", "Marketing", "Lisbon"].map(String::from);

@@ -154,7 +154,7 @@ property-holds = Gilt:
 property-broken = Verletzt:
 broken-agreement = { $a } und { $b } wurden beide gewählt
 broken-validity = { $value } wurde akzeptiert, aber niemand hat es vorgeschlagen
-broken-learned-is-chosen = { $node } hat { $value } gelernt, was nicht gewählt wurde
+broken-learned-is-chosen = { $node } hat { $value } gelernt, das zu dem Zeitpunkt nicht gewählt war
 broken-one-value = { $a } und { $b } haben dasselbe Ballot
 broken-safe-proposals = { $a } wurde vorgeschlagen, aber { $b } wurde in einem niedrigeren Ballot akzeptiert, und kein Quorum schließt es aus
 broken-promises-kept = { $node } hat { $accepted } akzeptiert, nachdem { $promised } versprochen war
@@ -194,7 +194,7 @@ next-lesson = Lektion „{ $title }“
 next-nothing = nichts mehr zu tun
 
 sandbox-title = Dein eigener Lauf
-sandbox-lead = Wähle eine Nachricht, einen Knoten oder eine Verbindung, um damit etwas zu tun. Bei „Schritt“ wählt der Scheduler das nächste Ereignis; jede andere Aktion beginnt einen neuen Zweig.
+sandbox-lead = Wähle eine Nachricht, einen Knoten oder eine Verbindung, um damit etwas zu tun. Bei „Weiter“ wählt der Scheduler das nächste Ereignis; jede andere Aktion beginnt einen neuen Zweig.
 sandbox-from = Du erkundest von „{ $title }“ aus.
 cluster-numbers = Ballots
 cluster-rejections = Nacks
@@ -406,7 +406,7 @@ speaker-next = Als Nächstes
 speaker-question = Frage
 speaker-notes = Notizen
 speaker-back = ← Zurück
-speaker-step = Schritt →
+speaker-step = Weiter →
 speaker-blank = Dunkel
 speaker-waiting = Warten auf den Vortrag …
 

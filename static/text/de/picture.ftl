@@ -2,7 +2,7 @@
 
 card-promises = Promises
 card-pending = offen
-card-in-all = { $count } Stück
+card-backlog = Rückstau
 card-done = { $count } fertig
 card-result = bekam
 card-keys = { $count } Schlüssel

@@ -134,7 +134,7 @@ property-holds = Holds:
 property-broken = Violated:
 broken-agreement = Both { $a } and { $b } were chosen
 broken-validity = { $value } was accepted, but nobody proposed it
-broken-learned-is-chosen = { $node } learned { $value }, which was not chosen
+broken-learned-is-chosen = { $node } learned { $value }, which was not chosen at the time
 broken-one-value = { $a } and { $b } have the same ballot
 broken-safe-proposals = { $a } was proposed, but { $b } was accepted in a lower ballot, and no quorum rules it out
 broken-promises-kept = { $node } accepted { $accepted } after promising { $promised }
@@ -174,7 +174,7 @@ next-lesson = lesson “{ $title }”
 next-nothing = nothing left to do
 
 sandbox-title = Your own run
-sandbox-lead = Select any message, node or link to act on it. Step lets the scheduler pick the next event; any other action adds a branch.
+sandbox-lead = Select any message, node or link to act on it. Next lets the scheduler pick the next event; any other action adds a branch.
 sandbox-from = You are exploring from “{ $title }”.
 cluster-numbers = Ballots
 cluster-rejections = Nacks
@@ -386,7 +386,7 @@ speaker-next = Next
 speaker-question = Question
 speaker-notes = Notes
 speaker-back = ← Back
-speaker-step = Step →
+speaker-step = Next →
 speaker-blank = Blank
 speaker-waiting = Waiting for the presentation…
 

@@ -2,7 +2,7 @@
 
 card-promises = promises
 card-pending = pending
-card-in-all = { $count } in all
+card-backlog = backlog
 card-done = { $count } done
 card-result = got
 card-keys = { $count } keys

@@ -89,13 +89,15 @@ impl CardBuilder<'_> {
 
     fn pending_line(&self) -> Option<Line> {
         let FieldValue::Values(requests) = self.field(FieldKey::Pending)? else { return None };
-        let text = match &requests[..] {
+        let (label, text) = match &requests[..] {
             [] => return None,
-            [only] => only.to_string(),
-            [first, second] => format!("{first}, {second}"),
-            all => say("card-in-all", &[("count", all.len().to_string().into())]),
+            [only] => ("card-pending", only.to_string()),
+            [first, second] if first.as_str().len() + second.as_str().len() <= 4 => {
+                ("card-pending", format!("{first}, {second}"))
+            }
+            all => ("card-backlog", all.len().to_string()),
         };
-        Some(Line { text, ..self.line(FieldKey::Pending, self.label("card-pending")) })
+        Some(Line { text, ..self.line(FieldKey::Pending, self.label(label)) })
     }
 
     /// Returns a client's outstanding request and its most recent replies.

@@ -1,7 +1,7 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
 use super::{CellState, Grid, GridKind, GridWindow, grid, terms};
-use crate::scene::typesetting::{Font, abbreviated, count};
+use crate::scene::typesetting::{Font, count, distinct_abbreviation};
 use crate::scene::{Size, ValuePill, View};
 use crate::sim::{History, World};
 use crate::text::Label as _;
@@ -44,14 +44,16 @@ pub(crate) fn slots_used(world: &World) -> usize {
 }
 
 impl Grid {
-    /// Abbreviates the long values.
+    /// Abbreviates the long values, unless two would then look the same.
     pub(crate) fn abbreviate(&mut self) {
+        let mut pills: Vec<&mut ValuePill> = Vec::new();
         for row in &mut self.rows {
-            let cells = row.cells.iter_mut().filter_map(|cell| cell.value.as_mut());
-            for value in
-                cells.chain(&mut row.value).filter(|pill| pill.text.chars().count() > VALUE_CHARS_MAX)
-            {
-                value.text = abbreviated(&value.text);
+            pills.extend(row.cells.iter_mut().filter_map(|cell| cell.value.as_mut()).chain(&mut row.value));
+        }
+        let values: Vec<String> = pills.iter().map(|pill| pill.text.clone()).collect();
+        for pill in pills.into_iter().filter(|pill| pill.text.chars().count() > VALUE_CHARS_MAX) {
+            if let Some(short) = distinct_abbreviation(&pill.text, &values) {
+                pill.text = short;
             }
         }
     }

@@ -51,7 +51,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let chose_now = if let Some(Effect::Quorum(value)) = effect { Some(value) } else { None };
     let state = if is_down { "down" } else { "up" };
     let buttons = placed.buttons.iter().filter(|_| is_observable && props.buttons != Buttons::None);
-    let mark = chose.or(chose_now).and_then(|_| placed.quorum_mark(*in_intersection));
+    let mark = chose.and_then(|_| placed.quorum_mark(*in_intersection));
     html! {
         <li>
             <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}

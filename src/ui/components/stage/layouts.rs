@@ -1,6 +1,7 @@
 //! The layouts of the latest frames. Each follows from the one before it, so that messages move only forwards.
 
 use crate::app::AppState;
+use crate::scene::stage::StageContext;
 use crate::scene::{Flow, Medium, Size, StageLayout, View};
 use crate::sim::History;
 use crate::ui::store::Store;
@@ -77,5 +78,7 @@ fn layout(
     let view = state.view()?;
     let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
     let hidden = view.hidden.iter().chain(slides.map(|deck| deck.idle).unwrap_or_default().iter()).collect();
-    Some(StageLayout::during(&View { hidden, ..view }, &state.step_group()?, size, medium, flow, earlier))
+    let task = state.task().map(|_| state.restrictions());
+    let context = StageContext { flow, earlier, task: task.as_ref() };
+    Some(StageLayout::during(&View { hidden, ..view }, &state.step_group()?, size, medium, context))
 }

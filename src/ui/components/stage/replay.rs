@@ -87,8 +87,10 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let view =
         &if is_setting { View { step: None, before: None, ..view_of(history) } } else { view_of(history) };
     let earlier = use_earlier_stage(history.position(), *size);
-    let mut stage =
-        StageLayout::during(view, &group, *size, Medium::Picture, None, earlier.borrow().before.as_ref());
+    let mut stage = match &earlier.borrow().before {
+        Some(before) => before.followed_by(view, &group, Medium::Picture),
+        None => StageLayout::new(view, &group, *size, Medium::Picture),
+    };
     earlier.borrow_mut().now = Some(stage.clone());
     if let Some(phase) = travelling {
         let next = stage.followed_by(&view_of(&after), &StepGroup::since(&after, start), Medium::Picture);

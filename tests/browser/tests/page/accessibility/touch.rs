@@ -112,7 +112,8 @@ async fn key_hints_are_hidden_on_touch_screens_in_chromium() -> Result<()> {
 }
 
 /// The button label for each command whose button is not named after the command.
-const BUTTON_LABELS: [(&str, &str); 19] = [
+const BUTTON_LABELS: [(&str, &str); 20] = [
+    ("step-size", "A round at a time"),
     ("lessons", "Lessons"),
     ("skip", "Skip it"),
     ("previous-part", "A prepares ballot (8,A)"),
