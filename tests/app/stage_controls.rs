@@ -36,6 +36,8 @@ fn lesson_offers_the_bar_only_in_a_task_or_after_a_move_by_hand() {
     state.handle(Navigation::Return);
     assert_eq!(state.next_words(), next);
     assert_eq!(offered(&state), (false, false));
+    state.handle(Navigation::Explore);
+    assert_eq!(offered(&state), (true, false));
     assert_eq!(offered(&at_task("takeover")), (true, false));
 }
 

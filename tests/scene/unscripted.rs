@@ -72,6 +72,11 @@ fn text_fault(stage: &StageLayout) -> Option<String> {
             return Some(format!("{text} covers {other}"));
         }
     }
+    for token in stage.tokens.iter().filter(|token| !token.is_dot && token.state.is_in_flight()) {
+        if stage.nodes.iter().any(|node| node.rect.overlap(&token.rect(stage.unit)) > 1.0) {
+            return Some(format!("{} covers a card's border", token.spoken));
+        }
+    }
     let has_legend = stage.is_flat && stage.is_narrow;
     let mut names = BTreeSet::new();
     let faulty = stage.nodes.iter().find(|node| {

@@ -102,7 +102,7 @@ impl AppState {
     /// Whether the stage offers the round bar and the cards' buttons. They would lead a student off a lesson's script.
     #[doc(hidden)]
     pub fn is_driven_by_hand(&self) -> bool {
-        let Some(page) = self.page.lesson() else { return true };
+        let Some(page) = self.page.shown_lesson() else { return true };
         let has_just_moved = self.layout().moved_by_hand == Some(page.session.history.cursor());
         has_just_moved || !page.is_on_path() || self.task().is_some() || self.layout().preferences.details
     }
@@ -110,7 +110,7 @@ impl AppState {
     /// Whether the user has left a lesson's script, so that the way back is the main button.
     #[doc(hidden)]
     pub fn is_off_script(&self) -> bool {
-        self.page.lesson().is_some_and(|page| !page.follows_script())
+        self.page.shown_lesson().is_some_and(|page| !page.follows_script())
     }
 
     pub(crate) fn apply_terms(&mut self) {

@@ -39,13 +39,18 @@ fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
     let is_quiet = world.in_flight().is_empty();
     let is_reachable = |leader| !world.cuts().contains(&Link::new(leader, node));
     let has_leader = || world.leaders().iter().any(|leader| leader == node || is_reachable(leader));
+    let is_candidate = |node| !world.is_down(node) && world.node(node).phase() == Phase::Preparing;
     let has_clients = world.setup().with_role(Role::Client).next().is_some();
     match event {
         // The clock fires timers.
         Event::Fire(..) if world.time().is_some() => false,
-        Event::Act(_, Act::Prepare { .. }) | Event::Fire(_, Timer::Detector) => {
-            world.node(node).phase() != Phase::Chosen
-                && (world.setup().role(node) == Role::Proposer || !has_leader())
+        Event::Act(_, Act::Prepare { .. }) => match world.node(node).phase() {
+            Phase::Chosen => false,
+            _ if world.setup().role(node) == Role::Proposer => true,
+            phase => !has_leader() && (is_quiet || phase == Phase::Idle),
+        },
+        Event::Fire(_, Timer::Detector) => {
+            !has_leader() && (is_quiet || !world.setup().nodes().any(is_candidate))
         }
         Event::Act(_, Act::Ask) => !awaits_answer(world, node),
         Event::Fire(_, Timer::Heartbeat) => is_quiet && (world.node(node).leads() || !has_leader()),

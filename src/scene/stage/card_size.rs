@@ -75,12 +75,14 @@ impl<'a> Samples<'a> {
     }
 
     /// Adds a count of replies to a line.
-    pub fn counted(line: Line) -> Line {
-        Line { dots: Some(Dots { have: 0, need: 2, of: 3 }), ..line }
+    pub fn counted(&self, line: Line) -> Line {
+        // A larger quorum is written as a number if its dots do not fit.
+        let need = self.view.setup().quorums().map_or(2, |quorums| quorums.accept.min(3));
+        Line { dots: Some(Dots { have: 0, need, of: need }), ..line }
     }
 
     pub fn count(&self, label: &str) -> Line {
-        Self::counted(self.text(label, ""))
+        self.counted(self.text(label, ""))
     }
 }
 

@@ -34,11 +34,22 @@ const TOKEN: Size = Size { width: 66.0, height: 24.0 };
 const LOOP_REACH: f32 = 30.0;
 
 impl Frame {
-    /// Returns a placer in which only the cards are occupied. A label may overlap a card's border and padding.
+    /// Returns a placer in which only the cards are occupied. A button or tag may overlap a card's padding.
     pub(super) fn placer(&self) -> Placer {
         let mut placer = Placer::new(self.size);
         placer.occupy(self.rects.iter().map(|card| card_interior(*card, self.unit)));
         placer
+    }
+
+    /// Occupies the cards' paddings too. A message may only touch a card's border.
+    pub(super) fn occupy_paddings(&self, placer: &mut Placer) {
+        for card in &self.rects {
+            let whole = card.inset(1.0);
+            let interior = card_interior(*card, self.unit);
+            let above = Rect { height: interior.y - whole.y, ..whole };
+            let below = Rect { y: interior.bottom(), height: whole.bottom() - interior.bottom(), ..whole };
+            placer.occupy([above, below]);
+        }
     }
 
     /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of
@@ -92,7 +103,9 @@ impl Frame {
     /// Whether a box of this size at unit 1 fits at a point, on the stage and clear of the cards.
     fn has_room(&self, at: Point, size: Size) -> bool {
         let token = Rect::around(at, size.width * self.unit, size.height * self.unit);
-        token.y >= self.top && self.placer().is_free(token)
+        let mut placer = Placer::new(self.size);
+        placer.occupy(self.rects.iter().copied());
+        token.y >= self.top && placer.is_free(token)
     }
 
     /// Routes a message between the facing edges of cards in different columns. The ends fan out towards the other card, so

@@ -27,6 +27,7 @@ pub(super) struct Labeller<'a> {
     placer: Placer,
     unit: f32,
     is_projected: bool,
+    is_narrow: bool,
     /// Whether even a few equal messages share a label.
     pub always_shares: bool,
     /// The arrowheads, which a label avoids if it has another free spot.
@@ -40,6 +41,7 @@ impl<'a> Labeller<'a> {
             view,
             placer,
             unit: frame.unit,
+            is_narrow: frame.is_narrow,
             is_projected,
             always_shares: is_projected,
             arrowheads: Vec::new(),
@@ -131,8 +133,8 @@ impl<'a> Labeller<'a> {
 
     /// Places a token as a dot, if there is room.
     pub fn place_dot(&mut self, draft: &Draft<'_>) -> Option<Token> {
-        // A slide has no list of the messages in flight, so a dot may leave a route that a label hides.
-        let reaches = [1.0].into_iter().chain(self.is_projected.then_some(FAR_REACH));
+        // Slides and phones show no list of the messages in flight, so a dot may leave a route that is full.
+        let reaches = [1.0].into_iter().chain((self.is_projected || self.is_narrow).then_some(FAR_REACH));
         let mut spots = reaches.map(|reach| self.least_covered(draft, reach));
         let spot = spots.find(|spot| self.placer.conflict(spot.rect) <= DOT_COVERS_MAX * spot.rect.area())?;
         self.placer.occupy([spot.rect]);

@@ -222,6 +222,7 @@ impl StageLayout {
             frame.columns.iter().filter_map(|column| annotations::place_title(placer, column.clone(), unit)),
         );
         columns.sort_by(|a, b| a.x.total_cmp(&b.x));
+        frame.occupy_paddings(placer);
         let tokens = tokens::tokens(view, recent, &frame, placer);
         placer.occupy(tokens.iter().map(|token| token.rect(unit)));
         let in_flight = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));

@@ -40,7 +40,8 @@ impl Route {
 
     /// Shortens the route until no obstacle covers its arrowhead, if that is possible.
     pub(super) fn with_head_clear_of(self, obstacles: &[Rect], head_length: f32) -> Route {
-        let is_covered = |corner: &Point| obstacles.iter().any(|rect| rect.contains(*corner));
+        let is_covered =
+            |corner: &Point| obstacles.iter().any(|rect| rect.inset(-head_length / 3.0).contains(*corner));
         let is_clear = |route: &Route| !route.head(head_length).iter().any(is_covered);
         let shorter = (10..50_u8).rev().map(|part| self.until(f32::from(part) / 50.0));
         std::iter::once(self).chain(shorter).find(is_clear).unwrap_or(self)

@@ -62,7 +62,7 @@ impl Site {
             let file = attribute(line, "href").unwrap_or_default();
             match attribute(line, "rel") {
                 Some("stylesheet") => {
-                    writeln!(page, "<style>{}</style>", self.inline(self.text(file)?, FONT_PREFIX))?
+                    writeln!(page, "<style>{}</style>", self.inline(self.text(file)?, FONT_PREFIX))?;
                 }
                 Some("icon") => {
                     let icon = BASE64_STANDARD.encode(self.text(file)?);

@@ -10,8 +10,8 @@ impl Samples<'_> {
     pub(crate) fn server(&self) -> Template {
         let headlines = vec![self.word("card-wants"), self.with_value("field-learned")];
         let lines = vec![
-            Self::counted(self.ballot("card-prepares")),
-            Self::counted(self.vote("card-votes-for")),
+            self.counted(self.ballot("card-prepares")),
+            self.counted(self.vote("card-votes-for")),
             self.ballot("card-promised"),
             self.vote("card-accepted"),
         ];

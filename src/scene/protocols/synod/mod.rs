@@ -51,7 +51,7 @@ impl Depiction for Config {
             }
             Role::Learner => (
                 Vec::new(),
-                vec![samples.value("field-learned"), Samples::counted(samples.vote("card-votes-for"))],
+                vec![samples.value("field-learned"), samples.counted(samples.vote("card-votes-for"))],
             ),
             _ => return samples.server(),
         };

@@ -48,7 +48,7 @@ pub fn items(state: &AppState) -> Vec<MenuItem> {
                 LayoutChange::ToggleAutomaticSteps,
             ));
         }
-        if state.page.lesson().is_some_and(|page| page.course.lesson.terms != Terms::Standard) {
+        if state.page.shown_lesson().is_some_and(|page| page.course.lesson.terms != Terms::Standard) {
             items.push(MenuItem::switch(
                 "lesson-standard-terms",
                 preferences.standard_terms,

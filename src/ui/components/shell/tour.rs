@@ -8,6 +8,8 @@ use crate::ui::platform::beside::{put_around, put_beside};
 use crate::ui::platform::{dom, window};
 use crate::ui::store::{send, use_dispatch, use_language};
 use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -65,11 +67,17 @@ pub fn TourHint(TourProps { control, text, size }: &TourProps) -> Html {
         let hint = hint.clone();
         let frame = frame.clone();
         let selector = control.clone();
+        let has_focused = use_memo(control.clone(), |_| Cell::new(false));
         move || {
             let control = dom::find(&selector);
             if let (Some(control), Some(hint), Some(frame)) =
                 (control, hint.cast::<Element>(), frame.cast::<Element>())
             {
+                // Keyboard users can then complete the tour with Enter.
+                if !has_focused.get() {
+                    dom::focus_first(&selector);
+                    has_focused.set(control.matches(":focus").unwrap_or(true));
+                }
                 put_around(&frame, &control);
                 put_beside(&hint, &control, CONTENT);
             }
@@ -85,11 +93,11 @@ pub fn TourHint(TourProps { control, text, size }: &TourProps) -> Html {
                 let options = gloo_events::EventListenerOptions::run_in_capture_phase();
                 EventListener::new_with_options(&window(), kind, options, move |_| put())
             });
-            move || drop(listeners)
+            // The stage may be rendered after the hint.
+            let retries = [0, 100, 500].map(|ms| Timeout::new(ms, put.clone()));
+            move || drop((listeners, retries))
         },
     );
-    // Focus the control, so that keyboard users can complete the tour with Enter.
-    use_effect_with(control.clone(), |control| dom::focus_first(control));
     html! {
         <aside class="tour" aria-label={localized_attr("tour-title")}>
             <div class="tour-frame" ref={frame} aria-hidden="true"></div>

@@ -59,7 +59,7 @@ impl Layouts {
 /// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
 pub fn has_actions(state: &AppState) -> bool {
     let is_slide =
-        state.page.lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
+        state.page.shown_lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
     !(state.presentation().is_seen() && is_slide)
 }
 

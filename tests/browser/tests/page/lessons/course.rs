@@ -17,7 +17,7 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
         press(page, ".duel > p > .line").await?;
         wait_for_text(page, ".duel > p", "gets foo chosen").await?;
         page.click("link", "Continue in the sandbox").await?;
-        page.wait_for_status("(3, foo), which is already chosen").await
+        page.wait_for_status("(3, foo), which it has already learned").await
     })
     .await
 }

@@ -30,8 +30,8 @@ async fn check_scenario(page: &Visit, slug: &str, last: &str, before: &str) -> R
 async fn scenario_opens_at_its_last_step_and_can_step_back() -> Result<()> {
     visit("#/scenarios", async |page| {
         for (slug, last, before) in [
-            ("majority-crash", "A has 2 of the 3 acceptances", "A has 1 of the 3 acceptances"),
-            ("two-routes", "L₂ has received 1 of the 2 acceptances", "L₁ has received 2 acceptances"),
+            ("majority-crash", "A has heard 2 of the 3 votes", "A has heard 1 of the 3 votes"),
+            ("two-routes", "L₂ has heard 1 of the 2 votes", "L₁ learns foo"),
             (
                 "attempt-1-split",
                 "S₃ accepts blue, the first value it has received",
@@ -56,8 +56,7 @@ async fn majority_crash_explains_the_stall_and_a_restart_resolves_it() -> Result
         page.key("c").await?;
         page.wait_for_status("V restarts").await?;
         page.hides("Safety", "acceptors are up").await?;
-        page.click_on_stage("accept (1,A) foo, A to V").await?;
-        page.key("d").await?;
+        page.click_on_stage("A: Deliver only V").await?;
         page.shows("Network", "foo is chosen").await
     })
     .await

@@ -52,9 +52,9 @@ async fn menu_opens_and_closes_without_popovers() -> Result<()> {
     session.resize(DESKTOP).await?;
     session.open(&server.url("/#/sandbox")).await?;
     session.evaluate(UNHIDE).await?;
-    for closing_click in [".run-to > button", "[popovertarget]", ".transport"] {
+    for closing_click in [".run-to > button", "[popovertarget=run-to]", ".transport"] {
         assert_eq!(session.evaluate(IS_OPEN).await?, false);
-        session.evaluate("document.querySelector('[popovertarget]').click()").await?;
+        session.evaluate("document.querySelector('[popovertarget=run-to]').click()").await?;
         assert_eq!(session.evaluate(IS_OPEN).await?, true);
         session.evaluate(&format!("document.querySelector('{closing_click}').click()")).await?;
     }

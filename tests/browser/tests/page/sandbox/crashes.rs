@@ -60,7 +60,7 @@ async fn crashed_proposer_loses_its_volatile_state() -> Result<()> {
     visit(SANDBOX, async |page| {
         page.keys(&["1", "ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight"]).await?;
         let before = page.card("proposer A").await?;
-        ensure!(before.contains("state = preparing, promises = 1/3"), "{before}");
+        ensure!(before.contains("state = preparing, promises = 1/2"), "{before}");
         page.click_on_stage(&before).await?;
         page.shows("Inspector", "Survives a crash").await?;
         page.choose("Crash").await?;
@@ -69,7 +69,7 @@ async fn crashed_proposer_loses_its_volatile_state() -> Result<()> {
         page.click_in("Inspector", "button", "Restart").await?;
         page.wait_for_status("A restarts from its stable storage.").await?;
         let after = page.card("proposer A").await?;
-        ensure!(after.contains("state = idle, promises = 0/3"), "{after}");
+        ensure!(after.contains("state = idle, promises = 0/2"), "{after}");
         // Close the menu, which may cover the messages.
         page.key("Escape").await?;
         // The restarted proposer has forgotten the ballot of the promises still in flight.

@@ -33,8 +33,19 @@ async fn enter_alone_follows_the_tour_of_the_duel() -> Result<()> {
     first_visit("#/", async |page| {
         page.click("button", "Run a duel by hand").await?;
         page.wait_for(".hint").await?;
-        page.settle().await?;
-        page.keys(&["Enter"; 7]).await?;
+        let moves = [
+            "A: Prepare 1",
+            "A: Deliver all",
+            "A: Deliver all",
+            "B: Prepare 2",
+            "B: Deliver all",
+            "A: Propose foo",
+            "A: Deliver all",
+        ];
+        for name in moves {
+            page.wait_until(&format!("document.activeElement.ariaLabel === '{name}'")).await?;
+            page.key("Enter").await?;
+        }
         wait_for_text(page, ".hint", "refused ballot 1").await?;
         page.click("button", "New run").await?;
         wait_for_text(page, ".place", "0 / 0").await

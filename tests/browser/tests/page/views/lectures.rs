@@ -55,7 +55,7 @@ async fn build(page: &Visit) -> Result<String> {
     shows(page, ".item-row[aria-current]", "Recorded run, 15 steps").await?;
     page.click("button", "Share").await?;
     page.click("button", "Copy").await?;
-    assert_eq!(page.evaluate("window.clicks").await?, 23);
+    assert_eq!(page.evaluate("window.clicks").await?, 24);
     page.eval_text("new URL(document.querySelector('#share-link').value).hash").await
 }
 

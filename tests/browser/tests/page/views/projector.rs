@@ -81,10 +81,12 @@ async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
 }
 
 #[tokio::test]
-async fn round_bar_folds_older_rounds_and_stays_above_the_stage() -> Result<()> {
+async fn round_bar_folds_older_rounds_and_stays_off_the_stage() -> Result<()> {
     const FITS: &str = "(bar => bar.scrollWidth <= bar.clientWidth
-        && bar.getBoundingClientRect().bottom <= document.querySelector('.column').getBoundingClientRect().top)(document.querySelector('.rounds'))";
+        && (([own, stage]) => own.bottom <= stage.top || own.top >= stage.bottom)
+            ([bar, document.querySelector('.canvas')].map(part => part.getBoundingClientRect())))(document.querySelector('.rounds'))";
     first_visit("#/lesson/course-crashes/25", async |page| {
+        page.key("e").await?;
         for viewport in [LAPTOP, PHONE] {
             page.resize(viewport).await?;
             ensure!(page.holds(FITS).await?, "at {} px", viewport.width);
