@@ -270,8 +270,10 @@ mod tests {
 
     #[test]
     fn paragraph_continues_after_a_sentence_and_not_after_an_abbreviation() {
-        let [first, second] =
-            ["A promise blocks lower ballots.", "Any node, e.g. the leader, may crash at any time."];
+        let [first, second] = [
+            "A promise blocks lower ballots.",
+            "Any node, e.g. the leader, may crash at any time and restart later.",
+        ];
         assert_eq!(texts(vec![paragraph(&format!("{first} {second}"))], 0.0), [first, second]);
     }
 
