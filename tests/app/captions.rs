@@ -74,7 +74,7 @@ fn later_replies_do_not_hide_the_one_that_completes_a_quorum() {
         "proposers: A wants foo\nacceptors: v w x y z\nlearners: L\nlearning: direct",
         "A prepares; deliver every prepare; deliver every promise; A sends accept; deliver every accept; deliver every accepted",
     );
-    assert_says(&captions[5], "it learns foo");
+    assert_says(&captions[5], "L learns foo");
     assert_says(&at("#/lesson/course-raft-figure-8/7").caption(30.0), "S₂ raises its commit index to 1");
 }
 
