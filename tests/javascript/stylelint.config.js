@@ -1,4 +1,5 @@
 // Checks the style sheets against the oldest supported browsers.
+// The plugin needs tslib for @font-face but does not declare it, so package.json does.
 
 import browserslist from "browserslist";
 
@@ -7,6 +8,7 @@ const OPTIONAL = [
   "at-rules.media.scripting",
   "at-rules.page",
   "at-rules.page.size",
+  "properties.overflow-anchor",
   "properties.forced-color-adjust",
   "properties.zoom",
 ];
