@@ -209,7 +209,7 @@ const SCREENS: &[Screen<'static>] = &[
             Step::Wait(1000),
         ],
     },
-    Screen { name: "duel", route: "#/lesson/duel/24", steps: &[] },
+    Screen { name: "duel", route: "#/explore/duel/24", steps: &[] },
     Screen { name: "course-lesson", route: "#/lesson/course-gaps/34", steps: &[] },
     Screen { name: "log-grid", route: "#/lesson/multi-paxos/20", steps: &[Step::Press("f")] },
     Screen { name: "hand-in", route: "#/hand-in", steps: &[] },
