@@ -3,6 +3,7 @@
 use super::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape};
 use super::protocols::depiction;
 use super::stage::place::{Point, Rect};
+use super::typesetting::{Font, elided};
 use super::{Size, node_slot};
 use crate::protocol::saturating_u32;
 use crate::protocol::{MessageKind, NodeId, Role};
@@ -176,6 +177,15 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
     Illustration { drawing: pen.finish(height), spoken }
 }
 
+/// Returns the longest form of a node's name that fits its card.
+fn card_name(notation: &Notation<'_>, node: NodeId) -> String {
+    let names: Vec<String> = notation.setup.nodes().map(|node| notation.node(node)).collect();
+    let name = notation.node(node);
+    let room = 2.0 * CARD.0;
+    let forms = (1..=name.chars().count()).rev().map(|length| elided(&name, &names, length));
+    Font::STAGE_BOLD.fitting(forms, room).unwrap_or_else(|| Font::STAGE_BOLD.truncated(&name, room))
+}
+
 #[derive(Default)]
 pub(super) struct Pen {
     parts: Vec<Part>,
@@ -209,7 +219,12 @@ impl Pen {
             let at = Point { x, y: top + pitch * (count(index) + 0.5) };
             let rect = Rect::around(at, 2.0 * CARD.0, 2.0 * half);
             self.add(Shape::Rect(rect, 6.0), Ink::Card(node_slot(notation.setup, node)));
-            self.text(Point { y: at.y + 4.5, ..at }, Anchor::Middle, notation.node(node), Ink::CardName);
+            self.text(
+                Point { y: at.y + 4.5, ..at },
+                Anchor::Middle,
+                card_name(notation, node),
+                Ink::CardName,
+            );
         }
         let (x, title) = match anchor {
             Anchor::Start => (x - CARD.0, "role-proposers"),

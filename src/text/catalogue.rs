@@ -100,7 +100,9 @@ impl Catalogue {
             match arg {
                 // Fluent isolates every argument or none. Left-to-right text needs it only around right-to-left values.
                 Arg::Text(text) if !self.is_rtl && !is_bare && text.chars().any(is_rtl_char) => {
-                    values.set(*name, format!("\u{2068}{text}\u{2069}"));
+                    // A ballot with such a name in it still reads from left to right.
+                    let isolate = if text.starts_with(is_rtl_char) { '\u{2068}' } else { '\u{2066}' };
+                    values.set(*name, format!("{isolate}{text}\u{2069}"));
                 }
                 Arg::Text(text) => values.set(*name, text.as_str()),
                 Arg::Number(number) => values.set(*name, *number),
@@ -133,6 +135,7 @@ mod tests {
         for (direction, value, expected) in [
             ("ltr", "(8,A)", "a (8,A)"),
             ("ltr", "שלום", "a \u{2068}שלום\u{2069}"),
+            ("ltr", "(8,א)", "a \u{2066}(8,א)\u{2069}"),
             ("rtl", "(8,A)", "a \u{2068}(8,A)\u{2069}"),
         ] {
             let catalogue =

@@ -82,6 +82,17 @@ fn tour_of_the_duel_passes_through_the_four_phases() {
 }
 
 #[test]
+fn tour_leaves_an_earlier_run_to_the_user() {
+    let mut state = at("#/");
+    state.handle(Simulation::GuidedDuel);
+    press_card(&mut state, 1);
+    state.handle(Simulation::GuidedDuel);
+    assert_eq!(state.duel_hint(), Some(DuelHint::NewRun));
+    state.handle(Simulation::NewRun);
+    assert_eq!(state.duel_hint(), Some(DuelHint::Prepare));
+}
+
+#[test]
 fn new_run_can_be_undone_and_keeps_the_clock() {
     let mut state = at("#/lesson/time-backoff/3");
     state.handle(Navigation::Explore);

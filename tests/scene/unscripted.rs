@@ -161,22 +161,38 @@ fn variants(protocol: &str) -> Vec<Setup> {
     changed.chain([usual.clone()]).collect()
 }
 
-#[test]
-fn caption_calls_a_value_chosen_only_if_the_ledger_does() {
+/// Returns the sentences that call something chosen, and whether the ledger agrees with each.
+fn claims_in<'a>(caption: &'a str, view: &View<'_>) -> Vec<(&'a str, bool)> {
     const CLAIMS: [&str; 6] =
         ["chosen", "to choose", "is decided", "been decided", "is committed", "now committed"];
+    let is_fact = |claim: &str| {
+        view.world.ledger().all_chosen().any(|proposal| claim.starts_with(proposal.value.as_str()))
+    };
+    let claims = caption.split(". ").filter(|sentence| CLAIMS.iter().any(|word| sentence.contains(word)));
+    claims.map(|claim| (claim, is_fact(claim))).collect()
+}
+
+#[test]
+fn caption_that_comes_a_step_early_is_found() {
+    let mut found = 0;
+    for seed in 0..5 {
+        for_each_step(&Setup::usual("synod").expect("a protocol"), seed, 150, |_, view| {
+            let earlier = View { world: view.before.expect("a step"), ..*view };
+            found += claims_in(&spoken(view), &earlier).iter().filter(|(_, is_fact)| !is_fact).count();
+        });
+    }
+    assert!(found > 0);
+}
+
+#[test]
+fn caption_calls_a_value_chosen_only_if_the_ledger_does() {
     let mut claims = 0;
     for setup in
         ["synod", "textbook-multi-paxos", "multi-paxos", "pmmc", "raft"].into_iter().flat_map(variants)
     {
         for seed in seeds::of(0..30) {
             for_each_step(&setup, seed, 150, |_, view| {
-                let caption = spoken(view);
-                for claim in
-                    caption.split(". ").filter(|sentence| CLAIMS.iter().any(|word| sentence.contains(word)))
-                {
-                    let mut chosen = view.world.ledger().all_chosen();
-                    let is_fact = chosen.any(|proposal| claim.starts_with(proposal.value.as_str()));
+                for (claim, is_fact) in claims_in(&spoken(view), view) {
                     assert!(is_fact, "{}, seed {seed}: {claim}", setup.key());
                     claims += 1;
                 }

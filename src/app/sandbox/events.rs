@@ -61,6 +61,7 @@ impl AppState {
         let world = sandbox.session.history.world();
         let timing = world.timing().cloned();
         self.rebuild(Setup::clone(world.setup()));
+        self.extension_mut().layout.run_before_tour = None;
         if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
             self.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }

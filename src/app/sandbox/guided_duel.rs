@@ -4,6 +4,7 @@ use crate::app::{AppState, Page};
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup};
 use crate::share::Route;
+use crate::sim::History;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
@@ -23,6 +24,7 @@ pub(crate) fn new_sandbox() -> Route {
 #[strum(serialize_all = "kebab-case")]
 #[doc(hidden)]
 pub enum DuelHint {
+    NewRun,
     Prepare,
     DeliverPrepares,
     DeliverPromises,
@@ -44,6 +46,9 @@ impl AppState {
     pub(super) fn start_guided_duel(&mut self) {
         self.go(&new_sandbox());
         self.extension_mut().layout.is_duel_guided = true;
+        let earlier_run =
+            self.session().map(|session| &session.history).filter(|history| history.position() > 0);
+        self.extension_mut().layout.run_before_tour = earlier_run.map(History::cursor);
     }
 
     /// Returns `None` once the user has gone their own way.
@@ -79,6 +84,7 @@ impl AppState {
             (Some(1), Some(2)) if can_propose => DuelHint::Propose,
             (Some(1), Some(2)) if flies(MessageKind::Accept, FIRST) => DuelHint::DeliverAccepts,
             (Some(1), Some(2)) if was_refused && flies(MessageKind::Promise, RIVAL) => DuelHint::GoOn,
+            _ if self.layout().run_before_tour == Some(sandbox.session.history.cursor()) => DuelHint::NewRun,
             _ => return None,
         })
     }

@@ -48,6 +48,8 @@ pub struct Layout {
     /// The moment that the latest move by hand led to.
     pub(crate) moved_by_hand: Option<MomentId>,
     pub(crate) is_duel_guided: bool,
+    /// Where the sandbox's run stood when the tour of the duel began, unless that was its start.
+    pub(crate) run_before_tour: Option<MomentId>,
 }
 
 /// A change to the [`Layout`].

@@ -210,13 +210,14 @@ fn with_vote(
     let voted = view.notation().ballot(voted);
     let vote = row(&[&say("token-voted", &[]), &voted], Some(value));
     let whole = if slot.is_empty() {
-        vec![row(&[kind, ballot, "·", &voted], Some(value))]
+        vec![row(&[kind, ballot, "·", &vote.text], Some(value))]
     } else {
         vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
     };
     let place = (!slot.is_empty()).then(|| row(&[slot], None));
+    let short = vec![row(&[kind], None), vote.clone()];
     let stacked = [head].into_iter().chain(place).chain([vote]).collect();
-    [whole, stacked, vec![row(&[kind], None), row(&[ballot, "·", &voted], Some(value))]]
+    [whole, stacked, short]
 }
 
 /// Returns the forms of a log message, which names its ballot, slot and commit index below its kind.

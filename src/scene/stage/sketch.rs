@@ -92,6 +92,7 @@ impl Pen {
         self.card_text(node, is_flat);
         if let Some((tag, refusal)) = node.tag.as_ref().zip(node.refusal.as_ref()) {
             let ink = if refusal.severity == Severity::Refused { Ink::DownText } else { Ink::Quiet };
+            self.add(Shape::Rect(tag.rect, GAP * self.unit), Ink::Card(None));
             self.text(tag.rect.centre(), Anchor::Middle, &tag.text, ink);
         }
     }

@@ -42,6 +42,9 @@ pub(crate) fn caption(view: &View<'_>, group: &StepGroup<'_>, fits: &dyn Fn(&str
         return summary(view, group);
     }
     sentences.retain(|sentence| sentence.weight != Weight::Implied);
+    if sentences.iter().any(|sentence| sentence.weight == Weight::Outcome) {
+        sentences.retain(|sentence| sentence.weight != Weight::Surplus);
+    }
     loop {
         sentences.dedup_by(|a, b| a.text == b.text);
         let text = joined(&sentences);

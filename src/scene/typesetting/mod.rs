@@ -6,7 +6,7 @@ mod short_forms;
 
 pub(crate) use font::{Font, Weight};
 pub(crate) use placer::Placer;
-pub(crate) use short_forms::{ShortForms, abbreviated, distinct_abbreviation};
+pub(crate) use short_forms::{ShortForms, abbreviated, distinct_abbreviation, elided};
 
 /// Converts a small count to a factor for lengths.
 pub(crate) fn count(number: usize) -> f32 {

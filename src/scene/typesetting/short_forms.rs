@@ -58,7 +58,7 @@ fn longest_first(texts: impl Iterator<Item = String>) -> Vec<String> {
 
 /// Leaves out the end or the middle of a text that is longer than `length`. It keeps more if the rest would also match
 /// another text.
-fn elided(text: &str, others: &[String], length: usize) -> String {
+pub(crate) fn elided(text: &str, others: &[String], length: usize) -> String {
     let letters: Vec<char> = text.chars().collect();
     if letters.len() <= length {
         return text.to_owned();
@@ -90,8 +90,11 @@ pub(crate) fn abbreviated(value: &str) -> String {
             let mut ends = value.match_indices(' ').map(|(at, _)| &value[..at]);
             format!("{}…", ends.rfind(|start| start.chars().count() <= PHRASE_MAX).unwrap_or(first))
         }
-        Some((first, rest)) => first.chars().take(1).chain([' ']).chain(rest.chars()).collect(),
-        None => value.to_owned(),
+        // A number, such as an entry's term, stays whole.
+        Some((first, rest)) if !first.contains(char::is_numeric) => {
+            first.chars().take(1).chain([' ']).chain(rest.chars()).collect()
+        }
+        _ => value.to_owned(),
     }
 }
 
@@ -109,6 +112,11 @@ mod tests {
         let names = ["Frankfurt-East", "Frankfurt-West", "Marketing", "Lisbon"].map(String::from);
         let short = names.each_ref().map(|name| super::elided(name, &names, 7));
         assert_eq!(short, ["Fr…ast", "Fr…est", "Marke…", "Lisbon"]);
+    }
+
+    #[test]
+    fn term_is_never_abbreviated() {
+        assert_eq!(super::abbreviated("t12 Withdraw"), "t12 Withdraw");
     }
 
     #[test]

@@ -73,7 +73,7 @@ card-voted-for = Stimme
 card-commit = Commit
 cell-committed = committet
 grid-terms = Eine Zelle zeigt den Term eines Eintrags. Sie ist gefüllt, sobald der Server weiß, dass er committet ist.
-grid-terms-commands = Eine Zelle zeigt Term und Befehl eines Eintrags. Sie ist gefüllt, sobald der Server weiß, dass er committet ist.
+grid-terms-commands = Eine Zelle zeigt Term (t) und Befehl eines Eintrags. Sie ist gefüllt, sobald der Server weiß, dass er committet ist.
 grid-terms-conflict = Ein roter Rahmen zeigt einen Konflikt mit einem committeten Eintrag.
 
 detail-term = Term { $term }

@@ -15,5 +15,6 @@ tour-duel-deliver-rival = Stelle die Prepares von B zu.
 tour-duel-propose = A weiß nichts von Ballot 2. Lass A vorschlagen.
 tour-duel-deliver-accepts = Stelle die Accepts von A zu. Bekommen sie eine Stimme?
 tour-duel-go-on = Die Acceptors haben Ballot 1 abgelehnt. Lass nun B fertig werden oder verdränge B mit A. Wähle einen Knoten, um ihn abstürzen zu lassen.
+tour-duel-new-run = Das ist dein früherer Lauf. Beginne für die Tour einen neuen.
 tour-skip = Beenden
 tour-again = Führ mich herum

@@ -72,7 +72,7 @@ card-voted-for = vote
 card-commit = commit
 cell-committed = committed
 grid-terms = A cell shows an entry’s term. It is solid once the server knows it to be committed.
-grid-terms-commands = A cell shows an entry’s term and command. It is solid once the server knows it to be committed.
+grid-terms-commands = A cell shows an entry’s term (t) and command. It is solid once the server knows it to be committed.
 grid-terms-conflict = A red outline marks a conflict with a committed entry.
 
 detail-term = term { $term }

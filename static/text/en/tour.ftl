@@ -15,5 +15,6 @@ tour-duel-deliver-rival = Deliver B’s prepares.
 tour-duel-propose = A has not heard of ballot 2. Let it propose.
 tour-duel-deliver-accepts = Deliver A’s accepts. Will they get a vote?
 tour-duel-go-on = The acceptors refused ballot 1. Now let B finish, or preempt it with A. Select a node to crash it.
+tour-duel-new-run = This is your earlier run. Start a new one for the tour.
 tour-skip = Skip
 tour-again = Show me around

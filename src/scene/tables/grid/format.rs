@@ -13,6 +13,7 @@ const BALLOTS_MAX: usize = 10;
 const VALUE_CHARS_MAX: usize = 9;
 /// The heights of the header and of a row with one or two lines, including the spacing.
 const HEADER: f32 = 1.6;
+const LEGEND: f32 = 1.4;
 const ROWS: [f32; 2] = [1.85, 2.9];
 /// The padding, border and spacing of a column, and the margins of the table.
 const PADDING: f32 = 1.0;
@@ -112,10 +113,11 @@ impl GridFormat {
             table.rows.iter().enumerate().map(|(at, row)| width(&row.name) + value(&row.value) + status(at));
         let first = names.fold(width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
         let columns = [first, column].map(|width| width + PADDING);
+        let rows = ROWS[usize::from(has_second_line)] * count(table.rows.len());
+        let legend = if table.kind == GridKind::Ballots { LEGEND } else { 0.0 };
         let size = Size {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
-            height: scale
-                * (HEADER + ROWS[usize::from(has_second_line)] * count(table.rows.len()) + MARGINS.height),
+            height: scale * (HEADER + rows + legend + MARGINS.height),
         };
         GridFormat { length, scale, has_second_line, columns, size }
     }

@@ -79,7 +79,7 @@ fn relabel(cell: &mut GridCell, view: &View<'_>, server: Option<NodeId>, index: 
         *cell = GridCell::default();
         return;
     };
-    let text = if shows_command { format!("{term} {command}") } else { term.to_string() };
+    let text = if shows_command { format!("t{term} {command}") } else { term.to_string() };
     cell.value = Some(ValuePill { text, slot: term as usize - 1 });
     if server.is_some() || cell.state != CellState::Chosen {
         cell.lines.clear();

@@ -64,13 +64,11 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)} data-by-term={grid.is_by_term.then_some("true")}
             data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|fixed| flag(fixed.has_second_line))} {style}>
             { table(&grid, window.selected, &select) }
+            { legend(&grid) }
             if grid.earlier.or(grid.later).is_some() {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
             }
             <p class="grid-notes" aria-live={window.selected.map(|_| "polite")}>{ grid.notes.join(" ") }</p>
-            if grid.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.state == crate::scene::CellState::Closed) {
-                <p class="quiet">{ localized("grid-closed-meaning") }</p>
-            }
             if can_select {
                 <p class="quiet">{ localized("grid-explain") }</p>
             }
@@ -88,7 +86,19 @@ pub fn static_grid(mut grid: scene::Grid) -> Html {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.is_by_term)} data-by-term={grid.is_by_term.then_some("true")}
             data-crowded={flag(grid.columns.len() > ROOMY_COLUMNS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
             { table(&grid, None, &Callback::noop()) }
+            { legend(&grid) }
         </div>
+    }
+}
+
+/// Explains the closed cells of a ballot table. A slide keeps room for it, so that the table does not move.
+fn legend(grid: &scene::Grid) -> Html {
+    let mut cells = grid.rows.iter().flat_map(|row| &row.cells);
+    let has_closed = cells.any(|cell| cell.state == scene::CellState::Closed);
+    html! {
+        if grid.kind == GridKind::Ballots {
+            <p class="grid-legend">if has_closed { { localized("grid-closed-meaning") } }</p>
+        }
     }
 }
 

@@ -111,7 +111,7 @@ fn setup_buttons(dispatch: &Dispatch, props: &BannerProps) -> Html {
                 aria-label={format!("{name}: {}", say("nav-setup", &[]))} onclick={send(dispatch, LayoutChange::ToggleSetup)}>
                 { leaf("b", "", &name) }{ icon("down") }
             </button>
-            if props.can_restart { { button("tab", localized("nav-new-run"), send(dispatch, Simulation::NewRun)) } }
+            if props.can_restart { { button("tab new-run", localized("nav-new-run"), send(dispatch, Simulation::NewRun)) } }
         </p>
     }
 }

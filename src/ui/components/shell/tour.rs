@@ -30,6 +30,7 @@ fn selector(stop: TourStop) -> String {
 
 fn duel_selector(hint: DuelHint) -> &'static str {
     match hint {
+        DuelHint::NewRun => ".new-run",
         DuelHint::Prepare => ".card[data-target=n0] ~ [data-edge=bottom] button",
         DuelHint::Preempt => ".card[data-target=n1] ~ [data-edge=bottom] button",
         DuelHint::Propose => ".card[data-target=n0] ~ [data-edge=top] button",
