@@ -1,6 +1,5 @@
 //! The errors and warnings that [`Problem`] has no variant for. Released programs match it in full, so it cannot grow.
 
-use super::{AppState, Problem};
 use crate::check::BoundsError;
 use crate::protocol::saturating_u32;
 use crate::protocol::script::limits;
@@ -42,11 +41,5 @@ impl Alert {
             Alert::LargeRunFile => file_warning(),
             Alert::Lesson(text) | Alert::Unreadable(text) | Alert::Warning(text) => text,
         }
-    }
-}
-
-impl AppState {
-    pub(super) fn alert(&mut self, alert: Alert) {
-        self.problem = Some(Problem::from(alert));
     }
 }

@@ -3,7 +3,7 @@
 use super::lecture::{Direction, LectureAction, LectureDialog};
 use super::{
     AppState, CheckAction, DialogKind, Fate, Goal, Jump, LayoutChange, Location, Navigation, Page, Playback,
-    Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange, WhatIfAction,
+    Pointer, PresentationAction, Quiz, Request, Screen, Simulation, TimeChange, ViewChange, WhatIfAction,
 };
 use crate::scene::{Target, Verb};
 use crate::share::Route;
@@ -109,7 +109,13 @@ static COMMANDS: &[Command] = &[
     }),
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),
-    command("what-if", &["Shift+w"], "Shift W", AppState::can_ask_what_if, |_, _| WhatIfAction::Open.into()),
+    command(
+        "what-if",
+        &["Shift+w"],
+        "Shift W",
+        |state| state.context().can_ask_what_if(),
+        |_, _| WhatIfAction::Open.into(),
+    ),
     command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
@@ -185,7 +191,7 @@ fn is_home(state: &AppState) -> bool {
 }
 
 fn is_lesson(state: &AppState) -> bool {
-    matches!(state.page, Page::Lesson(_)) && !state.shows_article()
+    matches!(state.context().screen(), Screen::Lesson(_))
 }
 
 /// Without a cluster, the checker opens a new sandbox, which would end a lecture.
@@ -198,7 +204,7 @@ fn has_parts(state: &AppState) -> bool {
 }
 
 fn can_undo(state: &AppState) -> bool {
-    state.undoable_revision().is_some()
+    state.lectures().undoable_revision(state.context()).is_some()
         || state.session().is_some_and(|session| session.history.can_undo())
         || matches!(&state.page, Page::Sandbox(sandbox) if sandbox.previous.is_some())
 }
@@ -232,32 +238,15 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
     if state.progress.lacks_letters && press.types_character() {
         return None;
     }
-    // Dialogs are modal. A dialog's own shortcut and Escape close it.
-    let closes = |dialog: DialogKind| match dialog {
-        DialogKind::Help => "?",
-        DialogKind::Share => "l",
-    };
-    if state.dialog().is_some_and(|dialog| !["Escape", closes(dialog)].contains(&press.key.as_str())) {
-        return None;
-    }
-    if state.lectures().dialog.is_some_and(|dialog| {
-        press.key != "Escape" && (dialog, press.key.as_str()) != (LectureDialog::Overview, "o")
-    }) {
-        return None;
-    }
-    if state.layout().shows_rules && !["Escape", "R"].contains(&press.key.as_str()) {
-        return None;
-    }
     let command = COMMANDS.iter().find(|command| command.keys.iter().any(|key| matches_key(key, press)))?;
+    if !state.admits_key(&press.key, command.id) {
+        return None;
+    }
     // In a new tab, the lecturer's next press resumes the presentation. It would otherwise show the answer during the vote.
-    if command.id == "step" && state.is_beside_open_vote() {
+    if command.id == "step" && state.class().is_some_and(|class| class.is_beside_open_vote(state.context())) {
         return Some(PresentationAction::Stay.into());
     }
-    if state.is_asking_what_if()
-        && !["step", "back", "what-if", "return", "blank", "stay", "close"].contains(&command.id)
-    {
-        return None;
-    }
+
     let in_lecture = match (command.id, press.key.as_str()) {
         ("lessons", _) if state.player().is_some() => LectureAction::Toggle(LectureDialog::Overview),
         (_, "PageDown") if state.is_improvising() => LectureAction::Turn(Direction::Forward),

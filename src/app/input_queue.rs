@@ -130,7 +130,7 @@ impl InputQueue {
                 }
                 None => (self.start)(),
             };
-            next.measure_lab_cards();
+            next.page.measure_lab_cards();
             next
         };
         match self.worker {

@@ -1,7 +1,7 @@
 //! Parses and prints every address of the page.
 
 use super::catalogue::section::segments;
-use super::{AppState, CHALLENGES, Section};
+use super::{CHALLENGES, Section};
 use crate::check::Experiment;
 use crate::protocol::script::Stage;
 use crate::share::{
@@ -87,21 +87,6 @@ impl fmt::Display for Location {
             }
             Location::Lab(None) => f.write_str("#/lab"),
             Location::Lab(Some(stage)) => write!(f, "#/lab/{}", stage.key()),
-        }
-    }
-}
-
-impl AppState {
-    /// The location of the current page.
-    pub fn location(&self) -> Location {
-        match self.section() {
-            _ if let Some(location) = self.what_if_location() => location,
-            _ if let Some(player) = self.shown_lecture() => {
-                Location::Section(Section::Lectures(player.route()))
-            }
-            Some(section) => Location::Section(section.clone()),
-            None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
-            None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
         }
     }
 }

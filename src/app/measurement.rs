@@ -1,10 +1,10 @@
 //! The page that plays a thousand timed runs, at `#/simulate/CODE`. Like a slide, it has two steps: the settings, and
 //! then their curves.
 
-use super::{AppState, Navigation, PresenterReport, Problem, Section};
+use super::{Context, Effect, Location, Navigation, PresenterReport, Problem, Section};
 use crate::scene::measurement::{conditions, question, rows};
 use crate::share::{Route, Run, parse_measurement, write_measurement};
-use crate::sim::{Distribution, Measurement, Timing};
+use crate::sim::{Distribution, History, Measurement, Timing};
 use crate::text::Terms;
 use crate::tools::Task;
 use std::rc::Rc;
@@ -95,8 +95,13 @@ impl MeasurementPage {
         MeasurementPage { is_run: step > 0, ..self.clone() }
     }
 
-    pub(super) fn report(&self, state: &AppState) -> PresenterReport {
-        let results = rows(&self.measurement, state.measured());
+    pub(super) fn report(
+        &self,
+        results: &[Distribution],
+        address: String,
+        is_blank: bool,
+    ) -> PresenterReport {
+        let results = rows(&self.measurement, results);
         let titles = crate::scene::measurement::Row::titles();
         let figures = results.iter().filter(|_| self.is_run).map(|row| {
             let cells = titles.iter().zip(row.cells()).skip(1).map(|(title, cell)| format!("{title} {cell}"));
@@ -104,7 +109,7 @@ impl MeasurementPage {
         });
         PresenterReport {
             trail: vec![question(&self.measurement)],
-            address: state.address(),
+            address,
             at: self.is_run.into(),
             last: 1,
             story: figures.collect::<Vec<_>>().join("\n"),
@@ -112,8 +117,31 @@ impl MeasurementPage {
             next: Vec::new(),
             notes: Vec::new(),
             question: None,
-            is_blank: state.presentation().is_blank,
+            is_blank,
         }
+    }
+
+    fn change_timings(&self, change: impl FnOnce(&mut Vec<Timing>)) -> Vec<Effect> {
+        let mut timings = self.measurement.timings.clone();
+        change(&mut timings);
+        let Some(measurement) = self.measurement.with_timings(timings) else { return Vec::new() };
+        vec![Effect::ShowSection(Section::Measurement(MeasurementPage::new(measurement, self.is_run)))]
+    }
+
+    /// Opens a run in the sandbox and plays it. Its link needs only the beginning, from which the clock gives the rest.
+    fn watch(&self, timing: usize, seed: u64) -> Vec<Effect> {
+        let measurement = &self.measurement;
+        let Some(timing) = measurement.timings.get(timing).map(|timing| timing.with_seed(seed)) else {
+            return Vec::new();
+        };
+        let mut history = measurement.beginning(&timing);
+        let beginning = history.cursor();
+        let route = Route::Run(Box::new(Run::of_line(&history, Terms::Standard, None)));
+        for _ in 0..measurement.play(&timing).steps {
+            let (_, event) = history.world().next_due().expect("the run has just been played");
+            history.act(&event).expect("an event that is due is enabled");
+        }
+        vec![Effect::go(route), Effect::Watch(Box::new(history), beginning)]
     }
 }
 
@@ -124,138 +152,91 @@ impl Measuring {
             self.generation += 1;
         }
     }
-}
 
-impl AppState {
-    pub(crate) fn measurement_page(&self) -> Option<&MeasurementPage> {
-        if let Some(Section::Measurement(page)) = self.section() { Some(page) } else { None }
+    /// A page's distributions so far. There are none before it is run.
+    pub(crate) fn results(&self, page: &MeasurementPage) -> &[Distribution] {
+        if page.is_run && Some(&page.code) == self.code.as_ref() { &self.results } else { &[] }
     }
 
-    pub(crate) fn measuring(&self) -> &Measuring {
-        &self.extension().measuring
-    }
-
-    /// The open measurement's distributions so far. There are none before it is run.
-    #[doc(hidden)]
-    pub fn measured(&self) -> &[Distribution] {
-        let is_current =
-            |page: &MeasurementPage| page.is_run && Some(&page.code) == self.measuring().code.as_ref();
-        if self.measurement_page().is_some_and(is_current) { &self.measuring().results } else { &[] }
-    }
-
-    /// The pending request for the measurement's worker, and its id.
-    #[doc(hidden)]
-    pub fn measurement_request(&self) -> Option<(u32, Rc<str>)> {
-        self.measuring().request.clone().map(|request| (self.measuring().id, request))
+    /// The pending request for the worker, and its id.
+    pub(crate) fn request(&self) -> Option<(u32, Rc<str>)> {
+        self.request.clone().map(|request| (self.id, request))
     }
 
     /// The index of the timing that the sliders change.
-    pub(crate) fn selected_timing(&self) -> usize {
-        let count = self.measurement_page().map_or(1, |page| page.measurement.timings.len());
-        self.measuring().selected.min(count - 1)
+    pub(crate) fn selected(&self, page: &MeasurementPage) -> usize {
+        self.selected.min(page.measurement.timings.len() - 1)
     }
 
-    pub(super) fn act_on_measurement(&mut self, action: MeasurementAction) {
-        let selected = self.selected_timing();
-        let is_pending = |id| self.measurement_request().is_some_and(|(pending, _)| pending == id);
+    /// Whether a page lacks moves that the user has just made on the stage.
+    pub(crate) fn omits_moves(&self, page: &MeasurementPage) -> bool {
+        Some(&page.code) == self.abridged.as_ref()
+    }
+
+    pub(super) fn update(&mut self, action: MeasurementAction, context: Context<'_>) -> Vec<Effect> {
+        let Some(page) = context.measurement() else {
+            let session = context.page.session().filter(|_| action == MeasurementAction::Open);
+            return session.and_then(|session| self.measure(&session.history)).into_iter().collect();
+        };
+        let selected = self.selected(page);
+        let is_pending = |id| self.request.is_some() && self.id == id;
         match action {
-            MeasurementAction::Open => self.measure_open_run(),
             MeasurementAction::Run => {
-                self.extension_mut().measuring.code = None;
-                if let Some(page) = self.measurement_page() {
-                    let running = MeasurementPage { is_run: true, ..page.clone() };
-                    self.extension_mut().section = Section::Measurement(running);
-                }
+                self.code = None;
+                return vec![Effect::ShowSection(Section::Measurement(MeasurementPage {
+                    is_run: true,
+                    ..page.clone()
+                }))];
             }
-            MeasurementAction::Cancel => self.extension_mut().measuring.cancel(),
-            MeasurementAction::Select(index) => self.extension_mut().measuring.selected = index,
+            MeasurementAction::Cancel => self.cancel(),
+            MeasurementAction::Select(index) => self.selected = index,
             MeasurementAction::Set(timing) => {
-                self.change_timings(|timings| timings[selected] = Rc::unwrap_or_clone(timing));
+                return page.change_timings(|timings| timings[selected] = Rc::unwrap_or_clone(timing));
             }
             MeasurementAction::Add => {
-                self.change_timings(|timings| timings.push(timings[selected].clone()));
-                self.extension_mut().measuring.selected = usize::MAX;
+                self.selected = usize::MAX;
+                return page.change_timings(|timings| timings.push(timings[selected].clone()));
             }
-            MeasurementAction::Remove => self.change_timings(|timings| drop(timings.remove(selected))),
-            MeasurementAction::Watch { timing, seed } => self.watch_run(timing, seed),
+            MeasurementAction::Remove => {
+                return page.change_timings(|timings| drop(timings.remove(selected)));
+            }
+            MeasurementAction::Watch { timing, seed } => return page.watch(timing, seed),
             MeasurementAction::Report(id, report) if is_pending(id) => {
                 let results: Vec<Distribution> = serde_json::from_str(&report).unwrap_or_default();
-                let measuring = &mut self.extension_mut().measuring;
-                measuring
-                    .request
-                    .take_if(|_| results.iter().all(|measurement| measurement.runs() >= Measurement::RUNS));
-                measuring.results = results.into();
+                self.request.take_if(|_| results.iter().all(|result| result.runs() >= Measurement::RUNS));
+                self.results = results.into();
             }
             MeasurementAction::Failed(id, message) if is_pending(id) => {
-                self.extension_mut().measuring.cancel();
-                self.problem = Some(Problem::Refused(message));
+                self.cancel();
+                return vec![Effect::Fail(Problem::Refused(message))];
             }
-            MeasurementAction::Report(..) | MeasurementAction::Failed(..) => {}
+            MeasurementAction::Open | MeasurementAction::Report(..) | MeasurementAction::Failed(..) => {}
         }
+        Vec::new()
     }
 
-    fn measure_open_run(&mut self) {
-        let measured = self.session().and_then(|session| Measurement::with_omissions(&session.history));
-        let Some((measurement, omitted)) = measured else { return };
+    fn measure(&mut self, run: &History) -> Option<Effect> {
+        let (measurement, omitted) = Measurement::with_omissions(run)?;
         let page = MeasurementPage::new(measurement, true);
-        self.extension_mut().measuring.abridged = (omitted > 0).then(|| Rc::clone(&page.code));
-        self.open_section(Section::Measurement(page));
-    }
-
-    /// Whether the open measurement lacks moves that the user has just made on the stage.
-    #[doc(hidden)]
-    pub fn measurement_omits_moves(&self) -> bool {
-        self.measurement_page().is_some_and(|page| Some(&page.code) == self.measuring().abridged.as_ref())
-    }
-
-    fn change_timings(&mut self, change: impl FnOnce(&mut Vec<Timing>)) {
-        let Some(page) = self.measurement_page() else { return };
-        let mut timings = page.measurement.timings.clone();
-        change(&mut timings);
-        if let Some(measurement) = page.measurement.with_timings(timings) {
-            self.extension_mut().section =
-                Section::Measurement(MeasurementPage::new(measurement, page.is_run));
-        }
-    }
-
-    /// Opens a run in the sandbox and plays it. Its link needs only the beginning, from which the clock gives the rest.
-    fn watch_run(&mut self, timing: usize, seed: u64) {
-        let Some(measurement) = self.measurement_page().map(|page| Rc::clone(&page.measurement)) else {
-            return;
-        };
-        let Some(timing) = measurement.timings.get(timing).map(|timing| timing.with_seed(seed)) else {
-            return;
-        };
-        let mut history = measurement.beginning(&timing);
-        let beginning = history.cursor();
-        let route = Route::Run(Box::new(Run::of_line(&history, Terms::Standard, None)));
-        for _ in 0..measurement.play(&timing).steps {
-            let (_, event) = history.world().next_due().expect("the run has just been played");
-            history.act(&event).expect("an event that is due is enabled");
-        }
-        self.handle(Navigation::Go(route.into()));
-        self.extension_mut().consequence_end = Some(history.cursor());
-        self.with_session(|session| {
-            session.history = history;
-            session.play_from(beginning);
-        });
+        self.abridged = (omitted > 0).then(|| Rc::clone(&page.code));
+        Some(Effect::OpenSection(Section::Measurement(page)))
     }
 
     /// Starts the runs that the page asks for, and stops those that it no longer shows.
-    pub(super) fn follow_measurement(&mut self) {
-        let wanted = self.measurement_page().filter(|page| page.is_run).map(|page| Rc::clone(&page.code));
-        let measuring = &mut self.extension_mut().measuring;
+    pub(super) fn follow(&mut self, context: Context<'_>) {
+        let wanted = context.measurement().filter(|page| page.is_run).map(|page| Rc::clone(&page.code));
+
         match wanted {
-            Some(code) if measuring.code.as_ref() != Some(&code) => {
-                measuring.cancel();
-                measuring.id += 1;
-                measuring.request = Some(Task::Measure(&code).write(measuring.id).into());
-                measuring.results = Rc::default();
-                measuring.code = Some(code);
+            Some(code) if self.code.as_ref() != Some(&code) => {
+                self.cancel();
+                self.id += 1;
+                self.request = Some(Task::Measure(&code).write(self.id).into());
+                self.results = Rc::default();
+                self.code = Some(code);
             }
-            None if measuring.request.is_some() => {
-                measuring.cancel();
-                measuring.code = None;
+            None if self.request.is_some() => {
+                self.cancel();
+                self.code = None;
             }
             _ => {}
         }

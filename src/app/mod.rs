@@ -22,7 +22,10 @@ mod navigation;
 mod playback;
 mod presentation;
 mod problem;
-mod reduce;
+mod root;
+mod screen;
+mod page;
+mod feature;
 mod request;
 mod sandbox;
 mod state;
@@ -56,6 +59,7 @@ pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
 pub use course::path::{CoursePart, PathLesson};
 pub use course::scores::{Score, Scores, Sitting};
+pub(crate) use feature::{Context, Effect};
 #[doc(hidden)]
 pub use input_queue::{InputQueue, QueueOutcome};
 pub use lab::record::LabRecord;
@@ -70,6 +74,7 @@ pub use lesson::page::LessonPage;
 pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
 pub use location::Location;
+pub use page::{Page, Sandbox};
 pub use playback::branches::RunsAction;
 pub use playback::goal::Goal;
 pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
@@ -84,13 +89,16 @@ pub use problem::{Problem, warnings_of};
 pub use request::{
     Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
 };
+#[doc(hidden)]
+pub use root::modes::Mode;
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
 #[doc(hidden)]
 pub use sandbox::guided_duel::DuelHint;
 #[cfg(feature = "ui")]
 pub(crate) use sandbox::guided_duel::{new_cluster, new_sandbox};
 pub use sandbox::prediction::Guess;
-pub use state::{AppState, Kept, Page, Sandbox, first_sandbox};
+pub(crate) use screen::Screen;
+pub use state::{AppState, Kept, first_sandbox};
 pub use storage::backup::Backup;
 pub use storage::drafts::merge_drafts;
 pub use storage::packed_progress::merge_progress;

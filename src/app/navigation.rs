@@ -1,34 +1,51 @@
 //! Moves between pages, and between a lesson and the sandbox.
 
 use super::{
-    AppState, CheckAction, LessonPage, Location, Navigation, Page, Problem, Sandbox, Section, Session,
+    Alert, AppState, CheckAction, Effect, Jump, LessonPage, Location, Navigation, Page, Problem, Sandbox,
+    Section, Session,
 };
-use crate::app::Alert;
+use crate::protocol::Setup;
 use crate::scene::erratum_notice;
 use crate::share::Route;
-use crate::sim::Schedule;
+use crate::sim::{History, MomentId, Schedule};
 use std::rc::Rc;
 
 impl AppState {
     pub(super) fn navigate(&mut self, navigation: Navigation) {
-        if self.navigate_in_lecture(&navigation) {
-            return;
+        self.extension_mut().is_clock_open = false;
+        if let Some(effects) = self.lectures_mut().navigate(&navigation) {
+            return self.perform(effects);
         }
         match navigation {
             Navigation::Arrive(hash) => match hash.parse() {
-                Ok(location) => return self.navigate(Navigation::Go(location)),
+                Ok(location) => self.navigate(Navigation::Go(location)),
                 Err(error) => self.problem = Some(Problem::Route(error)),
             },
-            Navigation::Go(Location::Challenge(key)) => return self.handle(CheckAction::TakeUp(key)),
-            Navigation::Go(Location::Experiment(key)) => return self.handle(CheckAction::Try(key)),
+            Navigation::Go(Location::Challenge(key)) => {
+                self.perform([Effect::request(CheckAction::TakeUp(key))])
+            }
+            Navigation::Go(Location::Experiment(key)) => {
+                self.perform([Effect::request(CheckAction::Try(key))])
+            }
             Navigation::Go(Location::Section(section)) => self.open_section(section),
-            Navigation::Go(Location::Lab(stage)) => self.open_lab(stage),
+            Navigation::Go(Location::Lab(stage)) => {
+                let effects = self.with_context(|all| &mut all.lab, |lab, context| lab.open(stage, context));
+                self.perform(effects);
+            }
             Navigation::Go(Location::Route(route)) => self.go(&route),
-            Navigation::Go(Location::WhatIf(change, route)) => self.open_answer(change, &route),
+            Navigation::Go(Location::WhatIf(changes, route)) => {
+                self.go(&route);
+                // The open page may have gone on from the link's run.
+                let Ok(page) = self.library().open(&route) else { return };
+                let effects = self.with_context(
+                    |all| &mut all.what_if,
+                    |what_if, context| what_if.open_answer(changes, &page, context),
+                );
+                self.perform(effects);
+            }
             Navigation::Explore => self.explore(),
             Navigation::Return => self.return_to_lesson(),
         }
-        self.after_change(false, false);
     }
 
     pub(super) fn go(&mut self, route: &Route) {
@@ -39,7 +56,7 @@ impl AppState {
             return;
         }
         let Some(route) = &self.open_custom_lesson(route) else { return };
-        self.load_lesson_for(route);
+        self.library().load_for(route);
         // Within an open lesson only the stop changes, so the user's branches are kept.
         if let (Page::Lesson(page), Route::Lesson { slug, stop }) = (&mut self.page, route)
             && page.course.lesson.slug == *slug
@@ -48,31 +65,59 @@ impl AppState {
             page.go(*stop);
             return;
         }
-        let is_consequence = self.is_consequence(route);
-        match self.restore_page(route).map_or_else(|| self.open(route), Ok) {
-            Ok(page) => {
-                self.save_open_run();
-                let left = std::mem::replace(&mut self.page, page);
-                // A run opened from a lesson, such as the consequence of an answer, links back to that lesson.
-                if let (Page::Sandbox(sandbox), Page::Lesson(lesson)) = (&mut self.page, &left)
-                    && matches!(route, Route::Run(_))
-                    && sandbox.origin.is_none()
-                {
-                    sandbox.origin = Some(Rc::new(lesson.clone()));
-                }
-                self.open_companion(&left);
-                self.kept.put(left);
-                let notice = if let Route::Run(run) = route { erratum_notice(&run.setup) } else { None };
-                self.problem = notice.map(|notice| Alert::Warning(notice).into());
-                self.set_dialog(None);
-                self.guess = None;
-                self.extension_mut().consequence_end = None;
-                if is_consequence {
-                    self.watch_consequence();
-                }
-            }
-            Err(problem) => self.problem = Some(problem),
+        let is_consequence = self.context().is_consequence(route);
+        let mut page = match self.restore_page(route).map_or_else(|| self.library().open(route), Ok) {
+            Ok(page) => page,
+            Err(problem) => return self.problem = Some(problem),
+        };
+        let run = if let Route::Run(run) = route { Some(run) } else { None };
+        // A run opened from a lesson, such as the consequence of an answer, links back to that lesson.
+        if let (Page::Sandbox(sandbox), Page::Lesson(lesson), Some(_)) = (&mut page, &self.page, run) {
+            sandbox.origin.get_or_insert_with(|| Rc::new(lesson.clone()));
         }
+        self.open_page(page);
+        self.problem =
+            run.and_then(|run| erratum_notice(&run.setup)).map(|notice| Alert::Warning(notice).into());
+        if let Some(run) = run.filter(|_| is_consequence) {
+            self.watch(run.cursor, run.end);
+        }
+    }
+
+    pub(super) fn open_page(&mut self, page: Page) {
+        let left = self.replace_page(page);
+        self.kept.put(left);
+        self.set_dialog(None);
+    }
+
+    /// Returns the page that is left, after saving its run and ending what belongs to it.
+    pub(super) fn replace_page(&mut self, page: Page) -> Page {
+        self.save_open_run();
+        let left = std::mem::replace(&mut self.page, page);
+        self.open_companion(&left);
+        self.guess = None;
+        self.extension_mut().consequence_end = None;
+        left
+    }
+
+    /// Plays the open run between two moments.
+    pub(super) fn watch(&mut self, start: MomentId, end: MomentId) {
+        self.page.with_session(|session| {
+            // The page may have been restored, with the cursor anywhere.
+            session.history.travel(end);
+            session.play_from(start);
+        });
+        self.extension_mut().consequence_end = Some(end);
+    }
+
+    pub(super) fn start_over(&mut self, opening: &History) {
+        self.perform([Effect::go(Route::Sandbox(Setup::clone(opening.world().setup())))]);
+        self.jump(Jump::First);
+        self.page.with_session(|session| {
+            session.history.leave_line();
+            for event in opening.events() {
+                session.history.act(event).expect("the opening has just been played");
+            }
+        });
     }
 
     /// Opens the lesson's current state in the sandbox, with the earlier steps but not the later ones.
@@ -111,5 +156,69 @@ impl AppState {
             }
             _ => {}
         }
+    }
+
+    /// The location of the current page.
+    pub fn location(&self) -> Location {
+        match self.section() {
+            _ if let Some(location) = self.what_if().location() => location,
+            _ if let Some(player) = self.shown_lecture() => {
+                Location::Section(Section::Lectures(player.route()))
+            }
+            Some(section) => Location::Section(section.clone()),
+            None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
+            None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
+        }
+    }
+
+    pub(crate) fn open_section(&mut self, section: Section) {
+        self.go(&Route::Home);
+        self.problem.take_if(|problem| problem.is_about_address());
+        self.extension_mut().section = section;
+    }
+
+    /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
+    pub(crate) fn open_adjacent_lesson(&mut self, is_ahead: bool) -> bool {
+        if is_ahead && self.context().ends_course() {
+            self.open_section(Section::Test(self.scores().next_test()));
+            return true;
+        }
+        let neighbour = self.context().neighbour(is_ahead);
+        if let Some(lesson) = neighbour {
+            self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });
+            // Stepping back opens the previous lesson at its last stop.
+            if let Page::Lesson(page) = &mut self.page
+                && !is_ahead
+                && page.course.lesson.slug == lesson.slug
+            {
+                page.go(usize::MAX);
+            }
+        }
+        neighbour.is_some()
+    }
+
+    /// Opens a run in the sandbox.
+    pub(crate) fn open_run(&mut self, mut next: Sandbox) {
+        self.save_open_run();
+        self.extension_mut().consequence_end = None;
+        if let Page::Sandbox(sandbox) = &mut self.page {
+            // In the sandbox, undo restores the previous run.
+            sandbox.session.is_playing = false;
+            next.previous.get_or_insert_with(|| Rc::new(sandbox.clone()));
+            self.page = Page::Sandbox(next);
+        } else {
+            let left = std::mem::replace(&mut self.page, Page::Sandbox(next));
+            self.kept.put(left);
+        }
+    }
+
+    /// The current page's URL fragment, including any explicitly requested language.
+    pub fn address(&self) -> String {
+        self.in_language(self.location().to_string())
+    }
+
+    /// Adds the language to a URL fragment if it was explicitly requested.
+    pub fn in_language(&self, address: String) -> String {
+        self.locale().added_to(address)
     }
 }

@@ -3,28 +3,28 @@
 //! Navigation preserves work: a page that the user leaves stays in [`AppState::kept`] with all its branches, and a new
 //! sandbox run keeps the previous one for undo.
 
-use super::class::Class;
-use super::course::review::Review;
+use super::class::{Class, Classroom};
+use super::course::Study;
 use super::lab::Lab;
 use super::lecture::Lectures;
+use super::lesson::cache::Library;
 use super::lesson::caret::Editor;
-use super::lesson::task::Attempt;
 use super::measurement::Measuring;
 use super::playback::advance::Advance;
 use super::playback::round_bar::RoundBar;
 use super::playback::timed::Playhead;
 use super::presentation::slides::Slides;
+use super::root::origin::Origin;
 use super::sandbox::reconfigure::Reconfiguration;
 use super::what_if::WhatIf;
 use super::{
-    Author, Checker, DialogKind, Guess, Layout, LessonCache, LessonPage, Locale, PlayedLesson,
-    PresentationState, Problem, Progress, RequestQueue, Saved, Scores, Section, Session, TimeView,
+    Author, Checker, DialogKind, Guess, Layout, LessonCache, Locale, Page, PresentationState, Problem,
+    Progress, RequestQueue, Sandbox, Saved, Scores, Section, Session, TimeView,
 };
 use crate::lesson::Catalogue;
 use crate::scene::{Marks, Size, Target, View};
-use crate::share::{Route, Run, default_cluster};
-use crate::sim::{History, MomentId};
-use crate::text::Terms;
+use crate::share::{Route, default_cluster};
+use crate::sim::MomentId;
 use std::rc::Rc;
 
 /// The state of the whole application.
@@ -100,142 +100,25 @@ pub(super) struct Extension {
     /// The steps that the last gesture took.
     pub advance: Option<Advance>,
     pub round_bar: RoundBar,
-    pub what_if: Option<WhatIf>,
+    pub what_if: WhatIf,
+    /// The page beneath *What if…*.
+    pub origin: Option<Rc<Origin>>,
     pub reconfiguration: Option<Rc<Reconfiguration>>,
-    /// The attempt at the lesson's current task.
-    pub attempt: Option<Attempt>,
-    /// The number of reviews started in this visit.
-    pub reviews: u64,
-    /// The results in the course.
-    pub scores: Rc<Scores>,
-    pub review: Option<Review>,
+    pub study: Study,
     /// The moment at which playback of a wrong answer's consequence ends.
     pub consequence_end: Option<MomentId>,
-    /// The class that votes from its phones, if this tab has a lecturer's key.
-    pub class: Option<Rc<Class>>,
+    pub classroom: Classroom,
     pub playhead: Option<Playhead>,
     /// Whether the panel of the stage's clock is open.
     pub is_clock_open: bool,
     pub measuring: Measuring,
 }
 
-/// A page of the application.
-#[derive(Clone, Debug)]
-pub enum Page {
-    /// The home page.
-    Home,
-    /// All rungs of the ladder.
-    Ladder,
-    /// The glossary, with the selected term or an empty string.
-    Glossary(String),
-    /// A lesson.
-    Lesson(LessonPage),
-    /// The sandbox.
-    Sandbox(Sandbox),
-}
-
-/// The state of the sandbox page.
-#[derive(Clone, Debug)]
-pub struct Sandbox {
-    /// The open run.
-    pub session: Session,
-    /// The lesson page that the sandbox was opened from.
-    pub origin: Option<Rc<LessonPage>>,
-    /// The previous sandbox, which undo restores.
-    pub previous: Option<Rc<Sandbox>>,
-    /// The undone sandbox, which redo restores.
-    pub next: Option<Rc<Sandbox>>,
-    /// The scenario that the sandbox was opened from.
-    pub start: Option<Rc<PlayedLesson>>,
-    /// The run in the link that opened the sandbox, retained so that the URL does not change.
-    pub link: Option<Box<Run>>,
-    /// The run as originally imported from a file.
-    pub brought: Option<History>,
-}
-
-impl Sandbox {
-    /// Opens a scenario at its final state, with its history.
-    pub(super) fn from_scenario(course: PlayedLesson) -> Self {
-        let session = Session::with_history(course.history.clone(), course.lesson.terms);
-        Sandbox { start: Some(Rc::new(course)), ..Sandbox::new(session, None) }
-    }
-
-    /// The number of events supplied by the original scenario or link.
-    pub fn given(&self) -> usize {
-        let start = self.start.as_ref().map(|start| start.run.events.len());
-        start.or_else(|| self.link.as_ref().map(|link| link.events.len())).unwrap_or(0)
-    }
-
-    /// Whether the run was imported from a file and is unmodified.
-    pub(super) fn is_unmodified_import(&self) -> bool {
-        let now = &self.session.history;
-        let is_same = |import: &History| import.len() == now.len() && import.names().eq(now.names());
-        self.brought.as_ref().is_some_and(is_same)
-    }
-
-    /// Creates a sandbox with no previous run.
-    pub(super) fn new(session: Session, origin: Option<Rc<LessonPage>>) -> Self {
-        Sandbox { session, origin, previous: None, next: None, start: None, link: None, brought: None }
-    }
-}
-
-impl Page {
-    /// The page's route.
-    pub fn route(&self) -> Route {
-        match self {
-            Page::Home => Route::Home,
-            Page::Ladder => Route::Ladder,
-            Page::Glossary(term) => Route::Glossary(term.clone()),
-            Page::Lesson(page) => Route::Lesson { slug: page.course.lesson.slug.clone(), stop: page.stop },
-            Page::Sandbox(Sandbox { origin: Some(lesson), link: None, .. }) => {
-                Route::Explore { slug: lesson.course.lesson.slug.clone(), stop: lesson.stop }
-            }
-            Page::Sandbox(Sandbox { start: Some(start), .. }) => {
-                Route::Start { slug: start.lesson.slug.clone() }
-            }
-            Page::Sandbox(Sandbox { link: Some(run), .. }) => Route::Run(run.clone()),
-            Page::Sandbox(sandbox) => Route::Sandbox((**sandbox.session.history.world().setup()).clone()),
-        }
-    }
-
-    /// The lesson that is shown. Unlike [`Page::lesson`], it is `None` in a sandbox that was opened from a lesson.
-    pub(crate) fn shown_lesson(&self) -> Option<&LessonPage> {
-        if let Page::Lesson(page) = self { Some(page) } else { None }
-    }
-
-    /// The open run. Only lessons and the sandbox have one.
-    pub fn session(&self) -> Option<&Session> {
-        match self {
-            Page::Lesson(page) => Some(&page.session),
-            Page::Sandbox(sandbox) => Some(&sandbox.session),
-            Page::Home | Page::Ladder | Page::Glossary(_) => None,
-        }
-    }
-
-    /// Mutable access to the open run.
-    pub fn session_mut(&mut self) -> Option<&mut Session> {
-        match self {
-            Page::Lesson(page) => Some(&mut page.session),
-            Page::Sandbox(sandbox) => Some(&mut sandbox.session),
-            _ => None,
-        }
-    }
-
-    /// Takes the next step of the lesson or run. Returns whether there was one.
-    pub(super) fn step(&mut self) -> bool {
-        match self {
-            Page::Lesson(page) => page.step(),
-            _ => self.session_mut().is_some_and(Session::step),
-        }
-    }
-}
-
 /// Recently visited pages with their runs, restored when the user returns.
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
     pages: Vec<Page>,
-    /// Reached through [`AppState::extension`].
-    extension: Extension,
+    pub(super) extension: Extension,
 }
 
 impl Kept {
@@ -244,14 +127,6 @@ impl Kept {
 
     pub(super) fn pages(&self) -> &[Page] {
         &self.pages
-    }
-
-    pub(super) fn lab(&self) -> &Lab {
-        &self.extension.lab
-    }
-
-    pub(super) fn lab_mut(&mut self) -> &mut Lab {
-        &mut self.extension.lab
     }
 
     /// Retains a page that the user leaves, if it has a run. An unmodified shared run never replaces the user's own.
@@ -354,7 +229,7 @@ impl AppState {
         self.extension_mut().catalogue = Some(catalogue);
     }
 
-    // Released fields cannot be renamed. Other files reach these six through their accessors.
+    // Released fields cannot be renamed. Files outside `root` reach these six through their accessors.
 
     pub(crate) fn presentation(&self) -> &PresentationState {
         &self.hall
@@ -413,6 +288,31 @@ impl AppState {
         &mut self.kept.extension
     }
 
+    pub(super) fn library(&mut self) -> Library<'_> {
+        Library { catalogue: self.catalogue(), cache: &mut self.shelf, latest: self.progress.latest.as_ref() }
+    }
+
+    pub(crate) fn lab(&self) -> &Lab {
+        &self.extension().lab
+    }
+
+    pub(crate) fn measuring(&self) -> &Measuring {
+        &self.extension().measuring
+    }
+
+    pub(crate) fn what_if(&self) -> &WhatIf {
+        &self.extension().what_if
+    }
+
+    pub(crate) fn class(&self) -> Option<&Rc<Class>> {
+        self.extension().classroom.class()
+    }
+
+    /// The student's results.
+    pub fn scores(&self) -> &Rc<Scores> {
+        self.extension().study.scores()
+    }
+
     /// The open run, if any.
     pub fn session(&self) -> Option<&Session> {
         self.page.session()
@@ -425,8 +325,7 @@ impl AppState {
 
     /// Whether a question is unanswered, in which case no view may reveal the answer.
     pub fn keeps_secret(&self) -> bool {
-        let has_prediction = self.guess.as_ref().is_some_and(|guess| !guess.is_told);
-        has_prediction || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer())
+        self.context().keeps_secret()
     }
 
     /// The last step that may be previewed without giving away a current or later question.
@@ -459,30 +358,27 @@ impl AppState {
         self.at_speed(800)
     }
 
-    /// Builds the page for a route.
-    pub(super) fn open(&self, route: &Route) -> Result<Page, Problem> {
-        match route {
-            // `AppState::go_to_own` opens a lesson that is not built in.
-            Route::Home | Route::Own(_) => Ok(Page::Home),
-            Route::Ladder => Ok(Page::Ladder),
-            Route::Glossary(term) => Ok(Page::Glossary(term.clone())),
-            Route::Lesson { slug, stop } => self.open_lesson(slug, *stop).map(Page::Lesson),
-            Route::Explore { slug, stop } => {
-                let lesson = self.open_lesson(slug, *stop)?;
-                let history = lesson.session.history.until_cursor();
-                let session = Session::with_history(history, lesson.session.terms);
-                Ok(Page::Sandbox(Sandbox::new(session, Some(Rc::new(lesson)))))
-            }
-            Route::Start { slug } => Ok(Page::Sandbox(Sandbox::from_scenario(self.open_scenario(slug)?))),
-            Route::Sandbox(setup) => {
-                let session = Session::new(Rc::new(setup.clone()), Terms::Standard);
-                Ok(Page::Sandbox(Sandbox::new(session, None)))
-            }
-            Route::Run(run) => {
-                let session = Session::of_run(run).map_err(Problem::of_link)?;
-                Ok(Page::Sandbox(Sandbox { link: Some(run.clone()), ..Sandbox::new(session, None) }))
-            }
-        }
+    /// The current section, if the page is [`Page::Home`].
+    pub fn section(&self) -> Option<&Section> {
+        matches!(self.page, Page::Home).then_some(&self.extension().section)
+    }
+
+    pub(crate) fn lectures(&self) -> &Lectures {
+        &self.extension().lectures
+    }
+
+    pub(super) fn lectures_mut(&mut self) -> &mut Lectures {
+        &mut self.extension_mut().lectures
+    }
+
+    /// Scales a duration at normal speed to the current speed.
+    pub(crate) fn at_speed(&self, ms: u32) -> u32 {
+        if self.speed < 0 { ms << -self.speed } else { ms >> self.speed }
+    }
+
+    /// A message that something has succeeded, until the user moves on.
+    pub fn notice(&self) -> Option<&str> {
+        self.extension().notice.as_deref()
     }
 }
 

@@ -12,6 +12,7 @@ pub mod lesson;
 pub mod quiz;
 pub mod renamed;
 pub mod stage;
+mod state;
 pub mod story_place;
 pub mod switch;
 pub mod text;

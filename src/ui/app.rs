@@ -134,7 +134,9 @@ fn Shell(props: &ShellProps) -> Html {
 fn printable(state: &Store) -> Html {
     match &state.page {
         _ if !state.presentation().is_on_paper || state.shows_article() => Html::default(),
-        _ if state.open_lecture().is_some() => html! { <PrintedLecture state={state.clone()} /> },
+        _ if state.lectures().open(state.context()).is_some() => {
+            html! { <PrintedLecture state={state.clone()} /> }
+        }
         Page::Lesson(page) => printable_lesson(page),
         _ => Html::default(),
     }
@@ -238,7 +240,7 @@ fn dialog_html(state: &Store) -> Html {
             let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
             let preparing = state.requests().words();
             let problem = state.problem.clone();
-            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.clips().is_empty()} /> }
+            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
         }
         _ if state.lectures().dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }

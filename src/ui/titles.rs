@@ -47,7 +47,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
             trail.dedup();
             trail
         }
-        Page::Home if let Some(lecture) = state.open_lecture() => {
+        Page::Home if let Some(lecture) = state.lectures().open(state.context()) => {
             vec![say("lectures-title", &[]), lecture.title().to_owned()]
         }
         Page::Home => state
@@ -64,8 +64,8 @@ pub fn trail(state: &AppState) -> Vec<String> {
             let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title_in(site_catalogue()).to_owned()]).collect()
         }
-        Page::Sandbox(_) if let Some(question) = state.what_if_question() => vec![question],
-        Page::Sandbox(_) if let Some(trail) = state.lab_trail() => trail,
+        Page::Sandbox(_) if let Some(question) = state.what_if().title() => vec![question],
+        Page::Sandbox(_) if let Some(trail) = state.lab().trail(&state.page) => trail,
         Page::Sandbox(Sandbox { start: Some(start), .. }) => {
             vec![say("nav-sandbox", &[]), start.title_in(site_catalogue()).to_owned()]
         }

@@ -1,6 +1,6 @@
 //! The script and the place on the page that shows Raft beside Multi-Paxos. Its address holds both.
 
-use crate::app::{AppState, ComparedProtocol, Jump, Playback, PresenterReport, Request, Section};
+use crate::app::{ComparedProtocol, Jump, Playback, PresenterReport, Request};
 use crate::scene::comparison::last_move_text;
 use crate::sim::History;
 use crate::sim::side_by_side::{Move, Side};
@@ -79,10 +79,10 @@ impl ComparedScript {
     }
 
     /// Describes the place for the speaker's window.
-    pub(in crate::app) fn report(&self, state: &AppState) -> PresenterReport {
+    pub(in crate::app) fn report(&self, address: String, is_blank: bool) -> PresenterReport {
         PresenterReport {
             trail: vec![say("compare-title", &[]), Self::title(self.name().unwrap_or("own"))],
-            address: state.address(),
+            address,
             at: self.position,
             last: self.moves.len(),
             story: String::new(),
@@ -90,7 +90,7 @@ impl ComparedScript {
             next: self.moves.get(..=self.position).map(last_move_text).into_iter().collect(),
             notes: Vec::new(),
             question: None,
-            is_blank: state.presentation().is_blank,
+            is_blank,
         }
     }
 
@@ -112,21 +112,14 @@ impl ComparedScript {
         }
         ComparedScript { moves: [self.past(), &[next]].concat(), position: self.position + 1 }
     }
-}
 
-impl AppState {
-    pub(in crate::app) fn is_comparing(&self) -> bool {
-        matches!(self.section(), Some(Section::Compare(_)))
-    }
-
-    /// One side's run up to the present move, if the comparison is open.
-    pub(in crate::app) fn compared_run(&self, protocol: ComparedProtocol) -> Option<History> {
-        let Some(Section::Compare(script)) = self.section() else { return None };
-        let [raft, paxos] = Side::both(script.past());
-        Some(match protocol {
+    /// One side's run up to the present move.
+    pub(in crate::app) fn run_of(&self, protocol: ComparedProtocol) -> History {
+        let [raft, paxos] = Side::both(self.past());
+        match protocol {
             ComparedProtocol::Raft => raft.history,
             ComparedProtocol::MultiPaxos => paxos.history,
-        })
+        }
     }
 }
 

@@ -1,10 +1,10 @@
-//! The pages under the home page, and their addresses. All of them are [`Page::Home`].
+//! The pages under the home page, and their addresses.
 
 use crate::app::lecture::LectureRoute;
-use crate::app::{AppState, Jump, MeasurementPage, Page, Playback, Request};
+use crate::app::{Jump, MeasurementPage, Playback, Request};
 use crate::lesson::{Deck, PracticeRole, decks};
 use crate::protocol::Setup;
-use crate::share::{Route, escaped, repaired, unescaped};
+use crate::share::{escaped, repaired, unescaped};
 use crate::text::say;
 
 /// A page under the home page.
@@ -203,37 +203,22 @@ impl Section {
         };
         say(key, &[])
     }
-}
 
-impl AppState {
-    /// The current section, if the page is [`Page::Home`].
-    pub fn section(&self) -> Option<&Section> {
-        matches!(self.page, Page::Home).then_some(&self.extension().section)
-    }
-
-    pub(crate) fn open_section(&mut self, section: Section) {
-        self.go(&Route::Home);
-        self.problem.take_if(|problem| problem.is_about_address());
-        self.extension_mut().section = section;
-    }
-
-    /// Steps through the open section, if it has steps and the request is one. Returns whether it did.
-    pub(in crate::app) fn step_section(&mut self, request: &Request) -> bool {
-        let Some(section) = self.section() else { return false };
-        let Some(current) = section.step() else { return false };
+    /// Returns the section after a request, if it has steps and the request is one.
+    pub(in crate::app) fn after(&self, request: &Request, is_presented: bool) -> Option<Section> {
+        let current = self.step()?;
         let step = match request {
             Request::Playback(Playback::Step) => current + 1,
             Request::Jump(Jump::Back) => current.saturating_sub(1),
             Request::Jump(Jump::First) => 0,
             Request::Jump(Jump::Last) => usize::MAX,
-            _ => return false,
+            _ => return None,
         };
         // A remote has no other way to the next script.
-        let neighbour = match section {
-            Section::Compare(script) if self.presentation().is_on => script.neighbour(request),
+        let neighbour = match self {
+            Section::Compare(script) if is_presented => script.neighbour(request),
             _ => None,
         };
-        self.extension_mut().section = neighbour.map_or_else(|| section.at_step(step), Section::Compare);
-        true
+        Some(neighbour.map_or_else(|| self.at_step(step), Section::Compare))
     }
 }

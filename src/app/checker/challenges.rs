@@ -4,11 +4,11 @@
 //! hint searches only within the remaining budget. Only an exhaustive search of the full bounds certifies that a goal
 //! is unreachable. `tests/app/challenges.rs` recomputes every par with the model checker.
 
-use crate::app::AppState;
+use crate::app::{Checker, Effect, Finding, Progress, Session};
 use crate::check::{Bounds, Goal, Spent};
 use crate::protocol::synod::Layout;
 use crate::protocol::{Numbering, Role, Setup, Value};
-use crate::sim::{Ban, Event, MoveKind, Restrictions};
+use crate::sim::{Ban, Event, History, MoveKind, Restrictions};
 use crate::text::say;
 use std::rc::Rc;
 
@@ -136,6 +136,45 @@ impl Challenge {
         let key = if faults.is_empty() { "challenge-no-faults" } else { "challenge-allowed" };
         [say(key, &[("faults", faults.into())]), say("challenge-once", &[])].join(" ")
     }
+
+    fn view(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> ChallengeView {
+        let run = run.filter(|run| run.taken_up.challenge == self);
+        ChallengeView {
+            key: self.key,
+            title: say(&format!("challenge-{}", self.key), &[]),
+            lead: say(&format!("challenge-{}.lead", self.key), &[]),
+            par: match self.par {
+                Some(par) => say("challenge-par", &[("steps", par.into())]),
+                None => say("challenge-impossible", &[]),
+            },
+            allowed: self.allowed(),
+            is_taken_up: run.is_some(),
+            status: self.status(run, progress),
+            hint: run.and_then(|run| run.taken_up.hint.clone()),
+        }
+    }
+
+    fn status(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> String {
+        let count = |key: &str, steps: u32| say(key, &[("steps", steps.into())]);
+        if let Some(bound) = run.and_then(ChallengeRun::excess) {
+            let what = say(&format!("bound-{bound}"), &[]);
+            return say("challenge-beyond", &[("what", what.as_str().into())]);
+        }
+        if let Some(run) = run.filter(|_| self.par.is_some()) {
+            let steps = run.history.world().steps();
+            return match (run.outcome(progress), self.par) {
+                (Some(ChallengeOutcome::Shown), Some(par)) => count("challenge-shown", par),
+                (Some(_), par) if par >= Some(steps) => count("challenge-shortest", steps),
+                (Some(_), _) => count("challenge-reached", steps),
+                (None, _) => count("challenge-so-far", steps),
+            };
+        }
+        match progress.solved.get(self.key) {
+            Some(0) => say("challenge-certified", &[]),
+            Some(steps) => count("challenge-best", *steps),
+            None => String::new(),
+        }
+    }
 }
 
 /// A challenge that the user has started.
@@ -182,31 +221,54 @@ pub enum ChallengeOutcome {
     Refuted,
 }
 
-impl AppState {
+impl ChallengeView {
+    pub(crate) fn all(run: Option<ChallengeRun<'_>>, progress: &Progress) -> Vec<Self> {
+        CHALLENGES.iter().map(|challenge| challenge.view(run, progress)).collect()
+    }
+}
+
+/// The challenge in progress, with its run.
+#[derive(Clone, Copy)]
+pub(crate) struct ChallengeRun<'a> {
+    pub taken_up: &'a TakenUp,
+    history: &'a History,
+    finding: Option<&'a Finding>,
+}
+
+impl ChallengeRun<'_> {
     /// The outcome of the challenge in progress, if it has one.
-    pub fn challenge_outcome(&self) -> Option<ChallengeOutcome> {
-        let challenge = self.active_challenge()?.challenge;
+    pub(crate) fn outcome(self, progress: &Progress) -> Option<ChallengeOutcome> {
+        let challenge = self.taken_up.challenge;
         if challenge.par.is_none() {
-            return self.progress.solved.get(challenge.key).map(|_| ChallengeOutcome::Refuted);
+            return progress.solved.get(challenge.key).map(|_| ChallengeOutcome::Refuted);
         }
-        let is_valid = self.is_reached(challenge) && self.challenge_excess().is_none();
-        is_valid
-            .then(|| if self.is_on_found_run() { ChallengeOutcome::Shown } else { ChallengeOutcome::Solved })
+        self.is_at_goal()
+            .then(|| if self.is_found() { ChallengeOutcome::Shown } else { ChallengeOutcome::Solved })
+    }
+
+    pub(super) fn solution(self) -> Option<Effect> {
+        let Challenge { key, par, .. } = *self.taken_up.challenge;
+        let is_solved = par.is_some() && self.is_at_goal() && !self.is_found();
+        is_solved.then(|| Effect::RecordSolution { key, steps: self.history.world().steps() })
+    }
+
+    fn is_at_goal(self) -> bool {
+        let goal = self.taken_up.challenge.goal();
+        goal.is_some_and(|goal| goal.is_reached(self.history.world())) && self.excess().is_none()
     }
 
     /// Whether the run passes through the end of one that the search found.
-    pub(in crate::app) fn is_on_found_run(&self) -> bool {
-        self.checker.finding.as_ref().zip(self.session()).is_some_and(|(finding, session)| {
-            finding.setup == *session.history.world().setup()
-                && finding.end.is_some_and(|(end, _)| session.history.line().contains(&end))
+    pub(in crate::app) fn is_found(self) -> bool {
+        self.finding.is_some_and(|finding| {
+            finding.setup == *self.history.world().setup()
+                && finding.end.is_some_and(|(end, _)| self.history.line().contains(&end))
         })
     }
 
     /// The moves for which the challenge in progress has no budget left.
-    pub(in crate::app) fn challenge_restrictions(&self) -> Option<Restrictions> {
-        let (active, session) = self.active_challenge().zip(self.session())?;
-        let spent = Spent::by(session.history.events());
-        let bounds = active.challenge.bounds();
+    pub(in crate::app) fn restrictions(self) -> Restrictions {
+        let spent = Spent::by(self.history.events());
+        let bounds = self.taken_up.challenge.bounds();
         let is_used_up = |kind: &MoveKind| {
             let limit = match kind {
                 MoveKind::Crash => bounds.crashes,
@@ -217,7 +279,7 @@ impl AppState {
                 MoveKind::Cut => bounds.partitions,
                 _ => 0,
             };
-            session.history.events().filter(|event| kind.covers(event)).count() >= limit.into()
+            self.history.events().filter(|event| kind.covers(event)).count() >= limit.into()
         };
         let faults = [
             MoveKind::Crash,
@@ -229,116 +291,53 @@ impl AppState {
             MoveKind::Cut,
         ];
         let mut bans: Vec<Ban> = faults.into_iter().filter(is_used_up).map(Ban::from).collect();
-        for node in active.setup.nodes() {
+        for node in self.taken_up.setup.nodes() {
             let has_proposed = spent.proposals(node) >= bounds.proposals;
-            let takes_request = !has_proposed && active.setup.role(node) == Role::Replica;
+            let takes_request = !has_proposed && self.taken_up.setup.role(node) == Role::Replica;
             bans.extend(has_proposed.then_some(Ban { kind: MoveKind::Start, node: Some(node) }));
             bans.extend((!takes_request).then_some(Ban { kind: MoveKind::Wants, node: Some(node) }));
         }
-        Some(Restrictions(bans))
-    }
-
-    /// Returns the view models of all challenges.
-    pub fn challenges(&self) -> Vec<ChallengeView> {
-        CHALLENGES.iter().map(|challenge| self.challenge_view(challenge)).collect()
-    }
-
-    fn challenge_view(&self, challenge: &'static Challenge) -> ChallengeView {
-        let active = self.active_challenge().filter(|active| active.challenge == challenge);
-        ChallengeView {
-            key: challenge.key,
-            title: say(&format!("challenge-{}", challenge.key), &[]),
-            lead: say(&format!("challenge-{}.lead", challenge.key), &[]),
-            par: match challenge.par {
-                Some(par) => say("challenge-par", &[("steps", par.into())]),
-                None => say("challenge-impossible", &[]),
-            },
-            allowed: challenge.allowed(),
-            is_taken_up: active.is_some(),
-            status: self.challenge_status(challenge, active.is_some()),
-            hint: active.and_then(|active| active.hint.clone()),
-        }
-    }
-
-    fn challenge_status(&self, challenge: &Challenge, is_taken_up: bool) -> String {
-        let count = |key: &str, steps: u32| say(key, &[("steps", steps.into())]);
-        if let Some(bound) = self.challenge_excess().filter(|_| is_taken_up) {
-            let what = say(&format!("bound-{bound}"), &[]);
-            return say("challenge-beyond", &[("what", what.as_str().into())]);
-        }
-        if is_taken_up && challenge.par.is_some() {
-            let steps = self.steps_taken();
-            return match (self.challenge_outcome(), challenge.par) {
-                (Some(ChallengeOutcome::Shown), Some(par)) => count("challenge-shown", par),
-                (Some(_), par) if par >= Some(steps) => count("challenge-shortest", steps),
-                (Some(_), _) => count("challenge-reached", steps),
-                (None, _) => count("challenge-so-far", steps),
-            };
-        }
-        match self.progress.solved.get(challenge.key) {
-            Some(0) => say("challenge-certified", &[]),
-            Some(steps) => count("challenge-best", *steps),
-            None => String::new(),
-        }
-    }
-
-    /// The challenge in progress, if its run is open.
-    pub(crate) fn active_challenge(&self) -> Option<&TakenUp> {
-        let setup = self.session()?.history.world().setup();
-        self.checker.challenge.as_ref().filter(|active| active.setup == *setup)
+        Restrictions(bans)
     }
 
     /// Returns the key of the challenge bound that the run has exceeded, if any. Such a run does not count.
-    pub(crate) fn challenge_excess(&self) -> Option<&'static str> {
-        let (active, session) = self.active_challenge().zip(self.session())?;
-        let events = || session.history.events();
+    pub(crate) fn excess(self) -> Option<&'static str> {
+        let events = || self.history.events();
         // The search submits requests only to replicas, which it does in clusters without clients.
         let is_extra_request = |event: &Event| match event {
-            Event::Request(node, _) => active.setup.role(*node) != Role::Replica,
+            Event::Request(node, _) => self.taken_up.setup.role(*node) != Role::Replica,
             _ => false,
         };
-        let spent = || Spent::by(events()).beyond(&active.challenge.bounds());
+        let spent = || Spent::by(events()).beyond(&self.taken_up.challenge.bounds());
         if events().any(is_extra_request) { Some("requests") } else { spent() }
     }
+}
 
-    fn steps_taken(&self) -> u32 {
-        self.session().map_or(0, |session| session.history.world().steps())
-    }
-
-    fn is_reached(&self, challenge: &Challenge) -> bool {
-        let goal = challenge.goal();
-        self.session().zip(goal).is_some_and(|(session, goal)| goal.is_reached(session.history.world()))
+impl Checker {
+    /// The challenge in progress, if this is its run.
+    pub(crate) fn challenge_in<'a>(
+        &'a self,
+        Session { history, .. }: &'a Session,
+    ) -> Option<ChallengeRun<'a>> {
+        let taken_up =
+            self.challenge.as_ref().filter(|taken_up| taken_up.setup == *history.world().setup())?;
+        Some(ChallengeRun { taken_up, history, finding: self.finding.as_ref() })
     }
 
     /// Opens a challenge's cluster at its initial state and sets the search goal.
-    pub(crate) fn start_challenge(&mut self, key: &str) {
-        let Some(challenge) = CHALLENGES.iter().find(|challenge| challenge.key == key) else { return };
-        let Some(setup) = challenge.setup() else { return };
-        self.start_over(setup.clone());
-        self.checker.finding = None;
+    pub(super) fn start_challenge(&mut self, key: &str) -> Option<Effect> {
+        let challenge = CHALLENGES.iter().find(|challenge| challenge.key == key)?;
+        let setup = challenge.setup()?;
+        let effect = self.start_over(History::new(Rc::new(setup.clone())));
+        self.finding = None;
         self.set_challenge(challenge, setup);
+        Some(effect)
     }
 
     pub(crate) fn set_challenge(&mut self, challenge: &'static Challenge, setup: Setup) {
-        self.checker.is_open = true;
-        self.checker.bounds = challenge.bounds();
-        challenge.goal.clone_into(&mut self.checker.goal);
-        self.checker.challenge = Some(TakenUp { challenge, setup: Rc::new(setup), hint: None });
-    }
-
-    /// Records a solution if the user has just reached the goal by hand.
-    pub(crate) fn update_challenge(&mut self, was_searching: bool) {
-        let Some(active) = self.active_challenge() else { return };
-        let challenge = active.challenge;
-        if was_searching || self.challenge_outcome() != Some(ChallengeOutcome::Solved) {
-            return;
-        }
-        self.record_solution(challenge, self.steps_taken());
-    }
-
-    /// Records a solution unless a shorter one exists. Zero steps means that the goal was proved unreachable.
-    pub(crate) fn record_solution(&mut self, challenge: &Challenge, steps: u32) {
-        let best = self.progress.solved.get_or_insert(challenge.key.to_owned(), steps);
-        *best = steps.min(*best);
+        self.is_open = true;
+        self.bounds = challenge.bounds();
+        challenge.goal.clone_into(&mut self.goal);
+        self.challenge = Some(TakenUp { challenge, setup: Rc::new(setup), hint: None });
     }
 }

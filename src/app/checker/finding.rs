@@ -1,7 +1,7 @@
 //! Formats search results and statistics for display.
 
 use super::random::{ballot_failure_words, random_failure_words};
-use crate::app::{AppState, Checker, Finding};
+use crate::app::{Checker, Finding, Session};
 use crate::check::{
     Bounds, Contention, Goal, Limit, NoLivelock, Shortage, StandardCheck, Violation, checks, properties,
 };
@@ -75,12 +75,12 @@ pub fn loopless(setup: &Setup) -> Option<String> {
     })
 }
 
-impl AppState {
+impl Checker {
     /// Returns the result of the last search, if it ran on the current cluster.
-    pub fn finding(&self) -> Option<FindingView> {
-        let finding = self.checker.finding.as_ref()?;
-        let world = self.session()?.history.world();
-        (**world.setup() == *finding.setup).then(|| finding.view(&self.checker, world))
+    pub(crate) fn finding_in(&self, session: &Session) -> Option<FindingView> {
+        let finding = self.finding.as_ref()?;
+        let world = session.history.world();
+        (**world.setup() == *finding.setup).then(|| finding.view(self, world))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Hints for challenges, and certificates for the impossible ones.
 
 use super::Ongoing;
-use crate::app::{AppState, Challenge};
+use crate::app::{Challenge, Checker, Effect, Page, Session};
 use crate::protocol::saturating_u32;
 use crate::scene::{Target, event_words};
 use crate::share::parse_packed;
@@ -10,23 +10,30 @@ use crate::text::say;
 use crate::tools::SearchState;
 use std::rc::Rc;
 
-impl AppState {
+impl Checker {
     /// Searches for the challenge's goal within the remaining budget. A run that exceeds the bounds gets no hint.
-    pub(super) fn search_for_hint(&mut self) {
-        if self.challenge_excess().is_some() {
+    pub(super) fn search_for_hint(&mut self, session: &mut Session) -> Option<Effect> {
+        if self.challenge_in(session)?.excess().is_some() {
             self.set_hint(Some(say("hint-nothing", &[])));
-        } else if self.active_challenge().is_some() {
-            self.begin_check(true, true);
+            return None;
         }
+        self.begin(session, true, true);
+        Some(Effect::DismissError)
     }
 
     /// Shows the first step of the found run as the hint, and selects its node or message.
-    pub(super) fn handle_hint_report(&mut self, search: &Ongoing, state: &SearchState, run: &str) {
+    pub(super) fn handle_hint_report(
+        &mut self,
+        search: &Ongoing,
+        state: &SearchState,
+        run: &str,
+        page: &mut Page,
+    ) {
         // The user may have opened another run during the search.
         let is_same = |history: &History| {
             Rc::ptr_eq(history.world().setup(), &search.setup) && search.from.index() < history.len()
         };
-        let Some(session) = self.session_mut().filter(|session| is_same(&session.history)) else { return };
+        let Some(session) = page.session_mut().filter(|session| is_same(&session.history)) else { return };
         let moment = session.history.moment(search.from);
         let start_step = search.start_step;
         let run = parse_packed(run).ok();
@@ -46,17 +53,17 @@ impl AppState {
     }
 
     pub(super) fn set_hint(&mut self, hint: Option<String>) {
-        if let Some(active) = &mut self.checker.challenge {
+        if let Some(active) = &mut self.challenge {
             active.hint = hint;
         }
     }
 
     /// Completes a challenge whose goal was shown to be unreachable.
-    pub(super) fn record_certificate(&mut self, challenge: &'static Challenge) {
-        self.record_solution(challenge, 0);
-        if self.checker.challenge.as_ref().is_some_and(|active| active.challenge == challenge) {
+    pub(super) fn certify(&mut self, challenge: &'static Challenge) -> Effect {
+        if self.challenge.as_ref().is_some_and(|active| active.challenge == challenge) {
             self.set_hint(Some(say("challenge-certificate", &[])));
         }
+        Effect::RecordSolution { key: challenge.key, steps: 0 }
     }
 }
 

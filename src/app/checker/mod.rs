@@ -11,12 +11,12 @@ pub(crate) mod preset;
 pub(crate) mod random;
 mod search;
 
+use super::sandbox::guided_duel::new_sandbox;
 use super::worker::Worker;
-use super::{AppState, Challenge, Navigation, Page, Problem, TakenUp};
-use crate::app::Alert;
+use super::{Alert, Challenge, Effect, Navigation, Page, Problem, TakenUp};
 use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, SearchProgress};
 use crate::protocol::Setup;
-use crate::sim::MomentId;
+use crate::sim::{History, MomentId};
 use crate::tools::{Sample, SearchReport, SearchState};
 use std::rc::Rc;
 
@@ -192,69 +192,90 @@ impl Checker {
             self.worker.restart();
         }
     }
-}
 
-impl AppState {
-    /// Handles a model checker action.
-    pub(super) fn check(&mut self, action: &CheckAction) {
+    /// The page is borrowed, because a run that is found becomes a branch of its history.
+    pub(super) fn update(&mut self, action: CheckAction, page: &mut Page) -> Vec<Effect> {
         match action {
-            CheckAction::Open => self.open_checker(),
-            CheckAction::Close => self.checker.is_open = false,
-            CheckAction::Bound(key, text) => match self.checker.bounds.set(key, text) {
-                Ok(()) => self.problem = None,
-                Err(error) => self.alert(Alert::Bounds(error)),
-            },
-            CheckAction::Look(goal) => self.checker.goal.clone_from(goal),
-            CheckAction::Begin { is_from_now } => self.begin_check(*is_from_now, false),
-            CheckAction::Hint => self.search_for_hint(),
-            CheckAction::TakeUp(key) => self.start_challenge(key),
-            CheckAction::Try(key) => self.try_experiment(key),
-            CheckAction::Refute => self.refute(),
-            CheckAction::Cancel => {
-                self.checker.stop();
-                self.checker.finding = None;
+            CheckAction::Open => return Vec::from_iter(self.open(page)),
+            CheckAction::Close => self.is_open = false,
+            CheckAction::Bound(key, text) => {
+                let error = self.bounds.set(key, &text).err();
+                return vec![error.map(Alert::Bounds).map_or(Effect::DismissError, Effect::alert)];
             }
-            CheckAction::Report(id, text) => self.handle_report(*id, text),
+            CheckAction::Look(goal) => self.goal = goal,
+            CheckAction::Begin { is_from_now } => {
+                page.with_session(|session| self.begin(session, is_from_now, false));
+                return vec![Effect::DismissError];
+            }
+            CheckAction::Hint => {
+                return Vec::from_iter(page.session_mut().and_then(|run| self.search_for_hint(run)));
+            }
+            CheckAction::TakeUp(key) => return Vec::from_iter(self.start_challenge(key)),
+            CheckAction::Try(key) => return Vec::from_iter(self.try_experiment(key)),
+            CheckAction::Refute => return self.refute(),
+            CheckAction::Cancel => {
+                self.stop();
+                self.finding = None;
+            }
+            CheckAction::Report(id, text) => return self.handle_report(id, &text, page),
             CheckAction::Refused(id, message) => {
-                if self.checker.search.as_ref().is_some_and(|search| search.id == *id) {
-                    self.checker.search = None;
-                    self.checker.finding.take_if(|finding| finding.state == SearchState::Searching);
-                    self.problem = Some(Problem::Refused(Rc::clone(message)));
+                if self.search.take_if(|search| search.id == id).is_some() {
+                    self.finding.take_if(|finding| finding.state == SearchState::Searching);
+                    return vec![Effect::Fail(Problem::Refused(message))];
                 }
             }
-            CheckAction::Lost => self.handle_checker_failure(),
-            CheckAction::Other => {
-                self.checker.stop();
-                self.problem = Some(Problem::OtherTools);
+            // The search falls back to the page's thread, unless it is there already.
+            CheckAction::Lost if self.is_searching() && !self.worker.is_missing => self.worker.lose(),
+            CheckAction::Lost => {
+                self.stop();
+                return vec![Effect::Fail(Problem::ToolsLost)];
             }
-            CheckAction::Play => self.play_finding(),
+            CheckAction::Other => {
+                self.stop();
+                return vec![Effect::Fail(Problem::OtherTools)];
+            }
+            CheckAction::Play => page.with_session(|session| self.play_finding(session)),
         }
+        Vec::new()
+    }
+
+    /// Follows the sandbox's cluster. Returns the solution if the user has reached a challenge's goal by hand.
+    pub(super) fn follow(&mut self, page: &Page) -> Option<Effect> {
+        if let Page::Sandbox(sandbox) = page {
+            self.fit(sandbox.session.history.world().setup());
+        }
+        self.challenge_in(page.session()?)?.solution()
     }
 
     /// When the sandbox's cluster changes, sets bounds that exercise its rules and drops a goal that no longer applies.
-    pub(super) fn fit_checker(&mut self) {
-        let Page::Sandbox(sandbox) = &self.page else { return };
-        let setup = sandbox.session.history.world().setup();
-        let checker = &mut self.checker;
-        let before = match &checker.fitted {
+    fn fit(&mut self, setup: &Rc<Setup>) {
+        let before = match &self.fitted {
             Some(fitted) if fitted.setup == *setup => return,
-            Some(fitted) if fitted.after == checker.bounds => fitted.before,
-            _ => checker.bounds,
+            Some(fitted) if fitted.after == self.bounds => fitted.before,
+            _ => self.bounds,
         };
-        checker.bounds = before.exercising(setup);
-        checker.fitted = Some(Fitted { setup: Rc::clone(setup), before, after: checker.bounds });
-        if super::goals(setup).iter().all(|(goal, _)| *goal != checker.goal) {
-            checker.goal.clear();
+        self.bounds = before.exercising(setup);
+        self.fitted = Some(Fitted { setup: Rc::clone(setup), before, after: self.bounds });
+        if super::goals(setup).iter().all(|(goal, _)| *goal != self.goal) {
+            self.goal.clear();
         }
     }
 
     /// Opens the panel. A lesson moves to the sandbox first, so that the user can continue any run that is found.
-    fn open_checker(&mut self) {
-        match self.page {
-            Page::Lesson(_) => self.handle(Navigation::Explore),
-            Page::Sandbox(_) => {}
-            _ => self.handle(Navigation::Go(super::sandbox::guided_duel::new_sandbox().into())),
+    fn open(&mut self, page: &Page) -> Option<Effect> {
+        self.is_open = true;
+        match page {
+            Page::Lesson(_) => Some(Effect::request(Navigation::Explore)),
+            Page::Sandbox(_) => None,
+            _ => Some(Effect::go(new_sandbox())),
         }
-        self.checker.is_open = true;
+    }
+
+    /// Opens a run in the sandbox, beside the panel. Bounds that are set afterwards stay.
+    fn start_over(&mut self, opening: History) -> Effect {
+        self.fit(opening.world().setup());
+        self.is_open = true;
+        self.challenge = None;
+        Effect::StartOver(Box::new(opening))
     }
 }

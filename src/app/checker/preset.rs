@@ -1,12 +1,11 @@
 //! Describes and starts a protocol's standard check.
 
-use super::Ongoing;
 use super::cluster::{describe_cluster, join_list};
 use super::random::{ballot_search_words, random_search_words};
-use crate::app::{AppState, Page, Session, goals};
+use crate::app::{Checker, Effect, Page, Request, Sandbox, Session, goals};
 use crate::check::{Bounds, Goal, Preset, checks};
 use crate::scene::event_words;
-use crate::share::{Run, parse_packed, write_packed};
+use crate::share::{Run, write_packed};
 use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::{Terms, say};
@@ -55,47 +54,32 @@ fn goal_key(preset: &Preset) -> String {
     preset.goal.as_ref().map(Goal::write).unwrap_or_default()
 }
 
-impl AppState {
+impl Checker {
     /// Opens the preset's cluster, fills in its bounds and goal, and searches.
-    pub(in crate::app) fn run_preset(&mut self) {
-        self.open_checker();
-        let Some(session) = self.session() else { return };
+    pub(in crate::app) fn run_preset(&mut self, page: &Page) -> Vec<Effect> {
+        if let Some(open_sandbox) = self.open(page) {
+            return vec![open_sandbox, Effect::request(Request::StandardCheck)];
+        }
+        let Some(session) = page.session() else { return Vec::new() };
         let own = Rc::clone(session.history.world().setup());
         let preset = Preset::of(&own);
         let own = write_packed(&Run::of_line(&History::new(own), session.terms, None));
         let run = Run::of_line(&preset.start().expect("a preset's opening is enabled"), session.terms, None);
-        self.show_run(Session::of_run(&run).expect("the run has just been played"));
-        self.fit_checker();
-        (self.checker.challenge, self.checker.experiment) = (None, None);
-        (self.checker.bounds, self.checker.goal) = (preset.bounds, goal_key(&preset));
+        let mut session = Session::of_run(&run).expect("the run has just been played");
+        self.fit(&run.setup);
+        self.challenge = None;
+        self.experiment = None;
+        self.bounds = preset.bounds;
+        self.goal = goal_key(&preset);
         // The next cluster starts from the earlier bounds again.
-        if let Some(fitted) = &mut self.checker.fitted {
+        if let Some(fitted) = &mut self.fitted {
             fitted.after = preset.bounds;
         }
-        self.begin_check(true, false);
-        self.checker.is_preset = true;
-        if let Some(search) = &mut self.checker.search {
+        self.begin(&mut session, true, false);
+        self.is_preset = true;
+        if let Some(search) = &mut self.search {
             search.request = Task::StandardCheck(&own).write(search.id).into();
         }
-    }
-
-    /// Opens the cluster in which the random part found this run, in place of the preset's.
-    pub(super) fn open_sampled_cluster(&mut self, search: &mut Ongoing, run: &str) {
-        let Ok(run) = parse_packed(run) else { return };
-        let start = Run::of_line(&History::new(Rc::clone(&run.setup)), run.terms, None);
-        let Ok(session) = Session::of_run(&start) else { return };
-        let previous = match &self.page {
-            Page::Sandbox(sandbox) if Rc::ptr_eq(sandbox.session.history.world().setup(), &search.setup) => {
-                sandbox.previous.clone()
-            }
-            _ => None,
-        };
-        (search.setup, search.from) = (Rc::clone(session.history.world().setup()), session.history.cursor());
-        search.start_step = 0;
-        self.show_run(session);
-        // Undo skips the preset's cluster and returns to the user's run.
-        if let (Page::Sandbox(sandbox), Some(_)) = (&mut self.page, &previous) {
-            sandbox.previous = previous;
-        }
+        Effect::show_run(Sandbox::imported(session))
     }
 }

@@ -1,10 +1,12 @@
 //! Keeps the phones in step with the question on the screen, and feeds their votes into the show of hands.
 
-use super::Class;
 use super::record::{AskedQuestion, Origin, Wording};
-use crate::app::{AppState, Page};
+use super::{Class, Classroom};
+use crate::app::feature::Claim;
+use crate::app::{Context, Effect, Locale, Page};
 use crate::lesson::{Inline, Item};
 use crate::share::OWN;
+use crate::sim::MomentId;
 use crate::text::say;
 
 /// A longer link is left out, to keep within the relay's size limit.
@@ -16,6 +18,20 @@ enum Progress {
     /// The run is on its way to the step that decides the question.
     Playing,
     Revealed,
+}
+
+/// The slide on the screen.
+pub(in crate::app) struct ShownSlide {
+    pub address: String,
+    pub locale: Locale,
+    /// Its place among the slides of its stop.
+    pub index: usize,
+    /// Whether it presents a question or task.
+    pub has_card: bool,
+    /// Whether it is the last one with feedback on the stop's question.
+    pub ends_feedback: bool,
+    /// The end of the wrong answer's run that is being watched.
+    pub consequence_end: Option<MomentId>,
 }
 
 /// The question at the current stop.
@@ -107,39 +123,39 @@ impl Class {
             self.open_vote(index);
         }
     }
-}
-
-impl AppState {
-    pub(in crate::app) fn follow_class(&mut self) {
-        // A vote stays open during a detour.
-        let Some(class) = self.class().filter(|_| !self.is_in_what_if()) else { return };
-        // A lecturer who looks up the answer in another tab must not reveal it.
-        let shown = self.shown_question().filter(|_| self.presentation().is_on || class.shown.is_some());
-        let is_on_slide = shown.is_some() && self.presentation().is_on && self.slide().card.is_some();
-        let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
-        let link = is_new.then(|| self.public_link()).flatten().filter(|link| link.len() <= LINK_BYTES_MAX);
-        let is_watching = self.extension().consequence_end.is_some();
-        self.change_class(|class| {
-            class.follow(shown, is_on_slide, link);
-            class.detour.take_if(|_| !is_watching);
-        });
-        self.copy_votes_to_hands();
-    }
 
     /// Whether the class is still voting on the question on the screen, although this tab is not presenting.
-    pub(in crate::app) fn is_beside_open_vote(&self) -> bool {
-        let Some(class) = self.class().filter(|_| !self.presentation().is_on) else { return false };
-        let asked = self.shown_question().and_then(|shown| class.find(&shown));
-        asked.is_some_and(|index| class.questions[index].open_round().is_some())
+    pub(in crate::app) fn is_beside_open_vote(&self, context: Context<'_>) -> bool {
+        let shown = shown_question(context).filter(|_| !context.presentation.is_on);
+        shown
+            .and_then(|shown| self.find(&shown))
+            .is_some_and(|index| self.questions[index].open_round().is_some())
+    }
+}
+
+impl Classroom {
+    /// Returns the votes as a show of hands, which the feedback and the speaker window read.
+    pub(in crate::app) fn follow(&mut self, slide: &ShownSlide, context: Context<'_>) -> Option<Effect> {
+        let class = self.class()?;
+        // A lecturer who looks up the answer in another tab must not reveal it.
+        let shown = shown_question(context).filter(|_| context.presentation.is_on || class.shown.is_some());
+        let is_on_slide = shown.is_some() && slide.has_card;
+        let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
+        let link = is_new.then(|| public_link(slide, context.page)).flatten();
+        self.change(|class| {
+            class.follow(shown, is_on_slide, link.filter(|link| link.len() <= LINK_BYTES_MAX));
+            class.detour.take_if(|_| slide.consequence_end.is_none());
+        });
+        let class = self.class()?;
+        class.shown.map(|(index, _)| Effect::CountHands(class.questions[index].public_counts()))
     }
 
-    /// Counts a raised hand towards the class's vote. Returns `false` if the question has none.
-    pub(in crate::app) fn count_class_hands(&mut self, option: usize, by: i16) -> bool {
-        let Some((index, _)) = self.class().and_then(|class| class.shown).filter(|_| !self.is_in_what_if())
-        else {
-            return false;
+    /// Counts a raised hand towards the vote, if the question has one.
+    pub(super) fn count_hands(&mut self, option: usize, by: i16) -> Claim {
+        let Some((index, _)) = self.class().and_then(|class| class.shown) else {
+            return Claim::NONE;
         };
-        self.change_class(|class| {
+        self.change(|class| {
             class.lead();
             if let Some(count) =
                 class.questions[index].current_round_mut().and_then(|round| round.hands.get_mut(option))
@@ -147,68 +163,51 @@ impl AppState {
                 *count = count.saturating_add_signed(by);
             }
         });
-        true
+        Claim::DONE
     }
+}
 
-    /// The feedback and the speaker window read the show of hands.
-    fn copy_votes_to_hands(&mut self) {
-        let Some(class) = self.class().cloned() else { return };
-        let Some(question) = class.shown.map(|(index, _)| &class.questions[index]) else { return };
-        let counts = question.public_counts();
-        match (&question.origin, &mut self.page) {
-            (Origin::Prediction, _) => self.set_prediction_hands(counts),
-            (&Origin::Lesson { part, item, .. }, Page::Lesson(page)) => {
-                for (option, count) in counts.into_iter().enumerate() {
-                    page.hands.insert((part, item, option), count);
-                }
-            }
-            (Origin::Lesson { .. }, _) => {}
-        }
-    }
-
-    fn shown_question(&self) -> Option<Shown> {
-        let lesson = self.page.shown_lesson();
-        let title = lesson.map_or_else(
-            || say("nav-sandbox", &[]),
-            |page| page.course.title_in(self.catalogue()).to_owned(),
-        );
-        if let Some(guess) = &self.guess {
-            let options = guess.prediction.answers.iter().map(|answer| answer.words.clone()).collect();
-            return Some(Shown {
-                origin: Origin::Prediction,
-                wording: Wording {
-                    title,
-                    text: guess.prediction.question.clone(),
-                    options,
-                    right: Some(guess.prediction.right),
-                },
-                progress: if guess.is_told { Progress::Revealed } else { Progress::Waiting },
-            });
-        }
-        let (page, item) = lesson.zip(self.current_question())?;
-        let Item::Ask(question) = page.visible().get(item)? else { return None };
-        let options = question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect();
-        Some(Shown {
-            origin: Origin::Lesson { slug: page.course.lesson.slug.clone(), part: page.at().part, item },
+fn shown_question(context: Context<'_>) -> Option<Shown> {
+    let lesson = context.page.shown_lesson();
+    let title = lesson
+        .map_or_else(|| say("nav-sandbox", &[]), |page| page.course.title_in(context.catalogue).to_owned());
+    if let Some(guess) = context.guess {
+        let options = guess.prediction.answers.iter().map(|answer| answer.words.clone()).collect();
+        return Some(Shown {
+            origin: Origin::Prediction,
             wording: Wording {
                 title,
-                text: Inline::plain(&question.text),
+                text: guess.prediction.question.clone(),
                 options,
-                right: page.right_answer(item),
+                right: Some(guess.prediction.right),
             },
-            progress: match (page.is_revealed(item), page.waits_for_answer()) {
-                (true, _) => Progress::Revealed,
-                (false, true) => Progress::Waiting,
-                (false, false) => Progress::Playing,
-            },
-        })
+            progress: if guess.is_told { Progress::Revealed } else { Progress::Waiting },
+        });
     }
+    let page = lesson?;
+    let item = page.current_question()?;
+    let Item::Ask(question) = page.visible().get(item)? else { return None };
+    let options = question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect();
+    Some(Shown {
+        origin: Origin::Lesson { slug: page.course.lesson.slug.clone(), part: page.at().part, item },
+        wording: Wording {
+            title,
+            text: Inline::plain(&question.text),
+            options,
+            right: page.right_answer(item),
+        },
+        progress: match (page.is_revealed(item), page.waits_for_answer()) {
+            (true, _) => Progress::Revealed,
+            (false, true) => Progress::Waiting,
+            (false, false) => Progress::Playing,
+        },
+    })
+}
 
-    /// The URL fragment that opens this step in another browser.
-    fn public_link(&self) -> Option<String> {
-        match self.page.shown_lesson() {
-            Some(page) if page.is_on_path() && page.course.lesson.slug != OWN => Some(self.address()),
-            _ => self.session()?.link().ok().map(|link| self.in_language(link)),
-        }
+/// The URL fragment that opens this step in another browser.
+fn public_link(slide: &ShownSlide, page: &Page) -> Option<String> {
+    match page.shown_lesson() {
+        Some(page) if page.is_on_path() && page.course.lesson.slug != OWN => Some(slide.address.clone()),
+        _ => page.session()?.link().ok().map(|link| slide.locale.added_to(link)),
     }
 }

@@ -6,7 +6,7 @@
 //! For the same reason, the room code is derived from the lecturer's key, and the page holds the members of a
 //! closed room.
 
-mod follow;
+pub(super) mod follow;
 mod record;
 mod remote;
 mod tabs;
@@ -15,7 +15,6 @@ mod tests;
 pub(crate) mod view;
 mod wire;
 
-use super::AppState;
 use record::{AskedQuestion, Round};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -120,8 +119,7 @@ pub(crate) struct Class {
 
 #[cfg_attr(not(any(feature = "ui", test)), expect(dead_code, reason = "only the page has a relay"))]
 impl Class {
-    /// The update for the relay.
-    pub(crate) fn update(&self) -> String {
+    pub(crate) fn relay_update(&self) -> String {
         let update = serde_json::json!({
             "key": self.key,
             "replaces": self.previous_key,
@@ -179,6 +177,12 @@ impl Class {
         (self.latest, self.shows_code) = (Some(index), None);
     }
 
+    fn ask_again(&mut self) {
+        if let Some(index) = self.asking() {
+            self.open_vote(index);
+        }
+    }
+
     fn close_vote(&mut self) {
         if let Some(round) = self.latest.and_then(|index| self.questions.get_mut(index)?.rounds.last_mut()) {
             round.is_open = false;
@@ -214,13 +218,17 @@ impl Class {
     }
 }
 
-impl AppState {
-    pub(crate) fn class(&self) -> Option<&Rc<Class>> {
-        self.extension().class.as_ref()
+/// The class, if this tab has a lecturer's key.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Classroom(Option<Rc<Class>>);
+
+impl Classroom {
+    pub(super) fn class(&self) -> Option<&Rc<Class>> {
+        self.0.as_ref()
     }
 
     /// Changes the class, if there is one. If the phones are affected, its revision rises and this tab takes the lead.
-    fn change_class(&mut self, change: impl FnOnce(&mut Class)) {
+    fn change(&mut self, change: impl FnOnce(&mut Class)) {
         let Some(before) = self.class() else { return };
         let mut class = Class::clone(before);
         change(&mut class);
@@ -229,47 +237,40 @@ impl AppState {
             class.revision = class.next_revision();
         }
         if class != **before {
-            self.extension_mut().class = Some(Rc::new(class));
+            self.0 = Some(Rc::new(class));
         }
     }
 
-    pub(super) fn act_in_class(&mut self, action: ClassAction) {
+    pub(super) fn update(&mut self, action: ClassAction, shows_panel: bool) {
         match action {
-            ClassAction::Start(visit) => self.extension_mut().class = Class::resume(visit).map(Rc::new),
+            ClassAction::Start(visit) => self.0 = Class::resume(visit).map(Rc::new),
             ClassAction::Stored(saved) => {
                 if let Some(class) = self.class().and_then(|class| class.copy_of(&saved)) {
-                    self.extension_mut().class = Some(Rc::new(class));
+                    self.0 = Some(Rc::new(class));
                 }
             }
-            ClassAction::Lead => self.change_class(Class::lead),
-            ClassAction::TakeOver => self.change_class(|class| {
+            ClassAction::Lead => self.change(Class::lead),
+            ClassAction::TakeOver => self.change(|class| {
                 class.lead();
                 class.revision = class.next_revision();
             }),
-            ClassAction::Reply(text) => self.change_class(|class| match serde_json::from_str(&text) {
+            ClassAction::Reply(text) => self.change(|class| match serde_json::from_str(&text) {
                 Ok(tally) => class.receive(tally),
                 Err(_) => class.connection = Connection::Offline,
             }),
-            ClassAction::Failure(status) => self.change_class(|class| {
+            ClassAction::Failure(status) => self.change(|class| {
                 class.connection = match status {
                     Some(401) => Connection::KeyRequired,
                     Some(403 | 507) => Connection::Refused,
                     _ => Connection::Offline,
                 };
             }),
-            ClassAction::AskAgain => self.change_class(|class| {
-                if let Some(index) = class.asking() {
-                    class.open_vote(index);
-                }
-            }),
-            ClassAction::ToggleCode => {
-                let is_shown = self.shows_class_panel();
-                self.change_class(|class| class.shows_code = Some(!is_shown));
-            }
-            ClassAction::ToggleAdmission => self.change_class(|class| {
+            ClassAction::AskAgain => self.change(Class::ask_again),
+            ClassAction::ToggleCode => self.change(|class| class.shows_code = Some(!shows_panel)),
+            ClassAction::ToggleAdmission => self.change(|class| {
                 class.admitted = class.admitted.is_none().then(|| class.members.clone());
             }),
-            ClassAction::StartAfresh(key) => self.change_class(|class| class.start_afresh(key)),
+            ClassAction::StartAfresh(key) => self.change(|class| class.start_afresh(key)),
         }
     }
 }

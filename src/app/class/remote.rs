@@ -1,9 +1,11 @@
 //! Leads a class through a question with a remote's two keys: vote, result, second vote, answer, and the run of the most
 //! popular wrong answer.
 
+use super::follow::ShownSlide;
 use super::record::AskedQuestion;
-use super::{Class, ClassAction, Connection};
-use crate::app::{AppState, Guess, Jump, Navigation, Page, Playback, Request};
+use super::{Class, Classroom, Connection};
+use crate::app::feature::Claim;
+use crate::app::{Context, Effect, Guess, Jump, Navigation, Playback, Quiz, Request};
 
 /// Below this share of right answers, the class discusses and votes again, as in peer instruction.
 const UNDERSTOOD_PERCENT: usize = 70;
@@ -53,48 +55,67 @@ impl Class {
     }
 }
 
-impl AppState {
-    /// Handles a step that concerns the class and not the run. Returns whether the request was consumed.
-    pub(in crate::app) fn lead_class(&mut self, request: &Request) -> bool {
-        let is_presenting =
-            self.presentation().is_on && !self.presentation().is_blank && !self.is_in_what_if();
-        // The speaker window sends steps to a tab that does not have the focus.
-        if is_presenting && matches!(request, Request::Playback(Playback::Step) | Request::Jump(Jump::Back)) {
-            self.change_class(Class::lead);
+impl Classroom {
+    /// Tells the root whether a request is worth the cost of describing the slide.
+    pub(in crate::app) fn may_claim(request: &Request) -> bool {
+        matches!(
+            request,
+            Request::Playback(Playback::Step) | Request::Jump(Jump::Back) | Request::Quiz(Quiz::Hands { .. })
+        )
+    }
+
+    /// Takes a step that concerns the class and not the run.
+    pub(in crate::app) fn claim(
+        &mut self,
+        request: &Request,
+        slide: &ShownSlide,
+        context: Context<'_>,
+    ) -> Claim {
+        if let Request::Quiz(Quiz::Hands { choice, by, .. }) = *request {
+            return self.count_hands(choice, by);
         }
-        let Some(class) = self.class().filter(|_| is_presenting) else { return false };
+        if !context.presentation.is_on {
+            return Claim::NONE;
+        }
+        // The speaker window sends steps to a tab that does not have the focus.
+        self.change(Class::lead);
+        let Some(class) = self.class() else { return Claim::NONE };
         let question = class.asking().map(|index| &class.questions[index]);
         match (request, question) {
             (Request::Playback(Playback::Step), Some(question)) => match class.next_move(question) {
-                NextMove::CloseVote => self.change_class(Class::close_vote),
-                NextMove::AskAgain => self.act_in_class(ClassAction::AskAgain),
-                NextMove::Reveal => return false,
+                NextMove::CloseVote => self.change(Class::close_vote),
+                NextMove::AskAgain => self.change(Class::ask_again),
+                NextMove::Reveal => return Claim::NONE,
             },
             (Request::Jump(Jump::Back), Some(question))
                 if question.open_round().is_none() && !question.is_revealed =>
             {
-                self.act_in_class(ClassAction::AskAgain);
+                self.change(Class::ask_again)
             }
-            (Request::Playback(Playback::Step), None) if self.is_at_consequence_end() => {
-                self.end_detour();
-                return false;
+            (Request::Playback(Playback::Step), None)
+                if context.page.is_sandbox_at(slide.consequence_end) =>
+            {
+                return Claim::Pass(self.end_detour());
             }
-            (Request::Playback(Playback::Step), None) => return self.start_detour().is_some(),
-            _ => return false,
+            (Request::Playback(Playback::Step), None) => {
+                return self.start_detour(slide, context).map_or(Claim::NONE, Claim::Take);
+            }
+            _ => return Claim::NONE,
         }
-        true
+        Claim::DONE
     }
 
     /// Plays the most popular wrong answer, once its feedback has been shown.
-    fn start_detour(&mut self) -> Option<()> {
+    fn start_detour(&mut self, slide: &ShownSlide, context: Context<'_>) -> Option<Vec<Effect>> {
         let class = self.class()?;
         let (index, _) = class.shown?;
         let question = &class.questions[index];
-        let lesson = self.page.shown_lesson();
-        let (mistake, run) = if let Some(guess) = &self.guess {
+        let lesson = context.page.shown_lesson();
+        let (mistake, run) = if let Some(guess) = context.guess {
             (guess.mistake()?, guess.consequence.clone()?)
         } else {
-            let (page, item) = lesson.zip(self.current_question()).filter(|_| self.ends_feedback())?;
+            let page = lesson.filter(|_| slide.ends_feedback)?;
+            let item = page.current_question()?;
             (page.mistake(item)?, page.consequence(item)?.1.address.clone())
         };
         if run.is_empty()
@@ -104,26 +125,26 @@ impl AppState {
             return None;
         }
         let detour = Detour {
-            address: self.address(),
-            slide: self.slide_and_count().0,
+            address: slide.address.clone(),
+            slide: slide.index,
             is_told: lesson.is_some_and(|page| page.is_told),
-            guess: self.guess.clone(),
+            guess: context.guess.cloned(),
         };
-        self.navigate(Navigation::Arrive(run));
-        self.extension_mut().advance = None;
-        self.show_slide(0);
-        self.change_class(|class| (class.questions[index].is_watched, class.detour) = (true, Some(detour)));
-        Some(())
+        self.change(|class| {
+            class.questions[index].is_watched = true;
+            class.detour = Some(detour);
+        });
+        Some(vec![Effect::request(Navigation::Arrive(run))])
     }
 
-    fn end_detour(&mut self) {
-        let Some(detour) = self.class().and_then(|class| class.detour.clone()) else { return };
-        self.change_class(|class| class.detour = None);
-        self.navigate(Navigation::Arrive(detour.address));
-        if let Page::Lesson(page) = &mut self.page {
-            page.is_told = detour.is_told;
-        }
-        self.guess = detour.guess;
-        self.show_slide(detour.slide);
+    fn end_detour(&mut self) -> Vec<Effect> {
+        let mut detour = None;
+        self.change(|class| detour = class.detour.take());
+        let Some(Detour { address, slide, is_told, guess }) = detour else { return Vec::new() };
+        vec![
+            Effect::request(Navigation::Arrive(address)),
+            Effect::ResumeQuestion { is_told, guess },
+            Effect::ShowSlide(slide),
+        ]
     }
 }

@@ -21,7 +21,7 @@ pub(super) struct Claim {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClassVisit {
     /// The key for a first room, if this tab has opened the lecturer's link.
-    pub(crate) key: Option<String>,
+    pub key: Option<String>,
     /// What the relay may require for opening a room.
     pub(crate) pass: Option<String>,
     /// The stored class.

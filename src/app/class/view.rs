@@ -5,7 +5,7 @@
 use super::record::{AskedQuestion, Round};
 use super::remote::NextMove;
 use super::{Class, Connection, Room};
-use crate::app::AppState;
+use crate::app::Context;
 use crate::protocol::saturating_u32;
 use crate::text::say;
 
@@ -136,15 +136,12 @@ impl Class {
             |option| Bar { first: first.map(|round| round.percent(option)), percent: latest.percent(option) };
         (0..question.wording.options.len()).map(bar).collect()
     }
-}
 
-impl AppState {
     /// Whether the panel stands beside the slide: at a question, at the start of a lesson or lecture, or on request. This depends on
     /// the stop and not on the slide, because the panel changes how a stop's text is divided.
-    pub(crate) fn shows_class_panel(&self) -> bool {
-        let is_start = self.page.shown_lesson().is_some_and(|page| page.stop == 0 && page.is_on_path());
-        let is_start = is_start && self.player().is_none_or(|player| player.place.item == 0);
-        self.presentation().is_on
-            && self.class().is_some_and(|class| class.shows_code.unwrap_or(self.keeps_secret() || is_start))
+    pub(in crate::app) fn shows_panel(&self, is_first_item: bool, context: Context<'_>) -> bool {
+        let is_start = context.page.shown_lesson().is_some_and(|page| page.stop == 0 && page.is_on_path());
+        context.presentation.is_on
+            && self.shows_code.unwrap_or(context.keeps_secret() || is_start && is_first_item)
     }
 }

@@ -1,7 +1,9 @@
 //! Asks missed questions and tasks again, each at its place in its lesson.
 
+use super::{Studied, Study};
+use crate::app::lesson::cache::Library;
 use crate::app::lesson::task::Graded;
-use crate::app::{AppState, Page, Section};
+use crate::app::{Context, Effect, LessonPage, Location, Navigation, Page};
 use crate::share::Route;
 use crate::sim::SeededRng;
 use crate::text::say;
@@ -33,9 +35,9 @@ impl OptionOrder {
     }
 }
 
-impl AppState {
-    pub(super) fn start_review(&mut self) {
-        let open = self.page.shown_lesson().map(|page| &page.course);
+impl Study {
+    pub(super) fn start_review(&mut self, context: Context<'_>, library: &mut Library<'_>) -> Vec<Effect> {
+        let open = context.page.shown_lesson().map(|page| &page.course);
         let due = |slug: &'static str| -> Vec<usize> {
             match open {
                 // A lesson's review includes the items that the student has jumped over.
@@ -45,7 +47,7 @@ impl AppState {
                 None => self.scores().missed_in(slug).collect(),
             }
         };
-        let catalogue = self.catalogue();
+        let catalogue = context.catalogue;
         let lessons: Vec<_> = match open {
             Some(course) => catalogue
                 .find(&course.lesson.slug)
@@ -59,89 +61,87 @@ impl AppState {
             .flat_map(|listing| due(listing.slug).into_iter().map(|index| (listing.slug, index)))
             .collect();
         let review = Review { queue, is_of_lesson: open.is_some() };
-        self.extension_mut().reviews += 1;
-        self.open_review(review);
-    }
-
-    /// The order in which options are shown. Those of the question under review are shuffled, so that none keeps its place.
-    #[doc(hidden)]
-    pub fn option_order(&self) -> OptionOrder {
-        OptionOrder(self.reviewed().map(|place| (place.item, self.extension().reviews + place.start as u64)))
+        self.reviews += 1;
+        self.open_review(review, context, library)
     }
 
     /// Opens the review's first item with its answer cleared, or else ends the review.
-    fn open_review(&mut self, mut review: Review) {
-        self.extension_mut().review = None;
+    fn open_review(
+        &mut self,
+        mut review: Review,
+        context: Context<'_>,
+        library: &mut Library<'_>,
+    ) -> Vec<Effect> {
         while let Some(&(slug, index)) = review.queue.first() {
-            if let Some(place) = self.load_lesson(slug).and_then(|course| course.graded().nth(index)) {
-                self.go(&Route::Lesson { slug: slug.to_owned(), stop: place.start });
-                if let Page::Lesson(page) = &mut self.page {
-                    page.answers.remove(&(place.part, place.item));
-                    page.go(place.start);
-                }
-                self.extension_mut().review = Some(review);
-                return;
+            if let Some(place) = library.load(slug).and_then(|course| course.graded().nth(index)) {
+                self.review = Some(review);
+                let route = Route::Lesson { slug: slug.to_owned(), stop: place.start };
+                return vec![
+                    Effect::OpenRoute(route),
+                    Effect::ForgetAnswer(place),
+                    Effect::ShowStop(place.start),
+                ];
             }
             review.queue.remove(0);
         }
-        match &mut self.page {
-            Page::Lesson(page) if review.is_of_lesson => page.go(usize::MAX),
-            _ => self.open_section(self.course_section()),
+        self.review = None;
+        match context.page {
+            Page::Lesson(page) if review.is_of_lesson => vec![Effect::ShowStop(page.course.last_stop())],
+            _ => vec![Effect::OpenSection(context.course_section())],
         }
     }
 
-    /// The page that lists the course: the home page of a site with its own, and otherwise Learn Paxos.
-    pub(crate) fn course_section(&self) -> Section {
-        let catalogue = self.catalogue();
-        let lesson = self.page.shown_lesson();
-        let is_own = lesson
-            .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.course.lesson.slug));
-        if is_own { Section::Front } else { Section::Learn }
-    }
-
     /// The item under review, if the page is still at it.
-    fn reviewed(&self) -> Option<Graded> {
-        let (&(slug, index), page) =
-            self.extension().review.as_ref()?.queue.first().zip(self.page.shown_lesson())?;
+    fn reviewed(&self, page: &LessonPage) -> Option<Graded> {
+        let &(slug, index) = self.review.as_ref()?.queue.first()?;
         let place = page.course.graded().nth(index).filter(|_| page.course.lesson.slug == slug)?;
         (page.at().part == place.part && page.stop >= place.start).then_some(place)
     }
 
-    /// The number of questions and tasks that the review has left, including the current one.
-    pub fn review_left(&self) -> Option<usize> {
-        self.reviewed().and(self.extension().review.as_ref()).map(|review| review.queue.len())
-    }
-
-    /// Whether the item under review has been answered, solved or shown.
-    fn is_reviewed(&self) -> bool {
-        self.reviewed().zip(self.page.shown_lesson()).is_some_and(|(place, page)| {
-            match page.course.task(place) {
-                Some(_) => page.stop >= place.end || self.task().is_some_and(|task| task.status.is_reached()),
-                None => page.is_revealed(place.item),
-            }
-        })
-    }
-
-    /// Moves on to the next missed item if the current one is finished. Returns whether it did.
-    pub(in crate::app) fn continue_review(&mut self) -> bool {
-        let Some(mut review) = self.extension().review.clone().filter(|_| self.is_reviewed()) else {
-            return false;
-        };
+    /// Moves on to the next missed item if the current one is finished.
+    pub(in crate::app) fn continue_review(
+        &mut self,
+        context: Context<'_>,
+        library: &mut Library<'_>,
+    ) -> Option<Vec<Effect>> {
+        let is_finished = self.at(context.page.shown_lesson()?, context.into()).is_reviewed();
+        let mut review = self.review.take_if(|_| is_finished)?;
         review.queue.remove(0);
-        self.open_review(review);
-        true
-    }
-
-    pub(in crate::app) fn describe_review_step(&self) -> Option<String> {
-        let left = self.review_left().filter(|_| self.is_reviewed())?;
-        Some(say(if left > 1 { "next-review" } else { "next-review-end" }, &[]))
+        Some(self.open_review(review, context, library))
     }
 
     /// Ends the review when the user goes elsewhere. Watching a consequence in the sandbox does not.
-    pub(in crate::app) fn update_review(&mut self) {
-        let is_watching = matches!(&self.page, Page::Sandbox(sandbox) if sandbox.origin.is_some());
-        if self.extension().review.is_some() && !is_watching && self.reviewed().is_none() {
-            self.extension_mut().review = None;
+    pub(in crate::app) fn follow_review(&mut self, page: &Page) {
+        let is_watching = matches!(page, Page::Sandbox(sandbox) if sandbox.origin.is_some());
+        if !is_watching && page.shown_lesson().and_then(|page| self.reviewed(page)).is_none() {
+            self.review = None;
         }
+    }
+}
+
+impl Studied<'_> {
+    pub(crate) fn option_order(self) -> OptionOrder {
+        OptionOrder(
+            self.study.reviewed(self.page).map(|place| (place.item, self.study.reviews + place.start as u64)),
+        )
+    }
+
+    /// The number of questions and tasks that the review has left, including the current one.
+    pub(crate) fn review_left(self) -> Option<usize> {
+        self.study.reviewed(self.page).and(self.study.review.as_ref()).map(|review| review.queue.len())
+    }
+
+    /// Whether the item under review has been answered, solved or shown.
+    fn is_reviewed(self) -> bool {
+        let page = self.page;
+        self.study.reviewed(page).is_some_and(|place| match page.course.task(place) {
+            Some(_) => page.stop >= place.end || self.task().is_some_and(|task| task.status.is_reached()),
+            None => page.is_revealed(place.item),
+        })
+    }
+
+    pub(in crate::app) fn describe_review_step(self) -> Option<String> {
+        let left = self.review_left().filter(|_| self.is_reviewed())?;
+        Some(say(if left > 1 { "next-review" } else { "next-review-end" }, &[]))
     }
 }

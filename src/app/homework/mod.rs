@@ -15,7 +15,7 @@ pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks, Unmatc
 pub use student::Student;
 
 use super::course::path::{PATH, RAFT_PATH};
-use super::{AppState, Download};
+use super::{Download, Effect, LabRecord, Scores};
 use crate::lesson::{Catalogue, Entry};
 use crate::text::say;
 
@@ -46,15 +46,20 @@ impl Catalogue {
     }
 }
 
-impl AppState {
-    /// Downloads the hand-in file, if the student has given a name and a number.
-    pub(super) fn write_hand_in(&mut self, created: String) {
-        if !self.scores().student().is_complete() {
-            return;
-        }
-        let file = HandIn::new(self.catalogue(), self.scores(), self.lab_record(), created);
-        let name = file.file_name();
-        self.extension_mut().notice = Some(say("hand-in-saved", &[("name", name.as_str().into())]));
-        self.requests_mut().offer(Download::HandIn, name, file.to_json().into());
+/// Downloads the hand-in file, if the student has given a name and a number.
+pub(super) fn write_hand_in(
+    catalogue: Catalogue,
+    scores: &Scores,
+    lab: &LabRecord,
+    created: String,
+) -> Vec<Effect> {
+    if !scores.student().is_complete() {
+        return Vec::new();
     }
+    let file = HandIn::new(catalogue, scores, lab, created);
+    let name = file.file_name();
+    vec![
+        Effect::Notify(say("hand-in-saved", &[("name", name.as_str().into())])),
+        Effect::Download { kind: Download::HandIn, name, text: file.to_json().into() },
+    ]
 }

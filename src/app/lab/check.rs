@@ -1,8 +1,7 @@
 //! Sends the student's code to the worker, and shows the runs that fail.
 
-use super::LabTab;
-use crate::app::Alert;
-use crate::app::AppState;
+use super::{Lab, LabTab};
+use crate::app::{Alert, Effect, Page, Problem};
 use crate::check::lab::{Grade, LabReport, Requirement, diagnose};
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, limits};
@@ -78,58 +77,65 @@ impl Checks {
     }
 }
 
-impl AppState {
+impl Lab {
     /// The lab's pending worker request and its id.
-    pub fn lab_request(&self) -> Option<(u32, Rc<str>)> {
-        let checks = &self.lab().checks;
+    pub(crate) fn request(&self) -> Option<(u32, Rc<str>)> {
+        let checks = &self.checks;
         checks.request.clone().map(|request| (checks.id, request))
     }
 
     /// The number of times the lab's worker has been replaced.
-    pub fn lab_worker_generation(&self) -> u32 {
-        self.lab().checks.generation
+    pub(crate) fn worker_generation(&self) -> u32 {
+        self.checks.generation
     }
 
     /// Changes whenever the lab's worker shows a sign of life.
-    #[doc(hidden)]
-    pub fn lab_report_count(&self) -> u32 {
-        self.lab().checks.reports
+    pub(crate) fn report_count(&self) -> u32 {
+        self.checks.reports
     }
 
-    pub(super) fn begin_code_check(&mut self) {
-        let Some(config) = self.lab_editor().map(|editor| editor.typed.clone()) else { return };
+    pub(super) fn begin_check(&mut self, config: Config, page: &mut Page) -> Vec<Effect> {
         let Some(setup) =
             Setup::of_script(config.clone()).filter(|_| config.program().source().len() <= limits::SOURCE)
         else {
-            return self.alert(Alert::CodeTooLong);
+            return vec![Effect::alert(Alert::CodeTooLong)];
         };
         let run = write_packed(&Run::of_line(&History::new(Rc::new(setup)), Terms::Standard, None));
-        self.pause();
-        self.with_session(|session| session.selection = None);
-        let lab = self.lab_mut();
-        lab.checks.cancel();
-        let id = lab.checks.id + 1;
-        let generation = lab.checks.generation;
+
+        page.with_session(|session| session.selection = None);
+
+        self.checks.cancel();
+        let id = self.checks.id + 1;
+        let generation = self.checks.generation;
         let request = Some(Task::CodeCheck(&run).write(id).into());
         let latest = Some((config, Rc::new(LabReport::pending())));
-        lab.checks =
-            Checks { id, request, generation, latest, shown: lab.checks.shown, has_shown: false, reports: 0 };
-        lab.tab = LabTab::Verdicts;
+        self.checks = Checks {
+            id,
+            request,
+            generation,
+            latest,
+            shown: self.checks.shown,
+            has_shown: false,
+            reports: 0,
+        };
+        self.tab = LabTab::Verdicts;
+        vec![Effect::Pause]
     }
 
-    pub(super) fn handle_code_check_failure(&mut self, id: u32, message: &str) {
-        if self.lab_request().is_some_and(|(pending, _)| pending == id) {
-            self.lab_mut().checks.cancel();
-            self.problem = Some(crate::app::Problem::Refused(message.into()));
+    pub(super) fn handle_failure(&mut self, id: u32, message: &str) -> Vec<Effect> {
+        if self.request().is_none_or(|(pending, _)| pending != id) {
+            return Vec::new();
         }
+        self.checks.cancel();
+        vec![Effect::Fail(Problem::Refused(message.into()))]
     }
 
-    pub(super) fn handle_code_report(&mut self, id: u32, text: &str) {
-        let checks = &mut self.lab_mut().checks;
+    pub(super) fn handle_report(&mut self, id: u32, text: &str, page: &mut Page) -> Vec<Effect> {
+        let checks = &mut self.checks;
         let Some((config, report)) =
             checks.latest.as_mut().filter(|_| checks.request.is_some() && checks.id == id)
         else {
-            return;
+            return Vec::new();
         };
         checks.reports += 1;
         // Every report repeats the failures found so far.
@@ -145,7 +151,7 @@ impl AppState {
             known.cloned().or_else(unpacked)
         };
         let Some(latest) = parse_report(text).and_then(|latest| latest.map(unpack)) else {
-            return self.handle_code_check_failure(id, &crate::text::say("lab-too-slow", &[]));
+            return self.handle_failure(id, &crate::text::say("lab-too-slow", &[]));
         };
         let stage = config.program().stage();
         let grade = latest.grade();
@@ -158,39 +164,39 @@ impl AppState {
             (checks.request, checks.generation) = (None, checks.generation + 1);
         }
         // Code that passed an earlier version's check may fail this one.
-        if (grade.is_some() || has_failed) && self.lab_editor().is_some_and(|editor| editor.is_own) {
-            self.lab_record_mut().work_mut(stage).passed = grade == Some(Grade::Safe);
+        if (grade.is_some() || has_failed) && self.editor(page).is_some_and(|editor| editor.is_own) {
+            self.record_mut().work_mut(stage).passed = grade == Some(Grade::Safe);
         }
-        if let Some(requirement) = first {
-            self.show_failure(requirement);
-            self.with_session(|session| {
-                session.is_playing = session.history.position() > 0;
-                session.seek(0);
-            });
-        }
+        let Some(requirement) = first else {
+            return Vec::new();
+        };
+        let effects = self.show_failure(requirement, page);
+        page.with_session(|session| {
+            session.is_playing = session.history.position() > 0;
+            session.seek(0);
+        });
+        effects
     }
 
     /// Puts a failing run on the stage, at its first wrong step.
-    pub(super) fn show_failure(&mut self, requirement: Requirement) {
-        let checks = &mut self.lab_mut().checks;
+    pub(super) fn show_failure(&mut self, requirement: Requirement, page: &mut Page) -> Vec<Effect> {
+        let checks = &mut self.checks;
         let Some(mut history) = checks
             .latest()
             .and_then(|(_, report)| report.failure(requirement))
             .map(|failure| failure.history.clone())
         else {
-            return;
+            return Vec::new();
         };
         let step = diagnose(requirement, &history).step;
         (checks.shown, checks.has_shown) = (Some((requirement, step)), true);
         history.seek(step);
-        self.replay_schedule(history);
+        self.replay_schedule(history, page)
     }
 
     /// Whether playback has reached a failing run's first wrong step, or its end.
-    pub(in crate::app) fn is_at_lab_stop(&self) -> bool {
-        let wrong = self.lab().checks.shown.and_then(|(_, step)| self.replayed_position(step));
-        wrong.zip(self.session()).is_some_and(|(wrong, session)| {
-            [wrong, session.history.line().len() - 1].contains(&session.history.position())
-        })
+    pub(in crate::app) fn is_at_stop(&self, history: &History) -> bool {
+        let wrong = self.checks.shown.and_then(|(_, step)| self.replayed_position(step, history));
+        wrong.is_some_and(|wrong| [wrong, history.line().len() - 1].contains(&history.position()))
     }
 }

@@ -8,10 +8,11 @@ pub(super) mod record;
 mod replay;
 pub(super) mod view;
 
-use super::{AppState, DialogKind, Download, Page, Sandbox, Session};
-use crate::app::Alert;
+use super::{Alert, Context, Download, Effect, Page, Sandbox, Session};
+use crate::lesson::Catalogue;
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, Stage, limits};
+use crate::scene::lab::sample_ballot;
 use crate::share::Run;
 use crate::sim::History;
 use crate::text::{Terms, say};
@@ -73,7 +74,7 @@ pub enum LabTab {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lab {
+pub(crate) struct Lab {
     record: Rc<LabRecord>,
     /// `None` until the lab is first opened.
     editor: Option<Editor>,
@@ -115,7 +116,7 @@ impl Lab {
 
 impl Page {
     /// The cluster of the open run, if it runs a student's code.
-    fn script(&self) -> Option<&Config> {
+    pub(super) fn script(&self) -> Option<&Config> {
         if let Page::Sandbox(sandbox) = self {
             sandbox.session.history.world().setup().script()
         } else {
@@ -127,240 +128,232 @@ impl Page {
     pub(super) fn is_own_lab(&self) -> bool {
         self.script().is_some() && matches!(self, Page::Sandbox(Sandbox { link: None, .. }))
     }
+
+    /// Makes the calls from which the stage gets the size of its cards, so that rendering finds them in the cache.
+    pub(in crate::app) fn measure_lab_cards(&self) {
+        if let Some(config) = self.script() {
+            sample_ballot(config);
+        }
+    }
 }
 
 fn empty_run(config: &Config) -> Option<Sandbox> {
     Some(Sandbox::new(Session::new(Rc::new(Setup::of_script(config.clone())?), Terms::Standard), None))
 }
 
-impl AppState {
-    fn lab(&self) -> &Lab {
-        &self.extension().lab
-    }
-
-    fn lab_mut(&mut self) -> &mut Lab {
-        &mut self.extension_mut().lab
-    }
-
+impl Lab {
     /// The editor, if the lab is open.
-    fn lab_editor(&self) -> Option<&Editor> {
-        self.lab().editor.as_ref().filter(|_| self.page.script().is_some())
-    }
-
-    /// The stage, if the lab is open.
-    pub fn lab_stage(&self) -> Option<Stage> {
-        self.lab_editor().map(Editor::stage)
+    fn editor(&self, page: &Page) -> Option<&Editor> {
+        self.editor.as_ref().filter(|_| page.script().is_some())
     }
 
     /// The student's saved work.
-    pub fn lab_record(&self) -> &Rc<LabRecord> {
-        &self.lab().record
+    pub(crate) fn record(&self) -> &Rc<LabRecord> {
+        &self.record
     }
 
-    fn lab_record_mut(&mut self) -> &mut LabRecord {
-        Rc::make_mut(&mut self.lab_mut().record)
+    fn record_mut(&mut self) -> &mut LabRecord {
+        Rc::make_mut(&mut self.record)
     }
 
     /// Adds the work in a backup, and shows it if the lab is open.
-    pub(super) fn add_lab_record(&mut self, record: &LabRecord) {
-        self.lab_record_mut().add(record);
-        self.show_saved_code();
+    pub(super) fn add_record(
+        &mut self,
+        record: &LabRecord,
+        page: &mut Page,
+        catalogue: Catalogue,
+    ) -> Vec<Effect> {
+        self.record_mut().add(record);
+        self.show_saved_code(page, catalogue)
     }
 
     /// Puts the saved code into the editor, if that shows the student's own.
-    fn show_saved_code(&mut self) {
-        if let Some(stage) = self.lab_editor().filter(|editor| editor.is_own).map(Editor::stage) {
-            let saved = self.lab().record.code_in(self.catalogue(), stage).to_owned();
-            self.edit_code(&saved);
-        }
+    fn show_saved_code(&mut self, page: &mut Page, catalogue: Catalogue) -> Vec<Effect> {
+        let Some(editor) = self.editor(page).filter(|editor| editor.is_own) else { return Vec::new() };
+        let saved = self.record.code_in(catalogue, editor.stage()).to_owned();
+        self.edit_code(&saved, page, catalogue)
     }
 
     /// Some starting code solves an earlier stage. A course without solutions shows it only once that stage has passed.
-    fn stage_to_pass_before(&self, stage: Stage) -> Option<Stage> {
+    fn stage_to_pass_before(&self, stage: Stage, catalogue: Catalogue) -> Option<Stage> {
         let earlier = match stage {
             Stage::Accept => Stage::Promise,
             Stage::Decide => Stage::Choose,
             Stage::Crash => Stage::Accept,
             Stage::Promise | Stage::Choose | Stage::Whole => return None,
         };
-        let catalogue = self.catalogue();
-        let record = &self.lab().record;
+
+        let record = &self.record;
         let gives_away = record.code_in(catalogue, stage) == stage.starting_code();
         (!catalogue.shows_solutions() && gives_away && !record.has_passed(earlier)).then_some(earlier)
     }
 
     /// Opens the student's own code for a stage, by default the first that has not passed.
-    pub(super) fn open_lab(&mut self, stage: Option<Stage>) {
-        let stage = stage.unwrap_or_else(|| self.lab().record.next_stage());
-        if let Some(earlier) = self.stage_to_pass_before(stage) {
-            self.open_lab(Some(earlier));
+    pub(super) fn open(&mut self, stage: Option<Stage>, context: Context<'_>) -> Vec<Effect> {
+        let stage = stage.unwrap_or_else(|| self.record.next_stage());
+        if let Some(earlier) = self.stage_to_pass_before(stage, context.catalogue) {
+            let mut effects = self.open(Some(earlier), context);
             let titles =
                 [("stage", view::stage_title(stage).into()), ("earlier", view::stage_title(earlier).into())];
-            self.extension_mut().notice = Some(say("lab-pass-first", &titles));
-            return;
+            effects.push(Effect::Notify(say("lab-pass-first", &titles)));
+            return effects;
         }
-        self.problem.take_if(|problem| problem.is_about_address());
-        if self.page.is_own_lab() && self.lab_stage() == Some(stage) {
-            return;
+        if context.page.is_own_lab() && self.editor(context.page).map(Editor::stage) == Some(stage) {
+            return Vec::new();
         }
-        let config = Config::new(self.lab().record.code_in(self.catalogue(), stage), stage);
-        let is_same = |left: &Sandbox| {
-            left.session
-                .history
-                .world()
-                .setup()
-                .script()
-                .is_some_and(|script| script.program() == config.program())
+        let config = Config::new(self.record.code_in(context.catalogue, stage), stage);
+        let is_same = |left: &Page| left.script().is_some_and(|script| script.program() == config.program());
+        let left = self.left.as_deref().cloned().map(Page::Sandbox).filter(is_same);
+        let Some(page) = left.or_else(|| empty_run(&config).map(Page::Sandbox)) else {
+            return vec![Effect::alert(Alert::LabUnavailable)];
         };
-        let left = self.lab().left.as_deref().filter(|left| is_same(left)).cloned();
-        let Some(sandbox) = left.or_else(|| empty_run(&config)) else {
-            return self.alert(Alert::LabUnavailable);
-        };
-        self.save_open_run();
-        let left = std::mem::replace(&mut self.page, Page::Sandbox(sandbox));
-        self.open_companion(&left);
-        self.kept.put(left);
-        self.set_dialog(None);
-        (self.guess, self.checker.is_open) = (None, false);
-        self.begin_editing(config, true);
+        self.begin_editing(config, true, &page);
+        vec![Effect::OpenPage(Box::new(page)), Effect::ClosePanels]
     }
 
-    /// Opens a source file. A name such as `accept.rhai` selects the stage, which is otherwise the open one.
-    pub(super) fn import_code(&mut self, name: &str, source: &str) {
-        let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
-        let config = Config::new(source, named.or(self.lab_stage()).unwrap_or_default());
-        match empty_run(&config) {
-            _ if source.len() > limits::SOURCE => self.alert(Alert::CodeTooLong),
-            Some(sandbox) => self.show_run(sandbox.session),
-            None => self.alert(Alert::LabUnavailable),
-        }
-    }
+    fn begin_editing(&mut self, config: Config, is_own: bool, page: &Page) {
+        let has_run = page.session().is_some_and(|session| !session.history.is_empty());
 
-    fn begin_editing(&mut self, config: Config, is_own: bool) {
-        let has_run = self.session().is_some_and(|session| !session.history.is_empty());
-        self.extension_mut().consequence_end = None;
-        let lab = self.lab_mut();
-        lab.checks.forget_unless(&config);
-        lab.tab = if lab.checks.has_report() {
+        self.checks.forget_unless(&config);
+        self.tab = if self.checks.has_report() {
             LabTab::Verdicts
         } else if has_run {
             LabTab::Run
         } else {
             LabTab::Reference
         };
-        lab.replay = None;
-        lab.editor = Some(Editor { typed: config.clone(), running: config, is_own });
+        self.replay = None;
+        self.editor = Some(Editor { typed: config.clone(), running: config, is_own });
     }
 
     /// Keeps the editor in step with a run that has come from elsewhere, such as a link, a file or undo.
-    pub(super) fn follow_lab(&mut self) {
-        let Some(config) = self.page.script().cloned() else { return self.lab_mut().checks.cancel() };
-        if self.lab_editor().is_none_or(|editor| editor.running.program() != config.program()) {
+    pub(super) fn follow(&mut self, page: &mut Page, is_sharing: bool, catalogue: Catalogue) -> Vec<Effect> {
+        let Some(config) = page.script().cloned() else {
+            self.checks.cancel();
+            return Vec::new();
+        };
+        let mut effects = Vec::new();
+        if self.editor(page).is_none_or(|editor| editor.running.program() != config.program()) {
             let program = config.program();
-            let is_own = self.lab().record.code_in(self.catalogue(), program.stage()) == program.source();
-            self.extension_mut().layout.is_setup_open = false;
-            self.checker.is_open = false;
-            self.begin_editing(config, is_own);
+            let is_own = self.record.code_in(catalogue, program.stage()) == program.source();
+            self.begin_editing(config, is_own, page);
+            effects.push(Effect::ClosePanels);
         }
         // Code that does not compile can be shared too.
-        if self.dialog() == Some(DialogKind::Share) {
-            self.run_typed_code();
+        if is_sharing {
+            effects.extend(self.run_typed_code(page));
         }
-        if let (Some(Editor { is_own: false, .. }), Page::Sandbox(sandbox)) =
-            (&self.kept.lab().editor, &mut self.page)
+        if let (Some(Editor { is_own: false, .. }), Page::Sandbox(sandbox)) = (&self.editor, page)
             && sandbox.link.is_none()
         {
             let start = History::new(Rc::clone(sandbox.session.history.world().setup()));
             sandbox.link = Some(Box::new(Run::of_line(&start, Terms::Standard, None)));
         }
+        effects
     }
 
-    pub(super) fn act_in_lab(&mut self, action: LabAction) {
-        match (action, self.lab_editor().cloned()) {
-            (LabAction::Load(record), _) => {
-                self.lab_mut().record = Rc::new(record);
-                self.show_saved_code();
+    pub(super) fn update(&mut self, action: LabAction, page: &mut Page, catalogue: Catalogue) -> Vec<Effect> {
+        if let LabAction::Load(record) = action {
+            self.record = Rc::new(record);
+            return self.show_saved_code(page, catalogue);
+        }
+        let Some(typed) = self.editor(page).map(|editor| editor.typed.clone()) else { return Vec::new() };
+        let stage = typed.program().stage();
+        match action {
+            LabAction::Edit(source) => return self.edit_code(&source, page, catalogue),
+            LabAction::Check => return self.begin_check(typed, page),
+            LabAction::Cancel => self.checks.cancel(),
+            LabAction::Report(id, text) => return self.handle_report(id, &text, page),
+            LabAction::Refused(id, message) => return self.handle_failure(id, &message),
+            LabAction::Show(requirement) => return self.show_failure(requirement, page),
+            LabAction::StepByHand => return self.step_by_hand(&typed, page),
+            LabAction::Tab(tab) => {
+                self.tab = tab;
+                page.with_session(|session| session.selection = None);
             }
-            (_, None) => {}
-            (LabAction::Edit(source), _) => self.edit_code(&source),
-            (LabAction::Check, _) => self.begin_code_check(),
-            (LabAction::Cancel, _) => self.lab_mut().checks.cancel(),
-            (LabAction::Report(id, text), _) => self.handle_code_report(id, &text),
-            (LabAction::Refused(id, message), _) => self.handle_code_check_failure(id, &message),
-            (LabAction::Show(requirement), _) => self.show_failure(requirement),
-            (LabAction::StepByHand, Some(editor)) => self.step_by_hand(&editor.typed),
-            (LabAction::Tab(tab), _) => {
-                self.lab_mut().tab = tab;
-                self.with_session(|session| session.selection = None);
-            }
-            (LabAction::Hint, Some(editor)) => {
-                let work = self.lab_record_mut().work_mut(editor.stage());
+            LabAction::Hint => {
+                let work = self.record_mut().work_mut(stage);
                 work.hints = HINTS.min(work.hints + 1);
             }
-            (LabAction::Solve, _) if !self.catalogue().shows_solutions() => {}
-            (LabAction::Solve, Some(editor)) => {
-                self.lab_record_mut().work_mut(editor.stage()).solution_shown = true;
-                self.replace_code(editor.stage(), &editor.stage().solution());
+            LabAction::Solve if catalogue.shows_solutions() => {
+                self.record_mut().work_mut(stage).solution_shown = true;
+                return self.replace_code(stage, &stage.solution(), page, catalogue);
             }
-            (LabAction::Reset, Some(editor)) => {
-                self.replace_code(editor.stage(), self.catalogue().starting_code(editor.stage()));
+            LabAction::Reset => {
+                return self.replace_code(stage, catalogue.starting_code(stage), page, catalogue);
             }
-            (LabAction::Keep, Some(editor)) => {
-                self.replace_code(editor.stage(), editor.typed.program().source());
+            LabAction::Keep => return self.replace_code(stage, typed.program().source(), page, catalogue),
+            LabAction::RestoreEarlier => {
+                self.record_mut().restore_code(stage);
+                return self.show_saved_code(page, catalogue);
             }
-            (LabAction::RestoreEarlier, Some(editor)) => {
-                self.lab_record_mut().restore_code(editor.stage());
-                self.show_saved_code();
+            LabAction::Download => {
+                let name = format!("{}.rhai", stage.key());
+                return vec![Effect::Download {
+                    kind: Download::Code,
+                    name,
+                    text: typed.program().source().into(),
+                }];
             }
-            (LabAction::Download, Some(editor)) => {
-                let name = format!("{}.rhai", editor.stage().key());
-                let source = editor.typed.program().source().into();
-                self.requests_mut().offer(Download::Code, name, source);
-            }
+            LabAction::Solve | LabAction::Load(_) => {}
         }
+        Vec::new()
     }
 
     /// Makes `source` the student's own code for the open stage.
-    fn replace_code(&mut self, stage: Stage, source: &str) {
-        let catalogue = self.catalogue();
-        self.lab_record_mut().replace_code(catalogue, stage, source);
-        if let (Some(editor), Page::Sandbox(sandbox)) = (&mut self.kept.lab_mut().editor, &mut self.page) {
+    fn replace_code(
+        &mut self,
+        stage: Stage,
+        source: &str,
+        page: &mut Page,
+        catalogue: Catalogue,
+    ) -> Vec<Effect> {
+        self.record_mut().replace_code(catalogue, stage, source);
+        if let (Some(editor), Page::Sandbox(sandbox)) = (&mut self.editor, &mut *page) {
             (editor.is_own, sandbox.link) = (true, None);
         }
-        self.edit_code(source);
+        self.edit_code(source, page, catalogue)
     }
 
-    fn edit_code(&mut self, source: &str) {
-        let catalogue = self.catalogue();
-        let lab = self.lab_mut();
-        let Some(editor) = lab.editor.as_mut().filter(|editor| editor.typed.program().source() != source)
+    fn edit_code(&mut self, source: &str, page: &mut Page, catalogue: Catalogue) -> Vec<Effect> {
+        let Some(editor) = self.editor.as_mut().filter(|editor| editor.typed.program().source() != source)
         else {
-            return;
+            return Vec::new();
         };
         editor.typed = Config::new(source, editor.stage());
         if editor.is_own {
-            Rc::make_mut(&mut lab.record).set_code(catalogue, editor.stage(), source);
+            Rc::make_mut(&mut self.record).set_code(catalogue, editor.stage(), source);
         }
-        lab.checks.cancel();
+        self.checks.cancel();
         let compiles = editor.typed.program().error().is_none();
-        self.pause();
-        if compiles {
-            self.run_typed_code();
-        }
+        page.pause();
+        if compiles { self.run_typed_code(page) } else { Vec::new() }
     }
 
     /// Starts an empty run. Undo brings back the previous one.
-    fn step_by_hand(&mut self, typed: &Config) {
-        self.run_typed_code();
-        let is_checks_run = self.lab().checks.shown().is_some();
-        let config = self.page.script().filter(|_| !is_checks_run).unwrap_or(typed).clone();
+    fn step_by_hand(&mut self, typed: &Config, page: &mut Page) -> Vec<Effect> {
+        let mut effects = self.run_typed_code(page);
+        let is_checks_run = self.checks.shown().is_some();
+        let config = page.script().filter(|_| !is_checks_run).unwrap_or(typed).clone();
         let config = if is_checks_run { config.resized(2, 3) } else { config };
-        let has_steps = is_checks_run || self.session().is_some_and(|session| !session.history.is_empty());
+        let has_steps = is_checks_run || page.session().is_some_and(|session| !session.history.is_empty());
         if let Some(sandbox) = empty_run(&config).filter(|_| has_steps) {
-            self.open_run(sandbox);
+            effects.push(Effect::OpenRun(Box::new(sandbox)));
         }
-        let lab = self.lab_mut();
-        (lab.tab, lab.replay) = (LabTab::Run, None);
-        lab.checks.leave_run();
+
+        self.tab = LabTab::Run;
+        self.replay = None;
+        self.checks.leave_run();
+        effects
+    }
+}
+
+/// Opens a source file. A name such as `accept.rhai` selects the stage, which is otherwise the open one.
+pub(super) fn import_code(name: &str, source: &str, open: Option<Stage>) -> Vec<Effect> {
+    let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
+    match empty_run(&Config::new(source, named.or(open).unwrap_or_default())) {
+        _ if source.len() > limits::SOURCE => vec![Effect::alert(Alert::CodeTooLong)],
+        Some(sandbox) => Effect::show_run(Sandbox::imported(sandbox.session)),
+        None => vec![Effect::alert(Alert::LabUnavailable)],
     }
 }

@@ -1,6 +1,7 @@
 //! Replays the open run's schedule on edited code, so that the stage shows what the edit changes.
 
-use crate::app::{AppState, Page, Sandbox, Session};
+use super::Lab;
+use crate::app::{Effect, Page, Sandbox, Session};
 use crate::protocol::Setup;
 use crate::protocol::script::limits;
 use crate::share::Run;
@@ -31,15 +32,15 @@ impl Replay {
     }
 }
 
-impl AppState {
+impl Lab {
     /// Makes the open run use the code in the editor.
-    pub(super) fn run_typed_code(&mut self) {
+    pub(super) fn run_typed_code(&mut self, page: &mut Page) -> Vec<Effect> {
         let is_current =
-            self.lab_editor().is_none_or(|editor| editor.typed.program() == editor.running.program());
-        let Some(history) = self.session().map(|session| &session.history).filter(|_| !is_current) else {
-            return;
+            self.editor(page).is_none_or(|editor| editor.typed.program() == editor.running.program());
+        let Some(history) = page.session().map(|session| &session.history).filter(|_| !is_current) else {
+            return Vec::new();
         };
-        let schedule = match self.lab().replay.as_deref().filter(|replay| replay.led_to(history)) {
+        let schedule = match self.replay.as_deref().filter(|replay| replay.led_to(history)) {
             Some(replay) => {
                 // The user may have moved the cursor.
                 let mut schedule = replay.schedule.clone();
@@ -50,18 +51,18 @@ impl AppState {
             }
             None => history.clone(),
         };
-        self.replay_schedule(schedule);
+        self.replay_schedule(schedule, page)
     }
 
     /// Shows a schedule as the code in the editor plays it, at the schedule's cursor.
-    pub(super) fn replay_schedule(&mut self, schedule: History) {
-        let Some(editor) = self.kept.lab_mut().editor.as_mut() else { return };
+    pub(super) fn replay_schedule(&mut self, schedule: History, page: &mut Page) -> Vec<Effect> {
+        let Some(editor) = self.editor.as_mut() else { return Vec::new() };
         let config = schedule.world().setup().script().map(|config| config.with_program_of(&editor.typed));
         let fits = editor.typed.program().source().len() <= limits::SOURCE;
         let (Some(setup), Page::Sandbox(sandbox)) =
-            (config.and_then(Setup::of_script).filter(|_| fits), &mut self.page)
+            (config.and_then(Setup::of_script).filter(|_| fits), page)
         else {
-            return;
+            return Vec::new();
         };
         let setup = Rc::new(setup);
         let mut whole = schedule.clone();
@@ -79,13 +80,12 @@ impl AppState {
         };
         *sandbox = Sandbox { link, ..Sandbox::new(session, None) };
         editor.running = editor.typed.clone();
-        self.guess = None;
-        self.lab_mut().replay = Some(Rc::new(replay));
+        self.replay = Some(Rc::new(replay));
+        vec![Effect::ClosePrediction]
     }
 
     /// Converts a step of the schedule that is being replayed to a position in the open run.
-    pub(super) fn replayed_position(&self, step: usize) -> Option<usize> {
-        let history = &self.session()?.history;
-        self.lab().replay.as_ref().filter(|replay| replay.led_to(history)).map(|replay| replay.position(step))
+    pub(super) fn replayed_position(&self, step: usize, history: &History) -> Option<usize> {
+        self.replay.as_ref().filter(|replay| replay.led_to(history)).map(|replay| replay.position(step))
     }
 }

@@ -1,10 +1,11 @@
 //! What the lab's page shows, as plain data.
 
-use super::{HINTS, LabTab};
-use crate::app::AppState;
+use super::{HINTS, Lab, LabTab};
+use crate::app::{Context, Page};
 use crate::check::lab::{Grade, Requirement, Status, first_error};
 use crate::protocol::script::Stage;
-use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text, sample_ballot};
+use crate::scene::StepGroup;
+use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
 use crate::text::Label as _;
 use crate::text::{say, script_error, script_warnings};
 use std::rc::Rc;
@@ -86,54 +87,46 @@ pub fn stage_title(stage: Stage) -> String {
     format!("{}. {}", stage.number(), stage.label())
 }
 
-impl AppState {
+impl Lab {
     /// The lab's name and the stage's title, if the lab is open. A whole program from a link belongs to no stage.
-    pub fn lab_trail(&self) -> Option<Vec<String>> {
-        let editor = self.lab_editor()?;
+    pub(crate) fn trail(&self, page: &Page) -> Option<Vec<String>> {
+        let editor = self.editor(page)?;
         let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != Stage::Whole);
         Some([say("lab-title", &[])].into_iter().chain(stage.map(stage_title)).collect())
     }
 
-    /// Makes the calls from which the stage gets the size of its cards, so that rendering finds them in the cache.
-    pub(in crate::app) fn measure_lab_cards(&self) {
-        if let Some(config) = self.page.script() {
-            sample_ballot(config);
-        }
-    }
-
     /// The lab's left pane, if the lab is open.
-    pub fn lab_view(&self) -> Option<LabView> {
-        let lab = self.lab();
-        let editor = self.lab_editor()?;
-        let world = self.session()?.history.world();
+    pub(crate) fn view(&self, Context { page, catalogue, .. }: Context<'_>) -> Option<LabView> {
+        let editor = self.editor(page)?;
+        let world = page.session()?.history.world();
         let stage = editor.stage();
         let program = editor.typed.program();
-        let work = lab.record.work(stage);
+        let work = self.record.work(stage);
         let hints = work.map_or(0, |work| work.hints.min(HINTS));
         let error = program.error().or_else(|| first_error(world).map(|(_, error)| error));
         Some(LabView {
             stage,
-            passed: Stage::all().filter(|&stage| lab.record.has_passed(stage)).collect(),
-            solutions_shown: Stage::all().filter(|&stage| lab.record.has_shown_solution(stage)).collect(),
+            passed: Stage::all().filter(|&stage| self.record.has_passed(stage)).collect(),
+            solutions_shown: Stage::all().filter(|&stage| self.record.has_shown_solution(stage)).collect(),
             source: program.source().into(),
             is_own: editor.is_own,
             hints: (1..=hints)
                 .map(|number| say(&format!("lab-stage-{}.hint-{number}", stage.key()), &[]))
                 .collect(),
             has_hint: hints < HINTS,
-            is_changed: program.source() != self.catalogue().starting_code(stage),
+            is_changed: program.source() != catalogue.starting_code(stage),
             has_earlier: work.is_some_and(|work| !work.earlier.is_empty()),
             error: error.map(|error| (error.line, script_error(error))),
             warnings: script_warnings(program),
-            tab: lab.tab,
+            tab: self.tab,
         })
     }
 
     /// The lines in the editor that the last steps ran. Empty if the run is of an earlier text.
-    pub fn lab_lines(&self) -> Vec<u32> {
+    pub(crate) fn lines(&self, page: &Page, group: Option<StepGroup<'_>>) -> Vec<u32> {
         let is_current =
-            self.lab_editor().is_some_and(|editor| editor.typed.program() == editor.running.program());
-        let Some(group) = self.step_group().filter(|_| is_current) else { return Vec::new() };
+            self.editor(page).is_some_and(|editor| editor.typed.program() == editor.running.program());
+        let Some(group) = group.filter(|_| is_current) else { return Vec::new() };
         let lines = |at: usize| {
             group.step_at(at).map(|step| lines_run(group.world_at(at - 1), step)).unwrap_or_default()
         };
@@ -144,9 +137,9 @@ impl AppState {
     }
 
     /// The verdicts of the latest check, if the lab is open.
-    pub fn lab_verdicts(&self) -> Option<VerdictsView> {
-        let checks = &self.lab().checks;
-        let editor = self.lab_editor()?;
+    pub(crate) fn verdicts(&self, page: &Page) -> Option<VerdictsView> {
+        let checks = &self.checks;
+        let editor = self.editor(page)?;
         let (checked, report) = checks.latest()?;
         let mut failures: Vec<_> = report
             .failures()

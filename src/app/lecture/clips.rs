@@ -1,8 +1,8 @@
 //! *Add to lecture*: turns what is on the screen into an item.
 
 use super::played::describe;
-use super::{LectureKey, Offer};
-use crate::app::{Alert, AppState, LessonPage, Section};
+use super::{LectureKey, Lectures, Offer};
+use crate::app::{Alert, Context, Effect, LessonPage, Section};
 use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
 use crate::share::{LinkTooLong, OWN, OWN_LINK};
 use crate::text::{Label as _, say};
@@ -19,7 +19,7 @@ pub enum Clip {
     Measurement,
 }
 
-impl AppState {
+impl Context<'_> {
     pub(crate) fn clips(&self) -> Vec<Clip> {
         let mut clips = Vec::new();
         if let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) {
@@ -29,11 +29,11 @@ impl AppState {
             }
             clips.extend((page.course.lesson.parts.len() > 1 && !self.shows_article()).then_some(Clip::Part));
             clips.push(Clip::Lesson);
-        } else if self.session().is_some_and(|session| session.history.line().len() > 1) {
+        } else if self.page.session().is_some_and(|session| session.history.line().len() > 1) {
             clips.push(Clip::Run);
         }
-        clips.extend((self.shows_cluster() && self.lab_stage().is_none()).then_some(Clip::Sandbox));
-        match self.section() {
+        clips.extend((self.shows_cluster() && self.page.script().is_none()).then_some(Clip::Sandbox));
+        match self.section {
             Some(Section::Measurement(_)) => clips.push(Clip::Measurement),
             Some(section) if section.has_steps() => clips.push(Clip::Comparison),
             _ => {}
@@ -47,10 +47,10 @@ impl AppState {
             show: Show::new(subject, address),
             ..LectureItem::default()
         };
-        match (clip, self.page.shown_lesson(), self.session()) {
+        match (clip, self.page.shown_lesson(), self.page.session()) {
             (Clip::Part | Clip::Lesson, Some(page), _) => {
                 let mut item =
-                    item(page.course.title_in(self.catalogue()), Subject::Lesson, &lesson_address(page)?);
+                    item(page.course.title_in(self.catalogue), Subject::Lesson, &lesson_address(page)?);
                 if clip == Clip::Part {
                     let name = page.course.part_name(page.at().part);
                     item.show.set(Setting::From, Some(&name));
@@ -64,41 +64,11 @@ impl AppState {
                 Ok(item(&session.history.world().setup().label(), subject, &link))
             }
             (_, _, None) => {
-                let section = self.extension().section.at_step(0);
+                let section = self.section.map(|section| section.at_step(0)).unwrap_or_default();
                 let subject = if clip == Clip::Measurement { Subject::Simulate } else { Subject::Compare };
                 Ok(item(&section.title(), subject, &section.address()))
             }
         }
-    }
-
-    /// Appends the open page to the saved lecture with this id, or to a new one.
-    pub(super) fn add_clip(&mut self, clip: Clip, id: Option<String>) {
-        self.lectures_mut().dialog = None;
-        if self.clips().contains(&clip)
-            && let Err(reason) = self.clipped(clip).and_then(|item| self.append_item(item, id))
-        {
-            self.alert(Alert::Warning(reason));
-        }
-    }
-
-    fn append_item(&mut self, item: LectureItem, id: Option<String>) -> Result<(), String> {
-        let id = id.unwrap_or_else(|| self.lectures_mut().saved.add(&super::blank_lecture()));
-        let source = self.lectures().saved.get(&id).ok_or_else(|| say("lecture-not-here", &[]))?;
-        let mut file = Lecture::parse(source).map_err(|error| describe(&error))?;
-        match (file.items.last_mut(), item.show.get(Setting::To)) {
-            (Some(last), Some(part)) if self.is_next_part(last, &item) => {
-                last.show.set(Setting::To, Some(&part.text));
-            }
-            _ => file.items.push(item),
-        }
-        if self.save_lecture(&id, &file, None) {
-            self.lectures_mut().selected = file.items.len();
-            self.notify(
-                say("lecture-added", &[("title", file.title.into())]),
-                Offer::Outline(LectureKey::Saved(id)),
-            );
-        }
-        Ok(())
     }
 
     /// Whether the part on the screen continues an item's range.
@@ -108,6 +78,39 @@ impl AppState {
         last.show.subject() == item.show.subject()
             && last.questions.is_empty()
             && last.show.get(Setting::To).is_some_and(|end| Some(end.text) == previous)
+    }
+}
+
+impl Lectures {
+    /// Appends the open page to the saved lecture with this id, or to a new one.
+    pub(super) fn add_clip(&mut self, clip: Clip, id: Option<String>, context: Context<'_>) -> Vec<Effect> {
+        self.dialog = None;
+        if !context.clips().contains(&clip) {
+            return Vec::new();
+        }
+        let added = context.clipped(clip).and_then(|item| self.append_item(item, id, context));
+        vec![added.unwrap_or_else(|reason| Effect::alert(Alert::Warning(reason)))]
+    }
+
+    fn append_item(
+        &mut self,
+        item: LectureItem,
+        id: Option<String>,
+        context: Context<'_>,
+    ) -> Result<Effect, String> {
+        let id = id.unwrap_or_else(|| self.saved.add(&super::blank_lecture()));
+        let source = self.saved.get(&id).ok_or_else(|| say("lecture-not-here", &[]))?;
+        let mut file = Lecture::parse(source).map_err(|error| describe(&error))?;
+        match (file.items.last_mut(), item.show.get(Setting::To)) {
+            (Some(last), Some(part)) if context.is_next_part(last, &item) => {
+                last.show.set(Setting::To, Some(&part.text));
+            }
+            _ => file.items.push(item),
+        }
+        self.save(&id, &file, None, context)?;
+        self.selected = file.items.len();
+        let notice = say("lecture-added", &[("title", file.title.into())]);
+        Ok(self.notify(notice, Offer::Outline(LectureKey::Saved(id))))
     }
 }
 

@@ -1,13 +1,14 @@
 //! The outline's changes to a saved lecture. Each one rewrites the source, which is all that is stored.
 
+use super::Lectures;
 use super::address::LectureKey;
 use super::excerpt::Pace;
 use super::item::Material;
 use super::played::{PlayedLecture, describe};
 use super::typing::{Field, with_typed_text};
-use crate::app::{Alert, AppState};
-use crate::lesson::LENGTH_MAX;
+use crate::app::{Alert, Context, Effect};
 use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
+use crate::lesson::{Catalogue, LENGTH_MAX};
 use crate::text::say;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -61,42 +62,49 @@ fn blank_question() -> OwnQuestion {
     OwnQuestion { choices, ..OwnQuestion::default() }
 }
 
-impl AppState {
-    pub(super) fn edit_lecture(&mut self, edit: LectureEdit) {
-        let Some(lecture) = self.open_lecture().cloned() else { return };
-        let LectureKey::Saved(id) = &lecture.key else { return };
-        let mut selected = self.selected_item();
+impl Lectures {
+    pub(super) fn edit(
+        &mut self,
+        lecture: &PlayedLecture,
+        edit: LectureEdit,
+        context: Context<'_>,
+    ) -> Option<Effect> {
+        let LectureKey::Saved(id) = &lecture.key else { return None };
+        let mut selected = self.selected(context);
         let mut file = lecture.file.clone();
         let places = 1..=file.items.len();
         let field = if let LectureEdit::Type(field, _) = edit { Some(field) } else { None };
+        let mut notice = None;
         match edit {
-            LectureEdit::Type(Field::Source, source) => return self.replace_source(id, &source),
+            LectureEdit::Type(Field::Source, source) => return self.replace_source(id, &source, context),
             // Writing the outline of a file that cannot be read would erase it.
-            _ if lecture.items[0].error().is_some() => return,
-            LectureEdit::Type(field, text) => file = with_typed_text(&lecture, selected, field, &text),
+            _ if lecture.items[0].error().is_some() => return None,
+            LectureEdit::Type(field, text) => file = with_typed_text(lecture, selected, field, &text),
             LectureEdit::Insert(kind) => {
-                file.items.insert(selected, self.new_item(kind));
+                file.items.insert(selected, Self::new_item(kind, context.catalogue));
                 selected += 1;
-                self.lectures_mut().dialog = None;
+                self.dialog = None;
             }
             LectureEdit::Move { from, to } if places.contains(&from) && places.contains(&to) => {
                 let item = file.items.remove(from - 1);
                 file.items.insert(to - 1, item);
                 selected = to;
             }
-            _ if !places.contains(&selected) => return,
+            _ if !places.contains(&selected) => return None,
             LectureEdit::Remove => {
                 file.items.remove(selected - 1);
-                self.confirm_removal(&lecture.items[selected].title);
+                notice = Some(self.confirm_removal(&lecture.items[selected].title));
             }
-            edit => edit_item(&mut file.items[selected - 1], &lecture, selected, edit),
+            edit => edit_item(&mut file.items[selected - 1], lecture, selected, edit),
         }
-        if self.save_lecture(id, &file, field) {
-            self.lectures_mut().selected = selected;
+        if let Err(refusal) = self.save(id, &file, field, context) {
+            return Some(Effect::alert(Alert::Warning(refusal)));
         }
+        self.selected = selected;
+        notice
     }
 
-    fn new_item(&self, kind: NewItem) -> LectureItem {
+    fn new_item(kind: NewItem, catalogue: Catalogue) -> LectureItem {
         let titled = |key| LectureItem { title: say(key, &[]), ..LectureItem::default() };
         match kind {
             NewItem::Slide => titled("lecture-kind-slide"),
@@ -107,7 +115,7 @@ impl AppState {
                 LectureItem { show: Show::new(Subject::Sandbox, "#/sandbox"), ..titled("nav-sandbox") }
             }
             NewItem::Lesson(slug) => LectureItem {
-                title: self.catalogue().find(slug).map_or(slug, |entry| entry.title).to_owned(),
+                title: catalogue.find(slug).map_or(slug, |entry| entry.title).to_owned(),
                 show: Show::new(Subject::Lesson, slug),
                 ..LectureItem::default()
             },
@@ -115,38 +123,47 @@ impl AppState {
     }
 
     /// The source is kept with any errors, because the user is in the middle of typing it.
-    fn replace_source(&mut self, id: &str, source: &str) {
-        match Lecture::parse(source) {
-            Err(error) if source.len() > LENGTH_MAX => self.alert(Alert::Warning(error.message)),
-            _ => self.revise_lecture(id, Some(source), Some(Field::Source)),
+    fn replace_source(&mut self, id: &str, source: &str, context: Context<'_>) -> Option<Effect> {
+        if source.len() > LENGTH_MAX
+            && let Err(error) = Lecture::parse(source)
+        {
+            return Some(Effect::alert(Alert::Warning(error.message)));
         }
+        self.revise(id, Some(source), Some(Field::Source), context);
+        None
     }
 
-    /// Saves a lecture, unless its file would read back differently. Returns whether it did.
-    pub(super) fn save_lecture(&mut self, id: &str, file: &Lecture, field: Option<Field>) -> bool {
+    /// Saves a lecture, unless its file would read back differently.
+    pub(super) fn save(
+        &mut self,
+        id: &str,
+        file: &Lecture,
+        field: Option<Field>,
+        context: Context<'_>,
+    ) -> Result<(), String> {
         let source = file.to_string();
-        let refusal = match Lecture::parse(&source) {
-            Ok(read) if read == *file => {
-                self.revise_lecture(id, Some(&source), field);
-                return true;
-            }
-            Ok(_) => say("lecture-unwritable", &[]),
-            Err(error) => error.message,
-        };
-        self.extension_mut().notice = None;
-        self.alert(Alert::Warning(refusal));
-        false
+        if Lecture::parse(&source).map_err(|error| error.message)? != *file {
+            return Err(say("lecture-unwritable", &[]));
+        }
+        self.revise(id, Some(&source), field, context);
+        Ok(())
     }
 
     /// Replaces or removes a saved lecture, in a way that can be undone.
-    pub(super) fn revise_lecture(&mut self, id: &str, source: Option<&str>, field: Option<Field>) {
-        let selected = self.selected_item();
-        let lectures = self.lectures_mut();
-        let before = lectures.saved.get(id).map(Rc::from);
+    pub(super) fn revise(
+        &mut self,
+        id: &str,
+        source: Option<&str>,
+        field: Option<Field>,
+        context: Context<'_>,
+    ) {
+        let selected = self.selected(context);
+
+        let before = self.saved.get(id).map(Rc::from);
         if before.as_deref() == source {
             return;
         }
-        let revisions = Rc::make_mut(&mut lectures.revisions);
+        let revisions = Rc::make_mut(&mut self.revisions);
         let continues = |last: &Revision| {
             field.is_some() && last.field == field && last.id == id && last.selected == selected
         };
@@ -156,35 +173,35 @@ impl AppState {
         if revisions.len() > UNDO_MAX {
             revisions.remove(0);
         }
-        lectures.saved.set(id, source);
+        self.saved.set(id, source);
     }
 
-    pub(super) fn confirm_removal(&mut self, title: &str) {
-        self.notify(say("lecture-removed", &[("title", title.into())]), super::Offer::Undo);
+    pub(super) fn confirm_removal(&mut self, title: &str) -> Effect {
+        self.notify(say("lecture-removed", &[("title", title.into())]), super::Offer::Undo)
     }
 
     /// The latest change that the page shows: one to the open outline, or a removal from the list.
-    pub(crate) fn undoable_revision(&self) -> Option<usize> {
-        let crate::app::Section::Lectures(route) = self.section()? else { return None };
-        self.lectures().revisions.iter().rposition(|revision| match route.key() {
+    pub(crate) fn undoable_revision(&self, context: Context<'_>) -> Option<usize> {
+        let crate::app::Section::Lectures(route) = context.section? else { return None };
+        self.revisions.iter().rposition(|revision| match route.key() {
             Some(key) => *key == LectureKey::Saved(revision.id.clone()),
-            None => self.lectures().saved.get(&revision.id).is_none(),
+            None => self.saved.get(&revision.id).is_none(),
         })
     }
 
-    pub(in crate::app) fn undo_lecture_edit(&mut self) {
-        let Some(index) = self.undoable_revision() else { return };
-        let lectures = self.lectures_mut();
-        let revision = Rc::make_mut(&mut lectures.revisions).remove(index);
-        lectures.saved.set(&revision.id, revision.source.as_deref());
-        lectures.selected = revision.selected;
+    pub(in crate::app) fn undo(&mut self, context: Context<'_>) {
+        let Some(index) = self.undoable_revision(context) else { return };
+
+        let revision = Rc::make_mut(&mut self.revisions).remove(index);
+        self.saved.set(&revision.id, revision.source.as_deref());
+        self.selected = revision.selected;
     }
 
     /// Saves a lecture from a file, and opens its outline.
-    pub(in crate::app) fn import_lecture(&mut self, source: &str) {
+    pub(in crate::app) fn import(&mut self, source: &str) -> Vec<Effect> {
         match Lecture::parse(source) {
             Ok(_) => self.save_and_outline(source),
-            Err(error) => self.alert(Alert::Unreadable(describe(&error))),
+            Err(error) => vec![Effect::alert(Alert::Unreadable(describe(&error)))],
         }
     }
 }

@@ -4,7 +4,8 @@ use super::address::Cue;
 use super::excerpt::{Excerpt, Pace, cues};
 use super::played::describe;
 use super::reference::{Cited, locate, step_range};
-use crate::app::{AppState, Location, Page, PlayedLesson, Sandbox, Section};
+use crate::app::lesson::cache::Library;
+use crate::app::{Location, Page, PlayedLesson, Sandbox, Section};
 use crate::lesson::lecture::{LectureItem, Located, Setting, Subject};
 use crate::lesson::{Block, Inline, Item, LessonError};
 use crate::protocol::saturating_u32;
@@ -114,10 +115,10 @@ fn title_or(title: &str, default: &str) -> String {
     if title.is_empty() { default } else { title }.to_owned()
 }
 
-impl AppState {
+impl Library<'_> {
     /// `slug` is the lecture's name in the site's course, if it has one.
     pub(super) fn play_item(&mut self, slug: &str, item: &LectureItem) -> Result<PlayedItem, LessonError> {
-        let catalogue = self.catalogue();
+        let catalogue = self.catalogue;
         let subject = item.show.subject()?;
         let text = catalogue.parse_text(slug, &item.text, item.line)?;
         // A faulty question or rewording does not keep the rest of the item from being shown.
@@ -180,7 +181,6 @@ impl AppState {
     }
 
     fn sandbox_at(&mut self, route: &Route, address: &Located) -> Result<Sandbox, LessonError> {
-        self.load_lesson_for(route);
         match self.open(route).map_err(|problem| address.line.report(problem.words()))? {
             Page::Sandbox(sandbox) => Ok(sandbox),
             _ => Err(address.error("lecture-wrong-address")),

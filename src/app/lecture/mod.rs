@@ -26,9 +26,10 @@ pub use saved::SavedLectures;
 pub use sources::READY_LECTURES;
 pub use typing::Field;
 
+use super::lesson::cache::Library;
 use super::{
-    AppState, Download, ExportFormat, Jump, Location, Navigation, Playback, PlayedLesson, PresentationAction,
-    Request, Section,
+    CheckAction, Context, Download, Effect, ExportFormat, Jump, Location, Navigation, Page, Playback,
+    PlayedLesson, PresentationAction, Request, Section,
 };
 use crate::lesson::Item;
 use crate::lesson::lecture::Lecture;
@@ -79,7 +80,7 @@ pub enum Direction {
 }
 
 impl Direction {
-    fn step(self) -> Request {
+    pub(in crate::app) fn step(self) -> Request {
         match self {
             Direction::Forward => Playback::Step.into(),
             Direction::Back => Jump::Back.into(),
@@ -161,161 +162,159 @@ impl From<LectureRoute> for Navigation {
     }
 }
 
+impl From<LectureRoute> for Effect {
+    fn from(route: LectureRoute) -> Self {
+        Effect::request(Navigation::from(route))
+    }
+}
+
 impl From<LectureEdit> for Request {
     fn from(edit: LectureEdit) -> Self {
         LectureAction::Edit(edit).into()
     }
 }
 
-impl AppState {
-    pub(crate) fn lectures(&self) -> &Lectures {
-        &self.extension().lectures
-    }
-
-    pub(super) fn lectures_mut(&mut self) -> &mut Lectures {
-        &mut self.extension_mut().lectures
-    }
-
-    #[doc(hidden)]
-    pub fn saved_lectures(&self) -> &SavedLectures {
-        &self.lectures().saved
-    }
-
+impl Lectures {
     /// The key of the lecture that the page shows, outlines or waits for.
-    fn wanted_lecture(&self) -> Option<LectureKey> {
-        match self.section() {
+    fn wanted(&self, context: Context<'_>) -> Option<LectureKey> {
+        match context.section {
             Some(Section::Lectures(route)) => route.key().cloned(),
             _ => self.player().map(|player| player.lecture.key.clone()),
         }
     }
 
     /// The lecture that the page shows or outlines.
-    pub(crate) fn open_lecture(&self) -> Option<&Rc<PlayedLecture>> {
-        self.lectures().open.as_ref().filter(|open| self.wanted_lecture().as_ref() == Some(&open.key))
+    pub(crate) fn open(&self, context: Context<'_>) -> Option<&Rc<PlayedLecture>> {
+        self.open.as_ref().filter(|open| self.wanted(context).as_ref() == Some(&open.key))
     }
 
-    pub(crate) fn selected_item(&self) -> usize {
-        self.lectures().selected.min(self.open_lecture().map_or(0, |lecture| lecture.items.len() - 1))
+    pub(crate) fn selected(&self, context: Context<'_>) -> usize {
+        self.selected.min(self.open(context).map_or(0, |lecture| lecture.items.len() - 1))
     }
 
-    fn notify(&mut self, notice: String, offer: Offer) {
-        self.lectures_mut().offer = Some((notice.clone(), offer));
-        self.extension_mut().notice = Some(notice);
+    fn notify(&mut self, notice: String, offer: Offer) -> Effect {
+        self.offer = Some((notice.clone(), offer));
+        Effect::Notify(notice)
     }
 
-    pub(crate) fn notice_offer(&self) -> Option<&Offer> {
-        let (notice, offer) = self.lectures().offer.as_ref()?;
-        (self.notice() == Some(notice)).then_some(offer)
+    pub(crate) fn offer_beside(&self, shown: &str) -> Option<&Offer> {
+        let (notice, offer) = self.offer.as_ref()?;
+        (notice == shown).then_some(offer)
     }
 
-    pub(super) fn act_in_lecture(&mut self, action: LectureAction) {
-        match action {
-            // `resolve_page_key` has replaced it.
-            LectureAction::Turn(_) => {}
-            LectureAction::Go(place) => self.show_bookmark(place),
-            LectureAction::Present(route) => {
-                self.navigate(route.into());
-                self.present(PresentationAction::Stay);
+    pub(super) fn update(&mut self, action: LectureAction, context: Context<'_>) -> Vec<Effect> {
+        let open = self.open(context).cloned();
+        match (action, open) {
+            (LectureAction::Go(place), _) => return self.show_bookmark(place),
+            (LectureAction::Present(route), _) => {
+                return vec![route.into(), Effect::request(PresentationAction::Stay)];
             }
-            LectureAction::Toggle(dialog) => {
-                self.pause();
-                self.set_dialog(None);
-                let open = &mut self.lectures_mut().dialog;
-                *open = (*open != Some(dialog)).then_some(dialog);
+            (LectureAction::Toggle(dialog), _) => {
+                self.dialog = (self.dialog != Some(dialog)).then_some(dialog);
+                return vec![Effect::Pause, Effect::CloseDialog];
             }
-            LectureAction::Print(printout) => {
-                self.lectures_mut().printout = printout;
-                self.lectures_mut().dialog = None;
+            (LectureAction::Print(printout), _) => {
+                self.printout = printout;
+                self.dialog = None;
             }
-            LectureAction::Create => self.save_and_outline(&blank_lecture()),
-            LectureAction::Copy => self.copy_lecture(),
-            LectureAction::Delete => self.delete_lecture(),
-            LectureAction::Download => {
-                if let Some(lecture) = self.open_lecture().cloned() {
-                    let name = ExportFormat::Lesson.file_name(lecture.title());
-                    self.requests_mut().offer(Download::Lesson, name, Rc::clone(&lecture.source));
-                }
+            (LectureAction::Create, _) => return self.save_and_outline(&blank_lecture()),
+            (LectureAction::Select(item), _) => self.selected = item,
+            (LectureAction::Add(clip, id), _) => return self.add_clip(clip, id, context),
+            (LectureAction::AddFinding, _) => {
+                return vec![
+                    Effect::request(CheckAction::Play),
+                    Effect::request(LectureAction::Toggle(LectureDialog::Add)),
+                ];
             }
-            LectureAction::Select(item) => self.lectures_mut().selected = item,
-            LectureAction::Edit(edit) => self.edit_lecture(edit),
-            LectureAction::Add(clip, id) => self.add_clip(clip, id),
-            LectureAction::AddFinding => {
-                self.check(&super::CheckAction::Play);
-                self.act_in_lecture(LectureAction::Toggle(LectureDialog::Add));
+            (LectureAction::Fetched(path, source), _) => _ = self.fetched.insert(path, source),
+            (LectureAction::FetchAgain, _) => self.fetched = Map::default(),
+            (LectureAction::Stored(stored, written), _) => {
+                return Vec::from_iter(self.follow_storage(stored, written));
             }
-            LectureAction::Fetched(path, source) => _ = self.lectures_mut().fetched.insert(path, source),
-            LectureAction::FetchAgain => self.lectures_mut().fetched = Map::default(),
-            LectureAction::Stored(stored, written) => self.follow_storage(stored, written),
+            // The root has turned a page key into a step.
+            (LectureAction::Turn(_), _) | (_, None) => {}
+            (LectureAction::Copy, Some(lecture)) => return self.copy(&lecture),
+            (LectureAction::Delete, Some(lecture)) => return self.delete(&lecture, context),
+            (LectureAction::Edit(edit), Some(lecture)) => {
+                return Vec::from_iter(self.edit(&lecture, edit, context));
+            }
+            (LectureAction::Download, Some(lecture)) => {
+                let name = ExportFormat::Lesson.file_name(lecture.title());
+                return vec![Effect::Download {
+                    kind: Download::Lesson,
+                    name,
+                    text: Rc::clone(&lecture.source),
+                }];
+            }
         }
+        Vec::new()
     }
 
-    fn follow_storage(&mut self, stored: Rc<str>, written: Option<SavedLectures>) {
-        let Lectures { saved, revisions, .. } = self.lectures_mut();
+    fn follow_storage(&mut self, stored: Rc<str>, written: Option<SavedLectures>) -> Option<Effect> {
+        let Lectures { saved, revisions, .. } = self;
         let before = saved.clone();
         saved.follow(stored, written);
         if saved.has_same_lectures(&before) {
-            return;
+            return None;
         }
         // Undo must not erase what another tab has written since.
         Rc::make_mut(revisions).retain(|revision| saved.get(&revision.id) == before.get(&revision.id));
-        if saved.conflicts() > before.conflicts() && !before.list().is_empty() {
-            self.extension_mut().notice = Some(say("lecture-conflict", &[]));
-        }
+        let has_conflict = saved.conflicts() > before.conflicts() && !before.list().is_empty();
+        has_conflict.then(|| Effect::Notify(say("lecture-conflict", &[])))
     }
 
-    fn save_and_outline(&mut self, source: &str) {
-        let id = self.lectures_mut().saved.add(source);
-        self.lectures_mut().selected = 0;
-        self.navigate(LectureRoute::Outline(LectureKey::Saved(id)).into());
+    fn save_and_outline(&mut self, source: &str) -> Vec<Effect> {
+        let id = self.saved.add(source);
+        self.selected = 0;
+        vec![LectureRoute::Outline(LectureKey::Saved(id)).into()]
     }
 
-    fn copy_lecture(&mut self) {
-        let Some(lecture) = self.open_lecture() else { return };
+    fn copy(&mut self, lecture: &PlayedLecture) -> Vec<Effect> {
         let title = say("lecture-copy-title", &[("title", lecture.title().into())]);
         let copy = Lecture { title, ..lecture.file.clone() }.to_string();
         // A file that cannot be read is copied as it is, to be repaired.
         let source = if lecture.items[0].error().is_some() { lecture.source.to_string() } else { copy };
-        self.save_and_outline(&source);
+        self.save_and_outline(&source)
     }
 
-    fn delete_lecture(&mut self) {
-        if let Some(lecture) = self.open_lecture().cloned()
-            && let LectureKey::Saved(id) = &lecture.key
-        {
-            self.revise_lecture(id, None, None);
-            self.navigate(LectureRoute::List.into());
-            self.confirm_removal(lecture.title());
-        }
+    fn delete(&mut self, lecture: &PlayedLecture, context: Context<'_>) -> Vec<Effect> {
+        let LectureKey::Saved(id) = &lecture.key else { return Vec::new() };
+        self.revise(id, None, None, context);
+        vec![LectureRoute::List.into(), self.confirm_removal(lecture.title())]
     }
 
     /// Plays the wanted lecture once its source is there, and again after an edit or a change of language.
-    pub(super) fn follow_lecture(&mut self) {
-        self.follow_player();
-        let Some(key) = self.wanted_lecture() else { return };
-        let running = self.player().map(|player| player.place);
-        let is_translated = self.open_lecture().is_some_and(|open| open.language == spoken());
-        // An edit in another tab must not disturb a running lecture.
-        if running.is_some() && (is_translated || self.shown_lecture().is_none() || self.is_in_what_if()) {
-            return;
+    pub(super) fn follow(&mut self, context: Context<'_>, library: &mut Library<'_>) -> Vec<Effect> {
+        // A sandbox is a detour, and any other page ends the lecture.
+        if self.shown(context).is_none() && !matches!(context.page, Page::Sandbox(_)) {
+            self.player = None;
         }
-        let Ok(source) = self.lecture_source(&key) else {
-            self.lectures_mut().open.take_if(|_| running.is_none());
-            return;
+        let Some(key) = self.wanted(context) else { return Vec::new() };
+        let running = self.player().map(|player| player.place);
+        let is_translated = self.open(context).is_some_and(|open| open.language == spoken());
+        // An edit in another tab must not disturb a running lecture.
+        if running.is_some() && (is_translated || self.shown(context).is_none() || context.is_in_what_if) {
+            return Vec::new();
+        }
+        let Ok(source) = self.source(&key, context.catalogue) else {
+            self.open.take_if(|_| running.is_none());
+            return Vec::new();
         };
-        let current = self.open_lecture().filter(|open| is_translated && open.source == source).cloned();
-        let lecture = current.unwrap_or_else(|| Rc::new(self.play_lecture(key, source)));
-        self.lectures_mut().open = Some(Rc::clone(&lecture));
-        match (self.section(), running) {
+        let current = self.open(context).filter(|open| is_translated && open.source == source).cloned();
+        let lecture =
+            current.unwrap_or_else(|| Rc::new(library.play_lecture(key, source, self.open.as_deref())));
+        self.open = Some(Rc::clone(&lecture));
+        match (context.section, running) {
             (Some(&Section::Lectures(LectureRoute::Slide(_, place))), _) | (_, Some(place)) => {
-                self.start_lecture(lecture, place);
-                self.resume_lecture_tab();
-                self.follow_player();
+                let mut effects = self.start(lecture, place);
+                effects.extend(self.tab.take().map(Effect::RestoreTab));
+                effects
             }
             // Editing leads to lessons and the sandbox, which need their header for *Add to lecture*.
-            _ if self.presentation().is_on && matches!(lecture.key, LectureKey::Saved(_)) => {
-                self.present(PresentationAction::Leave);
+            _ if context.presentation.is_on && matches!(lecture.key, LectureKey::Saved(_)) => {
+                vec![Effect::request(PresentationAction::Leave)]
             }
-            _ => {}
+            _ => Vec::new(),
         }
     }
 }

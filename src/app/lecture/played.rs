@@ -2,7 +2,8 @@
 
 use super::address::{Bookmark, LectureKey, LectureRoute};
 use super::item::{Material, PlayedItem};
-use crate::app::{AppState, Progress};
+use crate::app::LessonCache;
+use crate::app::lesson::cache::Library;
 use crate::lesson::lecture::{Lecture, LectureItem};
 use crate::lesson::{Catalogue, LessonError, Syllabus};
 use crate::protocol::saturating_u32;
@@ -107,14 +108,19 @@ fn fault(title: &str, error: LessonError) -> Rc<PlayedItem> {
     Rc::new(PlayedItem { errors: vec![error], ..slide })
 }
 
-impl AppState {
+impl Library<'_> {
     /// Plays a lecture. An item with an error becomes a slide that states it, and so does a file that cannot be read.
-    pub(super) fn play_lecture(&mut self, key: LectureKey, source: Rc<str>) -> PlayedLecture {
+    pub(super) fn play_lecture(
+        &mut self,
+        key: LectureKey,
+        source: Rc<str>,
+        earlier: Option<&PlayedLecture>,
+    ) -> PlayedLecture {
         let (title_slide, file) = match Lecture::parse(&source) {
             Ok(file) => (Rc::new(PlayedItem::plain(&file.title, &file.summary, Material::Title)), file),
             Err(error) => (fault("", error), Lecture::default()),
         };
-        let earlier = self.lectures().open.clone().filter(|open| open.key == key || open.source == source);
+        let earlier = earlier.filter(|open| open.key == key || open.source == source);
         let slug = key.to_string();
         let mut items = vec![title_slide];
         let mut slides = 1;
@@ -125,7 +131,7 @@ impl AppState {
                     item.line.error("lecture-too-long", &[("slides", saturating_u32(SLIDES_MAX).into())]),
                 )
             };
-            let played = match earlier.as_ref().and_then(|earlier| earlier.find(item)) {
+            let played = match earlier.and_then(|earlier| earlier.find(item)) {
                 _ if slides > SLIDES_MAX => too_long(),
                 Some(played) => Rc::clone(played),
                 None => self.play_item(&slug, item).map_or_else(|error| fault(&item.title, error), Rc::new),
@@ -145,21 +151,26 @@ impl AppState {
 
 /// Checks lectures for the command line.
 #[doc(hidden)]
-pub struct LectureChecker(AppState);
+pub struct LectureChecker {
+    catalogue: Catalogue,
+    cache: LessonCache,
+}
 
 impl LectureChecker {
     /// The lectures may refer to the lessons of this course.
     #[doc(hidden)]
     pub fn new(course: Option<Syllabus>) -> Self {
-        let mut state = AppState::new(Progress::default());
-        state.extension_mut().catalogue = Some(course.map(Catalogue::new).unwrap_or_default());
-        LectureChecker(state)
+        LectureChecker {
+            catalogue: course.map(Catalogue::new).unwrap_or_default(),
+            cache: LessonCache::default(),
+        }
     }
 
     /// Returns a description of the lecture's length, or its errors.
     #[doc(hidden)]
     pub fn check(&mut self, source: &str) -> Result<String, Vec<LessonError>> {
-        let lecture = self.0.play_lecture(LectureKey::Named(String::new()), source.into());
+        let mut library = Library::new(self.catalogue, &mut self.cache);
+        let lecture = library.play_lecture(LectureKey::Named(String::new()), source.into(), None);
         let errors: Vec<LessonError> = lecture.items.iter().flat_map(|item| item.errors.clone()).collect();
         if errors.is_empty() { Ok(lecture.length()) } else { Err(errors) }
     }

@@ -3,10 +3,12 @@
 use super::address::{Bookmark, Cue, LectureKey, LectureRoute};
 use super::item::{PlayedItem, Venue};
 use super::played::PlayedLecture;
-use super::{Direction, LectureAction, SLUG_PREFIX};
+use super::{Direction, Lectures, SLUG_PREFIX};
 use crate::app::homework::responses::checksum;
+use crate::app::root::modes::Source;
 use crate::app::{
-    AppState, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Section,
+    Context, Effect, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Section,
+    ViewChange,
 };
 use std::rc::Rc;
 
@@ -68,90 +70,88 @@ impl Player {
         let is_answered = matches!(self.pages[item].as_deref(), Some(Page::Lesson(page)) if page.is_told && page.stop == last.step);
         Some(Bookmark { item, cue: Cue { is_answered, ..*last }, page: 0 })
     }
+
+    fn start_of_next(&self) -> Option<Bookmark> {
+        let next = self.place.item + 1;
+        (next < self.lecture.items.len()).then(|| Bookmark::new(next, 0))
+    }
 }
 
-impl AppState {
+impl Lectures {
     /// The lecture that is being shown, even during a detour from it.
     pub(crate) fn player(&self) -> Option<&Player> {
-        self.lectures().player.as_ref()
+        self.player.as_ref()
     }
 
     /// Like [`Self::player`], but only while the page is the item's own.
-    pub(crate) fn shown_lecture(&self) -> Option<&Player> {
-        self.player().filter(|player| match (&player.item().venue, &self.page) {
+    pub(crate) fn shown(&self, context: Context<'_>) -> Option<&Player> {
+        self.player().filter(|player| match (&player.item().venue, context.page) {
             (Venue::Lesson(_), Page::Lesson(page)) => page.course.is_excerpt(),
-            (Venue::Sandbox(_), Page::Sandbox(_)) => !self.is_in_what_if(),
-            (Venue::Section(_), _) => self.section().is_some_and(Section::has_steps),
+            (Venue::Sandbox(_), Page::Sandbox(_)) => !context.is_in_what_if,
+            (Venue::Section(_), _) => context.section.is_some_and(Section::has_steps),
             _ => false,
         })
     }
 
-    /// Starts a lecture, or replaces the running one by its translation.
-    pub(super) fn start_lecture(&mut self, lecture: Rc<PlayedLecture>, place: Bookmark) {
-        let mut pages = self.lectures_mut().player.take().map(|player| player.pages).unwrap_or_default();
-        pages.resize(lecture.items.len(), None);
-        self.lectures_mut().player = Some(Player { lecture, place, pages });
-        self.show_bookmark(place);
+    /// Starts a lecture without the answers and runs of an earlier showing.
+    pub(in crate::app) fn start_afresh(&mut self, lecture: Rc<PlayedLecture>) -> Vec<Effect> {
+        self.player = None;
+        self.start(lecture, Bookmark::default())
     }
 
-    /// Shows a place. One that no longer exists leads to the nearest that does.
-    pub(super) fn show_bookmark(&mut self, mut place: Bookmark) {
-        let Some(player) = &mut self.lectures_mut().player else { return };
+    /// Starts a lecture, or replaces the running one by its translation.
+    pub(in crate::app) fn start(&mut self, lecture: Rc<PlayedLecture>, place: Bookmark) -> Vec<Effect> {
+        let mut pages = self.player.take().map(|player| player.pages).unwrap_or_default();
+        pages.resize(lecture.items.len(), None);
+        self.player = Some(Player { lecture, place, pages });
+        self.show_bookmark(place)
+    }
+
+    pub(super) fn show_bookmark(&mut self, place: Bookmark) -> Vec<Effect> {
+        let mut effects = self.show_stop(place);
+        effects.push(Effect::ShowSlide(place.page));
+        effects
+    }
+
+    /// Shows a place, and leaves the choice among its slides to the root. One that no longer exists leads to the nearest that does.
+    fn show_stop(&mut self, mut place: Bookmark) -> Vec<Effect> {
+        let Some(player) = &mut self.player else { return Vec::new() };
         place.item = place.item.min(player.lecture.items.len() - 1);
         let item = Rc::clone(&player.lecture.items[place.item]);
         place.cue.step = place.cue.step.clamp(item.cues[0].step, item.cues[item.cues.len() - 1].step);
         player.place = place;
-        let page = player.page();
-        self.save_open_run();
-        let left = std::mem::replace(&mut self.page, page);
+        self.dialog = None;
+        let mut effects = vec![Effect::ShowItem(Box::new(player.page()))];
         if let Venue::Section(section) = &item.venue {
-            self.extension_mut().section = section.at_step(place.cue.step);
+            effects.push(Effect::ShowSection(section.at_step(place.cue.step)));
         }
-        self.pause();
-        self.open_companion(&left);
-        self.guess = None;
-        self.checker.is_open = false;
-        self.extension_mut().consequence_end = None;
-        self.extension_mut().advance = None;
-        self.lectures_mut().dialog = None;
-        self.show_slide(place.page);
-        self.after_change(false, false);
-        self.update_attempt(crate::app::lesson::task::Mover::Nobody, None);
+        effects
     }
 
-    /// Notes where the last request has led. A sandbox is a detour, and any other page ends the lecture.
-    pub(super) fn follow_player(&mut self) {
-        let Some(player) = self.shown_lecture() else {
-            if !matches!(self.page, Page::Sandbox(_)) {
-                self.leave_lecture();
-            }
-            return;
-        };
-        let cue = match self.page.shown_lesson() {
+    /// Notes where the last request has led.
+    pub(in crate::app) fn bookmark(&mut self, slide: usize, context: Context<'_>) {
+        let Some(player) = self.shown(context) else { return };
+        let cue = match context.page.shown_lesson() {
             Some(page) => {
                 let answered = Cue { step: page.stop, is_answered: true };
                 let is_answered =
                     page.is_on_path() && !page.is_to_be_told() && player.item().cues.contains(&answered);
                 Cue { is_answered, ..answered }
             }
-            None => Cue { step: self.section().and_then(Section::step).unwrap_or(0), is_answered: false },
+            None => Cue { step: context.section.and_then(Section::step).unwrap_or(0), is_answered: false },
         };
-        let place = Bookmark { cue, page: self.slide_and_count().0, ..player.place };
-        let page = Rc::new(self.page.clone());
-        if let Some(player) = &mut self.lectures_mut().player {
+        let place = Bookmark { cue, page: slide, ..player.place };
+        let page = Rc::new(context.page.clone());
+        if let Some(player) = &mut self.player {
             player.place = place;
             player.pages[place.item] = Some(page);
         }
     }
 
-    pub(in crate::app) fn leave_lecture(&mut self) {
-        self.lectures_mut().player = None;
-    }
-
-    /// Handles a move within the lecture, and ends the lecture on a move out of it. Returns whether it has moved.
-    pub(in crate::app) fn navigate_in_lecture(&mut self, navigation: &Navigation) -> bool {
-        self.lectures_mut().dialog = None;
-        let Some(player) = self.player() else { return false };
+    /// Handles a move within the lecture. Returns `None` for any other, and ends the lecture unless that is a detour.
+    pub(in crate::app) fn navigate(&mut self, navigation: &Navigation) -> Option<Vec<Effect>> {
+        self.dialog = None;
+        let player = self.player()?;
         let place = match navigation {
             Navigation::Return => player.place,
             Navigation::Go(Location::Section(Section::Lectures(LectureRoute::Slide(key, place))))
@@ -162,44 +162,21 @@ impl AppState {
             // A slide's links to runs, and the class's own moves in a comparison, are detours.
             Navigation::Go(Location::Route(crate::share::Route::Run(_)) | Location::WhatIf(..))
             | Navigation::Arrive(_)
-            | Navigation::Explore => return false,
-            Navigation::Go(Location::Section(section)) if section.has_steps() => return false,
+            | Navigation::Explore => return None,
+            Navigation::Go(Location::Section(section)) if section.has_steps() => return None,
             Navigation::Go(_) => {
-                self.leave_lecture();
-                return false;
+                self.player = None;
+                return None;
             }
         };
-        self.show_bookmark(place);
-        true
-    }
-
-    /// Whether the page has no script to follow, so that only the page keys move through the lecture.
-    pub(in crate::app) fn is_improvising(&self) -> bool {
-        let is_scripted = self.page.shown_lesson().is_some_and(LessonPage::follows_script);
-        // A class's vote leads through its wrong answer by itself.
-        let is_led = self.is_at_consequence_end() && self.class().is_some_and(|class| class.is_on_detour());
-        self.player().is_some()
-            && self.session().is_some()
-            && !is_scripted
-            && !is_led
-            && !self.is_asking_what_if()
-    }
-
-    /// Whether the next step answers a question that was made with `Q`. At the end of a script there is no such step.
-    fn awaits_prediction(&self) -> bool {
-        let ends_script = self
-            .page
-            .shown_lesson()
-            .is_some_and(|page| page.is_on_path() && page.stop == page.course.last_stop());
-        self.guess.as_ref().is_some_and(|guess| !guess.is_told)
-            && (!ends_script || self.prediction_event().is_some())
+        Some(self.show_bookmark(place))
     }
 
     /// Whether a step in this direction would leave the item.
-    pub(super) fn is_at_edge(&self, direction: Direction) -> bool {
-        let Some(player) = self.shown_lecture().filter(|_| !self.awaits_prediction()) else { return false };
+    pub(super) fn is_at_edge(&self, direction: Direction, context: Context<'_>) -> bool {
+        let Some(player) = self.shown(context).filter(|_| !awaits_prediction(context)) else { return false };
         let cues = &player.item().cues;
-        match (&self.page, direction) {
+        match (context.page, direction) {
             (Page::Lesson(page), Direction::Forward) => {
                 page.follows_script() && page.stop == page.course.last_stop() && !page.is_to_be_told()
             }
@@ -210,65 +187,58 @@ impl AppState {
             (Page::Sandbox(_), _) => true,
             (_, Direction::Forward) => {
                 let ends_script =
-                    self.section().is_some_and(|section| section.at_step(usize::MAX) == *section);
+                    context.section.is_some_and(|section| section.at_step(usize::MAX) == *section);
                 ends_script || player.place.cue >= cues[cues.len() - 1]
             }
             (_, Direction::Back) => player.place.cue <= cues[0],
         }
     }
 
-    /// Handles a step or jump that leads to another item. Returns whether the request was consumed.
-    pub(in crate::app) fn step_lecture(&mut self, request: &Request) -> bool {
-        let Some(player) = self.shown_lecture() else { return false };
-        let lesson = self.page.shown_lesson();
-        let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.course.lesson.parts.len());
-        match request {
-            Request::Playback(Playback::Step) if self.is_at_edge(Direction::Forward) => {
-                self.change_item(Direction::Forward);
-            }
-            Request::Jump(Jump::Back) if self.is_at_edge(Direction::Back) => {
-                self.change_item(Direction::Back);
-            }
-            Request::Jump(Jump::NextPart) if is_last_part => self.change_item(Direction::Forward),
-            Request::Jump(Jump::PreviousPart) if lesson.is_none_or(|page| page.stop == 0) => {
-                self.show_bookmark(Bookmark::new(player.place.item.saturating_sub(1), 0));
-            }
-            Request::Jump(Jump::First) if !self.is_improvising() => self.show_bookmark(Bookmark::default()),
-            Request::Jump(Jump::Last) if !self.is_improvising() => {
-                self.show_bookmark(Bookmark::new(usize::MAX, usize::MAX));
-            }
-            _ => return false,
-        }
-        true
-    }
-
-    fn change_item(&mut self, direction: Direction) {
-        let Some(player) = self.player() else { return };
-        let next = player.place.item + 1;
-        let place = match direction {
-            Direction::Forward => (next < player.lecture.items.len()).then(|| Bookmark::new(next, 0)),
-            Direction::Back => player.end_of_previous(),
+    /// Takes a step or jump that leads to another item, and the Escape that ends a detour.
+    pub(in crate::app) fn claim(
+        &mut self,
+        request: &Request,
+        source: Source,
+        context: Context<'_>,
+    ) -> Option<Vec<Effect>> {
+        let Some(player) = self.shown(context) else {
+            let ends_detour = self.player.is_some() && *request == ViewChange::Close.into();
+            return ends_detour.then(|| vec![Effect::request(Navigation::Return)]);
         };
-        if let Some(place) = place {
-            self.show_bookmark(place);
-        }
+        let lesson = context.page.shown_lesson();
+        let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.course.lesson.parts.len());
+        let is_scripted = context.section.is_some() || lesson.is_some_and(LessonPage::follows_script);
+        let leaves = |direction| self.is_at_edge(direction, context);
+        let place = match request {
+            Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.start_of_next(),
+            Request::Jump(Jump::Back) if leaves(Direction::Back) => player.end_of_previous(),
+            Request::Jump(Jump::NextPart) if is_last_part => player.start_of_next(),
+            Request::Jump(Jump::PreviousPart) if lesson.is_none_or(|page| page.stop == 0) => {
+                Some(Bookmark::new(player.place.item.saturating_sub(1), 0))
+            }
+            Request::Jump(Jump::First) if is_scripted => Some(Bookmark::default()),
+            Request::Jump(Jump::Last) if is_scripted => Some(Bookmark::new(usize::MAX, usize::MAX)),
+            _ => return None,
+        };
+        Some(match place {
+            // A step back arrives at the last of a stop's slides.
+            Some(place) if *request == Jump::Back.into() => self.show_stop(place),
+            Some(place) => self.show_bookmark(place),
+            None => Vec::new(),
+        })
     }
 
-    /// Turns a page key into the request that it stands for, and returns any other request unchanged. In a detour, the key
-    /// plays the steps that are already there, and then returns to the slide.
-    pub(in crate::app) fn resolve_page_key(&self, request: Request) -> Request {
-        let Request::Lecture(LectureAction::Turn(direction)) = request else { return request };
-        let has_steps_ahead = self
+    /// Returns the request that a page key stands for off the script. In a detour, the key plays the steps that are already
+    /// there, and then returns to the slide.
+    pub(in crate::app) fn page_key(&self, direction: Direction, context: Context<'_>) -> Request {
+        let has_steps_ahead = context
+            .page
             .session()
             // A timed run has hundreds of steps, and is played instead.
             .filter(|session| session.history.world().time().is_none())
             .is_some_and(|session| session.history.position() + 1 < session.history.line().len());
-        let is_live_sandbox = self.shown_lecture().is_some() && self.page.shown_lesson().is_none();
-        if !self.is_improvising()
-            || is_live_sandbox
-            || self.awaits_prediction()
-            || self.presentation().is_blank
-        {
+        let is_live_sandbox = self.shown(context).is_some() & context.page.shown_lesson().is_none();
+        if is_live_sandbox || awaits_prediction(context) || context.presentation.is_blank {
             direction.step()
         } else if direction == Direction::Forward && has_steps_ahead {
             Playback::Step.into()
@@ -276,10 +246,12 @@ impl AppState {
             Navigation::Return.into()
         }
     }
+}
 
-    /// Whether a step passes over the current stop. Returns `None` outside a lecture's script.
-    pub(crate) fn is_between_slides(&self) -> Option<bool> {
-        let page = self.page.shown_lesson().filter(|page| page.is_on_path())?;
-        Some(!self.shown_lecture()?.item().has_slide_at(page.stop))
-    }
+/// Whether the next step answers a question that was made with `Q`. At the end of a script there is no such step.
+fn awaits_prediction(context: Context<'_>) -> bool {
+    let Some((guess, session)) = context.guess.zip(context.page.session()) else { return false };
+    let lesson = context.page.shown_lesson();
+    let ends_script = lesson.is_some_and(|page| page.is_on_path() && page.stop == page.course.last_stop());
+    !guess.is_told && (!ends_script || guess.event_in(session).is_some())
 }

@@ -1,6 +1,7 @@
 //! Finds the lessons, parts and steps that an item refers to.
 
-use crate::app::{AppState, Location, PlayedLesson, Problem, Section};
+use crate::app::lesson::cache::Library;
+use crate::app::{Location, PlayedLesson, Problem, Section};
 use crate::lesson::lecture::{
     LectureItem, Located, Rewording, Setting, Show, Subject, Wording, passages, reworded,
 };
@@ -69,9 +70,9 @@ fn anchors(titles: &mut dyn Iterator<Item = &str>) -> Vec<String> {
     titles.map(|title| anchors.name(title)).collect()
 }
 
-impl AppState {
+impl Library<'_> {
     pub(super) fn cite(&mut self, route: &Route, address: &Located) -> Result<Cited, LessonError> {
-        let catalogue = self.catalogue();
+        let catalogue = self.catalogue;
         let (whole, source, stop) = match route {
             Route::Own(place) => {
                 let source = drafts::source(&place.code).map_err(|message| address.line.report(message))?;
@@ -88,9 +89,8 @@ impl AppState {
                     let known: Vec<&str> = catalogue.lessons().map(|entry| entry.slug).collect();
                     return Err(name.unknown("lecture-unknown-lesson", &known));
                 };
-                let whole =
-                    self.load_lesson(entry.slug).ok_or_else(|| name.error("lecture-faulty-lesson"))?;
-                (Rc::clone(whole), entry.source().to_owned(), *stop)
+                let whole = self.load(entry.slug).ok_or_else(|| name.error("lecture-faulty-lesson"))?;
+                (whole, entry.source().to_owned(), *stop)
             }
             _ => return Err(address.error("lecture-wrong-address")),
         };
@@ -115,7 +115,7 @@ impl AppState {
         let Some(first) = item.rewordings.first() else { return whole };
         errors.extend(item.rewordings.iter().filter_map(|rewording| cited.replace(rewording).err()));
         match PlayedLesson::play(
-            self.catalogue(),
+            self.catalogue,
             &whole.lesson.slug,
             &reworded(&cited.source, &cited.wordings),
         ) {

@@ -1,9 +1,8 @@
-//! What the speaker's window and the printer learn about a lecture.
+//! What the speaker's window learns about a lecture.
 
-use super::Direction;
-use super::address::Bookmark;
-use crate::app::presentation::slides::Slides;
-use crate::app::{AppState, Layout, Playback, PresentationState, PresenterReport};
+use super::player::Player;
+use super::{Direction, Lectures};
+use crate::app::{Context, PresenterReport};
 use crate::text::say;
 
 /// The minutes at which an item is planned to start and end, and at which the lecture ends.
@@ -14,13 +13,17 @@ pub(crate) struct Plan {
     pub total: u32,
 }
 
-impl AppState {
+impl Lectures {
     /// Turns the report on an item into one on its lecture.
-    pub(in crate::app) fn report_on_lecture(&self, mut report: PresenterReport) -> PresenterReport {
-        let Some(player) = self.shown_lecture() else { return report };
+    pub(in crate::app) fn report(
+        &self,
+        mut report: PresenterReport,
+        context: Context<'_>,
+    ) -> PresenterReport {
+        let Some(player) = self.shown(context) else { return report };
         let lecture = &player.lecture;
         report.trail = vec![lecture.title().to_owned(), player.item().title.clone()];
-        report.trail.extend(self.page.shown_lesson().map(|page| page.part().title.clone()));
+        report.trail.extend(context.page.shown_lesson().map(|page| page.part().title.clone()));
         report.trail.dedup();
         report.at = lecture.slide_number(player.place) - 1;
         report.last = lecture.slides().len() - 1;
@@ -28,10 +31,10 @@ impl AppState {
         let notes = lecture.written(player.place.item).map_or("", |item| &item.notes);
         report.notes =
             notes.lines().filter(|line| !line.is_empty()).chain(of_lesson).map(str::to_owned).collect();
-        if self.session().is_none() && self.is_at_edge(Direction::Forward) {
+        if context.page.session().is_none() && self.is_at_edge(Direction::Forward, context) {
             report.next.clear();
         }
-        if let Some(page) = self.page.shown_lesson()
+        if let Some(page) = context.page.shown_lesson()
             && let [_, next_part] = &mut report.next[..]
             && page.course.is_own_question(page.at().part + 1)
         {
@@ -43,8 +46,8 @@ impl AppState {
     }
 
     /// Describes the next step, if it leads to the lecturer's question or leaves the item.
-    pub(in crate::app) fn describe_next_item(&self) -> Option<String> {
-        if let Some(page) = self
+    pub(in crate::app) fn describe_next_item(&self, context: Context<'_>) -> Option<String> {
+        if let Some(page) = context
             .page
             .shown_lesson()
             .filter(|page| page.course.is_excerpt() && page.is_on_path() && !page.waits_for_answer())
@@ -54,39 +57,18 @@ impl AppState {
         {
             return Some(say("lecture-kind-question", &[]));
         }
-        let player = self.player().filter(|_| self.is_at_edge(Direction::Forward))?;
+        let player = self.player().filter(|_| self.is_at_edge(Direction::Forward, context))?;
         let next = player.lecture.items.get(player.place.item + 1);
         Some(next.map_or_else(|| say("lecture-end", &[]), |item| item.title.clone()))
     }
 
-    pub(crate) fn lecture_plan(&self) -> Option<Plan> {
-        let player = self.player()?;
+    pub(crate) fn plan(&self) -> Option<Plan> {
+        let Player { lecture, place, .. } = self.player()?;
         Some(Plan {
-            start: player.lecture.minutes_before(player.place.item),
-            end: player.lecture.minutes_before(player.place.item + 1),
-            total: player.lecture.minutes_before(player.lecture.items.len()),
+            start: lecture.minutes_before(place.item),
+            end: lecture.minutes_before(place.item + 1),
+            total: lecture.minutes_before(lecture.items.len()),
         })
-    }
-
-    /// Presents a fresh copy of the open lecture on a 16:9 screen, and visits the state before each press.
-    pub(crate) fn rehearse(&self, visit: &mut dyn FnMut(&AppState)) {
-        let Some(lecture) = self.open_lecture().cloned() else { return };
-        let mut state = self.clone();
-        *state.presentation_mut() = PresentationState { is_on: true, ..PresentationState::default() };
-        let extension = state.extension_mut();
-        extension.class = None;
-        extension.what_if = None;
-        extension.slides = Slides::default();
-        extension.layout = Layout { preferences: extension.layout.preferences, ..Layout::default() };
-        state.leave_lecture();
-        state.start_lecture(lecture, Bookmark::default());
-        let mut last = None;
-        while let Some(place) = state.player().map(|player| player.place).filter(|place| last != Some(*place))
-        {
-            visit(&state);
-            last = Some(place);
-            state.handle(Playback::Step);
-        }
     }
 }
 

@@ -1,7 +1,9 @@
 //! Where lectures come from: the site's course, our own files, this browser or a link.
 
+use super::Lectures;
 use super::address::{LectureKey, LectureRoute};
-use crate::app::{AppState, Section};
+use crate::app::{Context, Section};
+use crate::lesson::Catalogue;
 use crate::lesson::lecture::Located;
 use crate::text::{ENGLISH, say, spoken};
 use crate::tools::drafts;
@@ -21,17 +23,16 @@ pub(crate) enum Unavailable {
     Unknown(String),
 }
 
-impl AppState {
-    pub(crate) fn lecture_source(&self, key: &LectureKey) -> Result<Rc<str>, Unavailable> {
+impl Lectures {
+    pub(crate) fn source(&self, key: &LectureKey, catalogue: Catalogue) -> Result<Rc<str>, Unavailable> {
         match key {
-            LectureKey::Named(name) => self.named_lecture(name),
+            LectureKey::Named(name) => self.named(name, catalogue),
             LectureKey::Saved(id) => self
-                .lectures()
                 .saved
                 .get(id)
                 .map(Rc::from)
                 .ok_or_else(|| Unavailable::Unknown(say("lecture-not-here", &[]))),
-            LectureKey::Linked(code) => match self.lectures().open.as_ref().filter(|open| open.key == *key) {
+            LectureKey::Linked(code) => match self.open.as_ref().filter(|open| open.key == *key) {
                 Some(open) => Ok(Rc::clone(&open.source)),
                 None => drafts::source(code)
                     .map(Rc::from)
@@ -40,20 +41,19 @@ impl AppState {
         }
     }
 
-    fn named_lecture(&self, name: &str) -> Result<Rc<str>, Unavailable> {
-        if let Some(source) = self.catalogue().syllabus().and_then(|course| course.lecture(name)) {
+    fn named(&self, name: &str, catalogue: Catalogue) -> Result<Rc<str>, Unavailable> {
+        if let Some(source) = catalogue.syllabus().and_then(|course| course.lecture(name)) {
             return Ok(source.into());
         }
         let Some(name) = READY_LECTURES.iter().find(|ready| ready.eq_ignore_ascii_case(name)) else {
-            let known = [self.course_lectures(), READY_LECTURES.to_vec()].concat();
+            let known = [catalogue.course_lectures(), READY_LECTURES.to_vec()].concat();
             return Err(Unavailable::Unknown(
                 Located::from(name.to_owned()).unknown("lecture-unknown", &known).message,
             ));
         };
         let fetched = |language: &str| {
             let path = format!("lectures/{name}.{language}.md");
-            self.lectures()
-                .fetched
+            self.fetched
                 .get(&path)
                 .cloned()
                 .ok_or(Unavailable::Pending(path))?
@@ -66,24 +66,29 @@ impl AppState {
         }
     }
 
-    /// The names of the lectures in the site's course.
-    pub(crate) fn course_lectures(&self) -> Vec<&'static str> {
-        let lectures = self.catalogue().syllabus().into_iter().flat_map(|course| &course.lectures);
-        lectures.map(|(name, _)| name.as_str()).collect()
-    }
-
     /// The paths that the page must fetch now.
-    #[doc(hidden)]
-    pub fn pending_lectures(&self) -> Vec<String> {
-        let keys = match self.section() {
+    pub(crate) fn pending(&self, context: Context<'_>) -> Vec<String> {
+        let keys = match context.section {
             Some(Section::Lectures(LectureRoute::List)) => {
                 READY_LECTURES.map(|name| LectureKey::Named(name.to_owned())).to_vec()
             }
-            _ => self.wanted_lecture().into_iter().collect(),
+            _ => self.wanted(context).into_iter().collect(),
         };
         let pending = |key| {
-            if let Err(Unavailable::Pending(path)) = self.lecture_source(key) { Some(path) } else { None }
+            if let Err(Unavailable::Pending(path)) = self.source(key, context.catalogue) {
+                Some(path)
+            } else {
+                None
+            }
         };
         keys.iter().filter_map(pending).collect()
+    }
+}
+
+impl Catalogue {
+    /// The names of the lectures in the site's course.
+    pub(crate) fn course_lectures(self) -> Vec<&'static str> {
+        let lectures = self.syllabus().into_iter().flat_map(|course| &course.lectures);
+        lectures.map(|(name, _)| name.as_str()).collect()
     }
 }

@@ -3,10 +3,10 @@
 //! The catalogue holds lessons as Markdown, which is played when first opened. A scenario is a one-part lesson that opens in
 //! the sandbox at its final state.
 
-use crate::app::{AppState, LessonPage, PlayedLesson, Problem};
+use crate::app::{LessonPage, Page, PlayedLesson, Problem, Sandbox, Session};
 use crate::lesson::Catalogue;
 use crate::share::Route;
-use crate::text::in_english;
+use crate::text::{Terms, in_english};
 use std::rc::Rc;
 
 /// The lessons that have been opened.
@@ -49,17 +49,27 @@ impl LessonCache {
     }
 }
 
-impl AppState {
+/// Opens the site's lessons through the cache.
+pub(in crate::app) struct Library<'a> {
+    pub catalogue: Catalogue,
+    pub cache: &'a mut LessonCache,
+    /// The slug and stop at which the user last was.
+    pub latest: Option<&'a (String, usize)>,
+}
+
+impl<'a> Library<'a> {
+    pub(in crate::app) fn new(catalogue: Catalogue, cache: &'a mut LessonCache) -> Self {
+        Library { catalogue, cache, latest: None }
+    }
     /// Loads a lesson of the catalogue in the current language.
-    pub(crate) fn load_lesson(&mut self, slug: &str) -> Option<&Rc<PlayedLesson>> {
-        let catalogue = self.catalogue();
-        self.lesson_cache_mut().load(catalogue, slug)
+    pub(in crate::app) fn load(&mut self, slug: &str) -> Option<Rc<PlayedLesson>> {
+        self.cache.load(self.catalogue, slug).cloned()
     }
 
     /// Loads the lesson that a route needs, if any.
-    pub(crate) fn load_lesson_for(&mut self, route: &Route) {
+    pub(crate) fn load_for(&mut self, route: &Route) {
         if let Some(slug) = route.text() {
-            self.load_lesson(slug);
+            self.load(slug);
         }
     }
 
@@ -74,8 +84,8 @@ impl AppState {
     /// The cached lesson or scenario with this slug, if any.
     fn course_of(&self, slug: &str, is_start: bool) -> Option<&Rc<PlayedLesson>> {
         // A scenario cannot open as a lesson: it has nothing to step through.
-        let is_other = self.catalogue().find(slug).is_some_and(|entry| entry.is_start != is_start);
-        self.lesson_cache().course(slug).filter(|_| !is_other)
+        let is_other = self.catalogue.find(slug).is_some_and(|entry| entry.is_start != is_start);
+        self.cache.course(slug).filter(|_| !is_other)
     }
 
     /// Opens a lesson at the given stop.
@@ -83,14 +93,38 @@ impl AppState {
         let course = self.course_of(slug, false).ok_or_else(|| Problem::NoSuchLesson(slug.to_owned()))?;
         let last = course.last_stop();
         // The lesson may have been shortened since this position was saved, or since its author shared it.
-        let is_saved_position =
-            self.progress.latest.as_ref().is_some_and(|latest| latest.0 == slug && latest.1 == stop);
-        if stop > last
-            && !is_saved_position
-            && !self.catalogue().find(slug).is_some_and(|entry| entry.is_own())
+        let is_saved_position = self.latest.is_some_and(|latest| latest.0 == slug && latest.1 == stop);
+        if stop > last && !is_saved_position && !self.catalogue.find(slug).is_some_and(|entry| entry.is_own())
         {
             return Err(Problem::NoSuchStop { stop, last });
         }
         Ok(LessonPage::new(Rc::clone(course), stop))
+    }
+
+    /// Builds the page for a route.
+    pub(in crate::app) fn open(&mut self, route: &Route) -> Result<Page, Problem> {
+        self.load_for(route);
+        match route {
+            // The editor opens a lesson that is not built in.
+            Route::Home | Route::Own(_) => Ok(Page::Home),
+            Route::Ladder => Ok(Page::Ladder),
+            Route::Glossary(term) => Ok(Page::Glossary(term.clone())),
+            Route::Lesson { slug, stop } => self.open_lesson(slug, *stop).map(Page::Lesson),
+            Route::Explore { slug, stop } => {
+                let lesson = self.open_lesson(slug, *stop)?;
+                let history = lesson.session.history.until_cursor();
+                let session = Session::with_history(history, lesson.session.terms);
+                Ok(Page::Sandbox(Sandbox::new(session, Some(Rc::new(lesson)))))
+            }
+            Route::Start { slug } => Ok(Page::Sandbox(Sandbox::from_scenario(self.open_scenario(slug)?))),
+            Route::Sandbox(setup) => {
+                let session = Session::new(Rc::new(setup.clone()), Terms::Standard);
+                Ok(Page::Sandbox(Sandbox::new(session, None)))
+            }
+            Route::Run(run) => {
+                let session = Session::of_run(run).map_err(Problem::of_link)?;
+                Ok(Page::Sandbox(Sandbox { link: Some(run.clone()), ..Sandbox::new(session, None) }))
+            }
+        }
     }
 }

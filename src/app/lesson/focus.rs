@@ -1,6 +1,7 @@
 //! The part of the page that a lesson's current stop is about.
 
-use crate::app::{AppState, TaskStatus, TaskView};
+use crate::app::{LessonPage, TaskStatus, TaskView};
+use crate::lesson::Block;
 use crate::text::say;
 
 /// A part of a lesson's page.
@@ -17,27 +18,30 @@ pub enum Focus {
     Table,
 }
 
-impl AppState {
+impl LessonPage {
     /// Returns the part of the page that the reader needs to see now.
-    pub fn lesson_focus(&self) -> Focus {
-        let Some(page) = self.page.lesson() else { return Focus::Stage };
-        match self.task().filter(|_| self.current_question().is_none()) {
+    pub(in crate::app) fn focus(
+        &self,
+        task: Option<TaskView>,
+        question: Option<usize>,
+        narration: &[&Block],
+    ) -> Focus {
+        match task.filter(|_| question.is_none()) {
             Some(TaskView { status: TaskStatus::New, .. }) => return Focus::Question,
             Some(TaskView { status: TaskStatus::Begun | TaskStatus::Showing, .. }) => return Focus::Stage,
             Some(_) => return Focus::Feedback,
             None => {}
         }
-        match self.current_question() {
-            Some(item) if page.is_revealed(item) => Focus::Feedback,
-            _ if page.waits_for_answer() => Focus::Question,
-            _ if self.names_table() => Focus::Table,
+        match question {
+            Some(item) if self.is_revealed(item) => Focus::Feedback,
+            _ if self.waits_for_answer() => Focus::Question,
+            _ if Self::names_table(narration) => Focus::Table,
             _ => Focus::Stage,
         }
     }
 
-    fn names_table(&self) -> bool {
-        let text =
-            self.narration().iter().map(|block| block.plain().to_lowercase()).collect::<Vec<_>>().join(" ");
+    fn names_table(narration: &[&Block]) -> bool {
+        let text = narration.iter().map(|block| block.plain().to_lowercase()).collect::<Vec<_>>().join(" ");
         let names = say("lesson-table-words", &[]);
         let mut words = text.split(|letter: char| !letter.is_alphabetic());
         words.any(|word| {

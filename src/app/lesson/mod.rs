@@ -1,6 +1,5 @@
 //! Opening, following and editing lessons.
 
-mod answer;
 pub(crate) mod cache;
 pub(crate) mod caret;
 pub(crate) mod course;
@@ -11,4 +10,3 @@ pub(crate) mod navigation;
 pub(crate) mod page;
 pub(crate) mod task;
 pub(crate) mod tour;
-mod watch;

@@ -1,51 +1,34 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
 use crate::app::course::path::{PATH, RAFT_PATH};
-use crate::app::{AppState, Page, Section};
-use crate::lesson::{Catalogue, Entry};
-use crate::share::Route;
+use crate::app::{Context, Page, Section};
+use crate::lesson::{Catalogue, Entry, Item};
+use crate::share::{Route, parse_route};
 
-impl AppState {
-    /// Whether the page shows a note as an article. The editor and a presentation show it part by part.
-    pub(crate) fn shows_article(&self) -> bool {
-        self.page.lesson().is_some_and(|page| page.course.lesson.is_note() && !page.course.is_excerpt())
-            && !self.is_writing()
-            && !self.presentation().is_seen()
-    }
-
-    /// Whether a run is open and its cluster is shown.
-    pub(crate) fn shows_cluster(&self) -> bool {
-        self.session().is_some()
-            && !self.shows_article()
-            && self.page.lesson().is_none_or(|page| page.course.lesson.has_cluster())
-    }
-
+impl Context<'_> {
     /// Whether the next step leads from the last lesson of the course to its test.
-    pub(crate) fn ends_course(&self) -> bool {
-        let (Page::Lesson(page), [.., last]) = (&self.page, PATH) else { return false };
+    pub(crate) fn ends_course(self) -> bool {
+        let (Page::Lesson(page), [.., last]) = (self.page, PATH) else { return false };
         page.course.lesson.slug == last.slug
             && page.stop == page.course.last_stop()
             && page.is_on_path()
             && !page.is_to_be_told()
-            && !self.presentation().is_framed
-            && !self.catalogue().is_in_course(last.slug)
+            && !self.presentation.is_framed
+            && !self.catalogue.is_in_course(last.slug)
     }
 
     /// Returns the lesson that a step would open: the next one at the end of a lesson. In presentation mode, stepping
     /// back from the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
     ///
     /// Returns `None` when embedded, because the host page controls navigation.
-    pub fn neighbour(&self, is_ahead: bool) -> Option<Entry> {
-        let Page::Lesson(page) = &self.page else { return None };
+    pub(crate) fn neighbour(self, is_ahead: bool) -> Option<Entry> {
+        let Page::Lesson(page) = self.page else { return None };
         let is_at_edge = if is_ahead {
             page.stop == page.course.last_stop() && !page.is_to_be_told()
         } else {
-            page.stop == 0 && !page.is_told && self.presentation().is_on
+            page.stop == 0 && !page.is_told && self.presentation.is_on
         };
-        if !is_at_edge
-            || !page.is_on_path()
-            || self.presentation().is_framed
-            || is_ahead && self.ends_course()
+        if !is_at_edge || !page.is_on_path() || self.presentation.is_framed || is_ahead && self.ends_course()
         {
             return None;
         }
@@ -53,31 +36,30 @@ impl AppState {
         // The decks, which follow in the catalogue, start again from the basics.
         if is_ahead
             && RAFT_PATH.last().is_some_and(|listing| listing.slug == slug)
-            && !self.catalogue().is_in_course(slug)
+            && !self.catalogue.is_in_course(slug)
         {
             return None;
         }
-        self.catalogue().neighbour(slug, is_ahead)
+        self.catalogue.neighbour(slug, is_ahead)
     }
 
-    /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
-    pub(crate) fn open_adjacent_lesson(&mut self, is_ahead: bool) -> bool {
-        if is_ahead && self.ends_course() {
-            self.open_section(Section::Test(self.scores().next_test()));
-            return true;
-        }
-        let neighbour = self.neighbour(is_ahead);
-        if let Some(lesson) = neighbour {
-            self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });
-            // Stepping back opens the previous lesson at its last stop.
-            if let Page::Lesson(page) = &mut self.page
-                && !is_ahead
-                && page.course.lesson.slug == lesson.slug
-            {
-                page.go(usize::MAX);
-            }
-        }
-        neighbour.is_some()
+    /// Whether the open lesson or prediction links to this run from a wrong answer.
+    pub(in crate::app) fn is_consequence(&self, route: &Route) -> bool {
+        let items = self.page.shown_lesson().into_iter().flat_map(|page| &page.part().items);
+        let choices =
+            items.flat_map(|item| if let Item::Ask(question) = item { &question.choices[..] } else { &[] });
+        let predicted = self.guess.and_then(|guess| guess.consequence.as_ref());
+        let mut addresses = choices.map(|choice| &choice.consequence.address).chain(predicted);
+        matches!(route, Route::Run(_)) && addresses.any(|address| parse_route(address).as_ref() == Ok(route))
+    }
+
+    /// The page that lists the course: the home page of a site with its own, and otherwise Learn Paxos.
+    pub(crate) fn course_section(&self) -> Section {
+        let catalogue = self.catalogue;
+        let lesson = self.page.shown_lesson();
+        let is_own = lesson
+            .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.course.lesson.slug));
+        if is_own { Section::Front } else { Section::Learn }
     }
 }
 

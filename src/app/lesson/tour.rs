@@ -3,9 +3,8 @@
 //! The tour's position is derived from the run and the selection. It therefore advances with any input method, rewinds
 //! when the user steps back, and cannot get stuck.
 
-use crate::app::{AppState, DialogKind, FIRST_LESSON, LessonPage, Page};
+use crate::app::{FIRST_LESSON, LessonPage, Page};
 use crate::scene::{Target, Verb};
-use crate::share::Route;
 use crate::sim::{Event, MsgId, Step};
 
 /// The control that a tour hint points at.
@@ -51,62 +50,48 @@ impl TourStop {
     }
 }
 
-impl AppState {
-    /// The current tour hint, or `None` if the tour is not active.
-    pub fn tour(&self) -> Option<TourStop> {
-        let page = self.first_lesson().filter(|_| self.is_touring && !self.presentation().is_seen())?;
-        let steps = steps(page);
+impl Page {
+    pub(in crate::app) fn toured_lesson(&self) -> Option<&LessonPage> {
+        self.shown_lesson().filter(|page| page.course.lesson.slug == FIRST_LESSON)
+    }
+}
+
+impl LessonPage {
+    /// The hint for the lesson's current state.
+    pub(in crate::app) fn tour_stop(&self) -> TourStop {
+        let steps = steps(self);
         let has = |what: fn(&Event) -> bool| steps.iter().any(|step| what(&step.event));
         if steps.is_empty() {
-            return Some(TourStop::Begin);
+            return TourStop::Begin;
         }
-        let selected = matches!(page.session.selection, Some(Target::Message(_)));
-        let next = page.session.next_event().and_then(|event| event.message());
+        let selected = matches!(self.session.selection, Some(Target::Message(_)));
+        let next = self.session.next_event().and_then(|event| event.message());
         let message =
-            next.or_else(|| page.session.history.world().in_flight().last().map(|packet| packet.id));
+            next.or_else(|| self.session.history.world().in_flight().last().map(|packet| packet.id));
         match message {
             Some(id) if !has(|event| matches!(event, Event::Deliver(_))) => {
-                Some(if selected { TourStop::Deliver } else { TourStop::Message(id) })
+                if selected {
+                    TourStop::Deliver
+                } else {
+                    TourStop::Message(id)
+                }
             }
             Some(id) if !has(|event| matches!(event, Event::Drop(_))) => {
-                Some(if selected { TourStop::Drop } else { TourStop::Doomed(id) })
+                if selected {
+                    TourStop::Drop
+                } else {
+                    TourStop::Doomed(id)
+                }
             }
-            _ => Some(TourStop::GoOn),
+            _ => TourStop::GoOn,
         }
     }
 
-    fn first_lesson(&self) -> Option<&LessonPage> {
-        match &self.page {
-            Page::Lesson(page) if page.course.lesson.slug == FIRST_LESSON => Some(page),
-            _ => None,
-        }
-    }
-
-    /// Restarts the tour from any page, or ends it permanently.
-    pub(crate) fn set_tour(&mut self, is_wanted: bool) {
-        self.progress.has_toured = !is_wanted;
-        self.is_touring = false;
-        self.extension_mut().layout.is_duel_guided = false;
-        if is_wanted {
-            self.set_dialog(self.dialog().filter(|dialog| *dialog != DialogKind::Help));
-            self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });
-        }
-    }
-
-    /// Updates the tour after an action. It starts with the first lesson unless already taken. It ends once a message
-    /// has been lost, another event has followed, and the requesting node has a reply.
-    pub(crate) fn follow_tour(&mut self) {
-        if self.progress.has_toured {
-            return;
-        }
-        let Some(page) = self.first_lesson() else { return };
-        let steps = steps(page);
+    /// Whether a message has been lost, another event has followed, and the requesting node has a reply.
+    pub(in crate::app) fn ends_tour(&self) -> bool {
+        let steps = steps(self);
         let lost = steps.iter().position(|step| matches!(step.event, Event::Drop(_)));
-        if steps.is_empty() {
-            self.is_touring = true;
-        } else if self.is_touring && lost.is_some_and(|lost| lost + 1 < steps.len()) && has_reply(&steps) {
-            self.set_tour(false);
-        }
+        lost.is_some_and(|lost| lost + 1 < steps.len()) && has_reply(&steps)
     }
 }
 

@@ -61,7 +61,8 @@ impl AppState {
         let advance = match origin.zip(self.standing()) {
             Some((origin, now)) if Rc::ptr_eq(&origin.setup, &now.setup) && origin.to == now.to => return,
             Some((origin, now)) if takes_steps => Some(Advance { to: now.to, ..origin }),
-            _ => None,
+            // The end of *What if…* restores the record together with its run.
+            _ => self.advance().cloned(),
         };
         self.extension_mut().advance = advance;
     }
@@ -139,8 +140,17 @@ impl AppState {
             shown.seek(start);
         }
         let origin = state.standing();
-        state.with_session(|session| session.seek(end));
+        state.page.with_session(|session| session.seek(end));
         state.record_advance(origin, true);
         state
+    }
+
+    /// The time for which playback stays at the current moment, in milliseconds.
+    pub fn dwell_ms(&self) -> u32 {
+        match (self.flow(), self.step_group().zip(self.view())) {
+            (Some(frame), _) => frame.ms,
+            (None, Some((group, view))) => self.at_speed(super::pace::dwell_ms(&self.page, &view, &group)),
+            (None, None) => self.step_ms(),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! Actions on the tree of runs: naming a moment, deleting a branch and selecting two runs to compare.
 
-use crate::app::{AppState, Page, Problem, Session};
+use crate::app::{Effect, Page, Problem, Session};
 use crate::sim::MomentId;
 
 /// An action on the tree of runs.
@@ -14,37 +14,27 @@ pub enum RunsAction {
     Compare(MomentId),
 }
 
-impl AppState {
+impl Page {
     /// Applies an action to the tree of runs.
-    pub(crate) fn change_runs(&mut self, action: &RunsAction) {
-        let is_lesson_branch = |head: MomentId, page: &Page| match page {
-            Page::Lesson(page) => page.course.is_on_path(head),
-            _ => false,
-        };
+    pub(crate) fn change_runs(&mut self, action: &RunsAction) -> Vec<Effect> {
         match action {
             RunsAction::Delete(head) => {
-                let own = self.session().and_then(|session| session.history.own_part(*head));
-                match own {
-                    None => self.problem = Some(Problem::FirstBranch),
-                    Some(own) if is_lesson_branch(own, &self.page) => {
-                        self.problem = Some(Problem::LessonBranch);
+                match self.session().and_then(|session| session.history.own_part(*head)) {
+                    None => return vec![Effect::Fail(Problem::FirstBranch)],
+                    Some(own) if self.shown_lesson().is_some_and(|page| page.course.is_on_path(own)) => {
+                        return vec![Effect::Fail(Problem::LessonBranch)];
                     }
-                    Some(own) => self.move_cursor(|session| {
-                        session.history.delete(own);
-                    }),
+                    Some(own) => self.move_cursor(|session| _ = session.history.delete(own)),
                 }
             }
             RunsAction::Name(moment, name) => {
-                if let Some(session) = self.session_mut() {
-                    session.history.set_name(*moment, name);
-                }
+                self.with_session(|session| session.history.set_name(*moment, name))
             }
             RunsAction::Compare(moment) => {
-                if let Some(session) = self.session_mut() {
-                    session.choose_for_comparison(*moment);
-                }
+                self.with_session(|session| session.choose_for_comparison(*moment))
             }
         }
+        Vec::new()
     }
 }
 

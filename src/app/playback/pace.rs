@@ -1,9 +1,9 @@
 //! The time that playback spends on a step: its motion, and then time to read what it shows.
 
-use crate::app::{AppState, Page};
+use crate::app::Page;
 use crate::lesson::Block;
 use crate::protocol::saturating_u32;
-use crate::scene::{self, Severity, StepGroup, Transition};
+use crate::scene::{self, Severity, StepGroup, Transition, View};
 use crate::sim::Mark;
 
 /// The pause after any step, in milliseconds at normal speed.
@@ -17,47 +17,34 @@ const DECISION_MS: u32 = 1_800;
 /// The extra time for a fault or a refusal.
 const FAILURE_MS: u32 = 1_200;
 
-impl AppState {
-    /// Scales a duration at normal speed to the current speed.
-    pub(crate) fn at_speed(&self, ms: u32) -> u32 {
-        if self.speed < 0 { ms << -self.speed } else { ms >> self.speed }
-    }
-
-    /// The time for which playback stays at the current moment, in milliseconds.
-    pub fn dwell_ms(&self) -> u32 {
-        if let Some(frame) = self.flow() {
-            return frame.ms;
+/// The time for which playback stays after a group of steps, at normal speed.
+pub(super) fn dwell_ms(page: &Page, view: &View<'_>, group: &StepGroup<'_>) -> u32 {
+    let (has_stepped, words) = match page {
+        Page::Lesson(page) if page.is_on_path() => {
+            let (story, is_new) = page.story();
+            let words = story
+                .into_iter()
+                .filter(|_| is_new)
+                .map(|block| Block::plain(block).split_whitespace().count());
+            (page.has_stepped(), saturating_u32(words.sum::<usize>()))
         }
-        let Some(group) = self.step_group() else { return self.step_ms() };
-        let (has_stepped, words) = match &self.page {
-            Page::Lesson(page) if page.is_on_path() => {
-                let (story, is_new) = page.story();
-                let words = story
-                    .into_iter()
-                    .filter(|_| is_new)
-                    .map(|block| Block::plain(block).split_whitespace().count());
-                (page.has_stepped(), saturating_u32(words.sum::<usize>()))
-            }
-            _ => (true, 0),
-        };
-        let step =
-            if has_stepped { Transition::of(&group).duration_ms() + self.emphasis_ms(&group) } else { 0 };
-        self.at_speed(step + REST_MS + words.saturating_mul(WORD_MS).min(READING_MS_MAX))
-    }
+        _ => (true, 0),
+    };
+    let step = if has_stepped { Transition::of(group).duration_ms() + emphasis_ms(view, group) } else { 0 };
+    step + REST_MS + words.saturating_mul(WORD_MS).min(READING_MS_MAX)
+}
 
-    fn emphasis_ms(&self, group: &StepGroup<'_>) -> u32 {
-        let Some(view) = self.view() else { return 0 };
-        let before = group.before();
-        let after = view.world;
-        let decides = !group.choices().is_empty()
-            || after.ledger().decisions.len() > before.ledger().decisions.len()
-            || after.leaders().iter().any(|node| !before.leaders().contains(node));
-        let fails = group.steps().any(|step| {
-            let tag = scene::stage::refusals::refusal(&view.notation(), step);
-            Mark::of(step) == Mark::Fault
-                || !step.lost.is_empty()
-                || tag.is_some_and(|refusal| refusal.severity == Severity::Refused)
-        });
-        u32::from(decides) * DECISION_MS + u32::from(fails) * FAILURE_MS
-    }
+fn emphasis_ms(view: &View<'_>, group: &StepGroup<'_>) -> u32 {
+    let before = group.before();
+    let after = view.world;
+    let decides = !group.choices().is_empty()
+        || after.ledger().decisions.len() > before.ledger().decisions.len()
+        || after.leaders().iter().any(|node| !before.leaders().contains(node));
+    let fails = group.steps().any(|step| {
+        let tag = scene::stage::refusals::refusal(&view.notation(), step);
+        Mark::of(step) == Mark::Fault
+            || !step.lost.is_empty()
+            || tag.is_some_and(|refusal| refusal.severity == Severity::Refused)
+    });
+    u32::from(decides) * DECISION_MS + u32::from(fails) * FAILURE_MS
 }

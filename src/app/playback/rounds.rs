@@ -25,7 +25,7 @@ impl AppState {
             return;
         }
         let mut problem = None;
-        self.move_cursor(|session| {
+        self.page.move_cursor(|session| {
             let from = session.history.cursor();
             while !events.is_empty() && problem.is_none() {
                 // Keep to a lesson's own order if it has these events next.
@@ -51,7 +51,7 @@ impl AppState {
         }
         let mut problem = None;
         let restrictions = self.restrictions();
-        self.move_cursor(|session| {
+        self.page.move_cursor(|session| {
             let from = session.history.cursor();
             problem = first.and_then(|event| session.act_by_hand(&event).err());
             if problem.is_none() {
@@ -88,7 +88,7 @@ impl AppState {
         let is_scripted =
             matches!(&self.page, Page::Lesson(page) if page.follows_script() && self.task().is_none());
         if self.has_automatic_steps() && !is_scripted && self.guess.is_none() {
-            self.move_cursor(|session| {
+            self.page.move_cursor(|session| {
                 for event in routine_steps(session.history.world()) {
                     session.act(&event).expect("a routine step is enabled");
                 }
@@ -114,7 +114,9 @@ impl AppState {
                 || self.presentation().is_on
                     && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group)
         };
-        self.guess.is_none() && !self.is_at_finding() && self.is_between_slides().unwrap_or_else(is_grouped)
+        self.guess.is_none()
+            && !self.checker.is_at_finding(&self.page)
+            && self.is_between_slides().unwrap_or_else(is_grouped)
     }
 
     /// Describes the next step, if it is a round of several events.
@@ -131,6 +133,12 @@ impl AppState {
             "next-round",
             &[("round", round_with(&session.history, &session.view(), packet).label.into())],
         ))
+    }
+
+    /// Whether a step passes over the current stop. Returns `None` outside a lecture's script.
+    pub(crate) fn is_between_slides(&self) -> Option<bool> {
+        let page = self.page.shown_lesson().filter(|page| page.is_on_path())?;
+        Some(!self.shown_lecture()?.item().has_slide_at(page.stop))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Plays until a goal is reached. The first step back then undoes the whole jump.
 
-use crate::app::{AppState, Goal, Page, Problem};
+use crate::app::{Goal, Page, Problem};
 use crate::lesson::Predicate;
 use crate::sim::{History, MomentId};
 
@@ -17,41 +17,29 @@ pub struct Leap {
     to: Place,
 }
 
-impl AppState {
-    /// Plays until the goal is reached, the run ends or a lesson asks a question.
-    pub(crate) fn run_to(&mut self, goal: &Goal) {
-        let Some(from) = self.place() else { return };
+impl Page {
+    /// Plays until the goal is reached, the run ends or a lesson asks a question. Returns the reason if it falls short.
+    pub(crate) fn run_to(&mut self, goal: &Goal) -> Option<Problem> {
+        let from = self.place()?;
+        let label = goal.words(&self.session()?.view().notation());
         self.pause();
         if !self.can_step() {
-            self.problem = self.goal_label(goal).map(Problem::NoWay);
-            return;
+            return Some(Problem::NoWay(label));
         }
-        if let Some(session) = self.session_mut() {
-            session.history.remember();
-        }
+        self.session_mut()?.history.remember();
         let has_ended = self.run_until(goal);
-        let Some(to) = self.place() else { return };
-        if let Some(session) = self.session_mut() {
-            session.leap = Some(Leap { from, to });
-        }
-        self.problem = match (has_ended, self.goal_label(goal)) {
-            (Some(true), Some(goal)) => Some(Problem::GoalEnded(goal)),
-            (Some(false), Some(goal)) => Some(Problem::NeverCame(goal, GOAL_STEPS_MAX)),
-            _ => None,
-        };
+        self.session_mut()?.leap = Some(Leap { from, to: self.place()? });
+        Some(if has_ended? { Problem::GoalEnded(label) } else { Problem::NeverCame(label, GOAL_STEPS_MAX) })
     }
 
     /// Parses a predicate and plays until it holds.
-    pub(crate) fn run_to_typed(&mut self, text: &str) {
-        let Some(session) = self.session() else { return };
-        let view = session.view();
+    pub(crate) fn run_to_typed(&mut self, text: &str) -> Option<Problem> {
+        let view = self.session()?.view();
         let notation = view.notation();
         match Predicate::parse(&notation, text) {
-            Ok(predicate) if predicate.holds(view.world) => {
-                self.problem = Some(Problem::IsSo(predicate.words(&notation)));
-            }
+            Ok(predicate) if predicate.holds(view.world) => Some(Problem::IsSo(predicate.words(&notation))),
             Ok(predicate) => self.run_to(&Goal::Predicate(predicate)),
-            Err(error) => self.problem = Some(Problem::Predicate(error.message)),
+            Err(error) => Some(Problem::Predicate(error.message)),
         }
     }
 
@@ -65,7 +53,7 @@ impl AppState {
         let (moment, stop) = leap.from;
         session.history.travel(moment);
         session.drop_stale_selection();
-        if let Page::Lesson(page) = &mut self.page {
+        if let Page::Lesson(page) = self {
             page.stop = stop;
         }
         true
@@ -78,13 +66,13 @@ impl AppState {
             let history = &self.session()?.history;
             let cursor = history.cursor();
             let position = history.position();
-            if !self.page.step() {
+            if !self.step() {
                 return Some(true);
             }
             let history = &self.session()?.history;
             // A lesson stop may have no events or several.
             let has_arrived = history.cursor() != cursor && reaches(history, position, goal);
-            if has_arrived || matches!(&self.page, Page::Lesson(page) if page.waits_for_answer()) {
+            if has_arrived || matches!(self, Page::Lesson(page) if page.waits_for_answer()) {
                 return None;
             }
         }
@@ -92,19 +80,15 @@ impl AppState {
     }
 
     fn place(&self) -> Option<Place> {
-        let stop = if let Page::Lesson(page) = &self.page { page.stop } else { 0 };
+        let stop = if let Page::Lesson(page) = self { page.stop } else { 0 };
         self.session().map(|session| (session.history.cursor(), stop))
     }
 
     fn can_step(&self) -> bool {
-        match &self.page {
+        match self {
             Page::Lesson(page) if page.is_on_path() => page.stop < page.course.last_stop(),
             _ => self.session().is_some_and(|session| session.next_event().is_some()),
         }
-    }
-
-    fn goal_label(&self, goal: &Goal) -> Option<String> {
-        self.session().map(|session| goal.words(&session.view().notation()))
     }
 }
 

@@ -80,8 +80,11 @@ impl AppState {
                     self.extension_mut().playhead = world.map(|world| Playhead { world, time: frame.until });
                     return;
                 }
-                Some(_) if self.page.step() && !self.is_at_consequence_end() && !self.is_at_finding() => {}
-                _ => return self.pause(),
+                Some(_)
+                    if self.page.step()
+                        && !self.is_at_consequence_end()
+                        && !self.checker.is_at_finding(&self.page) => {}
+                _ => return self.page.pause(),
             }
         }
     }
@@ -111,7 +114,7 @@ impl AppState {
                 // A slider can be moved while the run plays.
                 let is_playing = self.flow().is_some();
                 self.apply_clock_event(ClockEvent::Set(timing));
-                self.with_session(|session| {
+                self.page.with_session(|session| {
                     session.player = Schedule::InOrder;
                     session.is_playing = is_playing;
                 });
@@ -147,7 +150,7 @@ impl AppState {
             events.truncate(last + 1);
         }
         let restrictions = self.restrictions();
-        self.move_cursor(|session| {
+        self.page.move_cursor(|session| {
             let from = session.history.cursor();
             for event in events.iter().take_while(|event| !restrictions.forbid(event)) {
                 session.act(event).expect("the events have just been played");

@@ -1,7 +1,9 @@
 //! Stepping, playing and jumping.
 
-use crate::app::{AppState, Jump, LessonPage, Page, Playback, Problem, Session};
-use crate::sim::Schedule;
+use crate::app::course::Study;
+use crate::app::lecture::Lectures;
+use crate::app::{AppState, Jump, LessonPage, Page, Playback, Problem, Sandbox, Session};
+use crate::sim::{History, Schedule};
 
 impl AppState {
     pub(in crate::app) fn control_playback(&mut self, playback: Playback) {
@@ -14,19 +16,22 @@ impl AppState {
             Playback::Play => self.play(),
             Playback::Faster => self.speed = (self.speed + 1).min(Self::SPEED_MAX),
             Playback::Slower => self.speed = (self.speed - 1).max(Self::SPEED_MIN),
-            Playback::RunTo(goal) => self.run_to(&goal),
-            Playback::RunToTyped(text) => self.run_to_typed(&text),
-            Playback::Travel(moment) => self.move_cursor(|session| {
+            Playback::RunTo(goal) => self.problem = self.page.run_to(&goal),
+            Playback::RunToTyped(text) => self.problem = self.page.run_to_typed(&text),
+            Playback::Travel(moment) => self.page.move_cursor(|session| {
                 session.history.remember();
                 session.history.travel(moment);
             }),
-            Playback::TravelTo(position) => self.move_cursor(|session| {
+            Playback::TravelTo(position) => self.page.move_cursor(|session| {
                 session.history.remember();
                 session.seek(position);
             }),
-            Playback::Undo => self.undo(),
-            Playback::Redo => self.redo(),
-            Playback::SetSchedule(schedule) => self.with_session(|session| {
+            Playback::Undo if self.section().is_some() => {
+                self.with_context(|all| &mut all.lectures, Lectures::undo)
+            }
+            Playback::Undo => self.undo_or_redo(Sandbox::undone, History::undo),
+            Playback::Redo => self.undo_or_redo(Sandbox::redone, History::redo),
+            Playback::SetSchedule(schedule) => self.page.with_session(|session| {
                 session.player = schedule;
                 session.history.leave_line();
             }),
@@ -35,6 +40,9 @@ impl AppState {
     }
 
     pub(in crate::app) fn jump(&mut self, jump: Jump) {
+        if jump == Jump::Back && self.page.undo_run_to() {
+            return;
+        }
         // Dragging the scrubber passes through many moments, so undo ignores it.
         if matches!(jump, Jump::Seek(_)) {
             return self.jump_once(jump);
@@ -48,7 +56,7 @@ impl AppState {
     }
 
     fn jump_once(&mut self, jump: Jump) {
-        self.pause();
+        self.page.pause();
         if jump == Jump::Back && self.open_adjacent_lesson(false) {
             return;
         }
@@ -84,8 +92,11 @@ impl AppState {
             page.rejoin();
         }
         if !is_tick {
-            self.pause();
-            if self.continue_review() || self.open_adjacent_lesson(true) {
+            self.page.pause();
+            if let Some(effects) = self.with_library(|all| &mut all.study, Study::continue_review) {
+                return self.perform(effects);
+            }
+            if self.open_adjacent_lesson(true) {
                 return;
             }
         }
@@ -98,16 +109,14 @@ impl AppState {
         }
         // An enlarged node would hide the step from the audience.
         if self.presentation().is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
-            self.with_session(|session| session.selection = None);
+            self.page.with_session(|session| session.selection = None);
         }
-        if self.guess.is_some()
-            && let Some(event) = self.prediction_event()
-        {
+        if let Some(event) = self.guess.as_ref().and_then(|guess| guess.event_in(self.session()?)) {
             return self.act(&event);
         }
         // Playback waits at an unanswered question, but the user may step past it.
         if is_tick && self.page.shown_lesson().is_some_and(LessonPage::waits_for_answer) {
-            return self.pause();
+            return self.page.pause();
         }
         // A recorded run keeps its steps, a seed must give the same run everywhere, and a clock takes routine steps itself.
         let is_unplanned = self.session().is_some_and(|Session { history, player, .. }| {
@@ -119,7 +128,7 @@ impl AppState {
             self.follow_routine();
         }
         if !has_stepped || (is_tick && self.is_at_playback_stop()) {
-            self.pause();
+            self.page.pause();
         }
     }
 
@@ -134,7 +143,8 @@ impl AppState {
 
     /// Whether playback pauses here: at a result, where a question is decided, or before or after a task.
     fn is_at_playback_stop(&self) -> bool {
-        if self.is_at_finding() || self.is_at_consequence_end() || self.is_at_lab_stop() {
+        let is_at_lab_stop = self.session().is_some_and(|session| self.lab().is_at_stop(&session.history));
+        if self.checker.is_at_finding(&self.page) || self.is_at_consequence_end() || is_at_lab_stop {
             return true;
         }
         let Some(page) = self.page.shown_lesson() else { return false };
@@ -142,7 +152,7 @@ impl AppState {
     }
 
     fn play(&mut self) {
-        self.with_session(|session| {
+        self.page.with_session(|session| {
             session.is_playing = !session.is_playing;
             if session.is_playing {
                 session.history.remember();
@@ -158,7 +168,7 @@ impl AppState {
             return;
         }
         self.explore();
-        self.with_session(|session| {
+        self.page.with_session(|session| {
             session.history.remember();
             session.history.leave_line();
             session.player = Schedule::Duel;
@@ -167,31 +177,35 @@ impl AppState {
     }
 
     fn seek(&mut self, place: impl Fn(usize, usize) -> usize) {
-        self.move_cursor(|session| {
+        self.page.move_cursor(|session| {
             let position = place(session.history.position(), session.history.line().len() - 1);
             session.seek(position);
         });
     }
 
-    /// Applies a change to the cursor, then updates a lesson's stop to match.
-    pub(in crate::app) fn move_cursor(&mut self, change: impl FnOnce(&mut Session)) {
-        self.pause();
-        self.with_session(|session| {
-            change(session);
-            session.drop_stale_selection();
-        });
-        if let Page::Lesson(page) = &mut self.page {
-            page.follow_cursor();
+    /// Whether playback has reached the end of a consequence. The scheduler would otherwise continue the run.
+    pub(in crate::app) fn is_at_consequence_end(&self) -> bool {
+        self.page.is_sandbox_at(self.extension().consequence_end)
+    }
+
+    fn undo_or_redo(&mut self, across_runs: fn(&Sandbox) -> Option<Sandbox>, within_run: fn(&mut History)) {
+        self.page.pause();
+        if let Page::Sandbox(sandbox) = &self.page
+            && let Some(other) = across_runs(sandbox)
+        {
+            self.save_open_run();
+            self.page = Page::Sandbox(other);
+        } else {
+            self.page.move_cursor(|session| within_run(&mut session.history));
         }
     }
 
-    pub(in crate::app) fn pause(&mut self) {
-        self.with_session(|session| session.is_playing = false);
-    }
-
-    pub(in crate::app) fn with_session(&mut self, change: impl FnOnce(&mut Session)) {
-        if let Some(session) = self.session_mut() {
-            change(session);
+    /// Runs a cursor move and records it for undo.
+    pub(super) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
+        let from = self.session().map(|session| session.history.cursor());
+        move_cursor(self);
+        if let Some((from, session)) = from.zip(self.session_mut()) {
+            session.history.came_from(from);
         }
     }
 }

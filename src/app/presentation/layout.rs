@@ -8,7 +8,8 @@
 
 use super::cards;
 use super::pages::{self, GAP, LINE};
-use crate::app::{AppState, LessonPage, PlayedLesson, PresentationView};
+use super::slides::Slides;
+use crate::app::{LessonPage, Page, PlayedLesson, PresentationState, PresentationView};
 use crate::lesson::prose::Block;
 use crate::lesson::{self, Item};
 use crate::protocol::{NodeSet, Role};
@@ -108,41 +109,41 @@ impl PartialEq for Subject {
 #[derive(Clone, Debug, Default)]
 pub(in crate::app) struct LayoutCache(Rc<RefCell<Option<(Inputs, SlideLayout)>>>);
 
-impl AppState {
+impl Slides {
     /// The font size of the narration in pixels, as `hall.css` sets `--hall`.
-    fn slide_font_size(&self) -> f32 {
-        let screen = self.extension().slides.screen;
+    fn font_size(&self, presentation: PresentationState) -> f32 {
+        let screen = self.screen;
         let side = screen.width.min(screen.height);
-        if self.presentation().is_on {
-            (0.0278 * side).clamp(12.0, 60.0)
-        } else {
-            (0.0223 * side).clamp(12.0, 48.0)
-        }
+        if presentation.is_on { (0.0278 * side).clamp(12.0, 60.0) } else { (0.0223 * side).clamp(12.0, 48.0) }
     }
 
     /// Returns the layout of the open run's slides.
-    pub(crate) fn slide_layout(&self) -> Option<SlideLayout> {
-        let session = self.session()?;
-        let slides = &self.extension().slides;
+    pub(super) fn layout(
+        &self,
+        page: &Page,
+        presentation: PresentationState,
+        wants_grid: Option<bool>,
+    ) -> Option<SlideLayout> {
+        let session = page.session()?;
+
         let history = &session.history;
-        let lesson = self.page.shown_lesson().filter(|page| page.follows_script());
+        let lesson = page.shown_lesson().filter(|page| page.follows_script());
         let subject = match lesson {
             Some(page) => Subject::Part(Rc::clone(&page.course), page.at().part),
             None => Subject::Moment(history.cursor(), Rc::clone(&history.moment(history.cursor()).world)),
         };
-        let is_log = self.grid_kind() == Some(GridKind::Log);
+        let is_log = GridKind::of(history.world().setup()) == Some(GridKind::Log);
         let inputs = Inputs {
             subject,
-            screen: slides.screen,
-            font_size: self.slide_font_size(),
-            view: self.presentation().view,
-            wants_grid: self.presentation().view == PresentationView::Stage
-                && self.layout().wants_grid.unwrap_or(is_log),
+            screen: self.screen,
+            font_size: self.font_size(presentation),
+            view: presentation.view,
+            wants_grid: presentation.view == PresentationView::Stage && wants_grid.unwrap_or(is_log),
             terms: session.terms,
             hidden: session.lanes.hidden(),
             language: crate::text::spoken().to_string(),
         };
-        let mut cache = slides.layout.0.borrow_mut();
+        let mut cache = self.layout.0.borrow_mut();
         if cache.as_ref().is_none_or(|(known, _)| *known != inputs) {
             let layout = match lesson {
                 Some(page) => inputs.part_layout(page),
@@ -152,19 +153,10 @@ impl AppState {
         }
         cache.as_ref().map(|(_, layout)| layout.clone())
     }
-
-    /// The number of slots that a presented log grid needs: as many as the lesson's part uses, or in the sandbox as many as
-    /// are in use. It is 0 for a part whose grid stays empty.
-    #[deprecated(note = "a slide sizes its grid by itself")]
-    pub fn presented_slots(&self) -> usize {
-        let now = self.session().map_or(0, |session| scene::slots_used(session.history.world()));
-        let Some(page) = self.page.shown_lesson() else { return now.max(1) };
-        now.max(scene::slots_used(&page.course.history.moment(page.part_end()).world))
-    }
 }
 
 impl LessonPage {
-    fn part_end(&self) -> MomentId {
+    pub(crate) fn part_end(&self) -> MomentId {
         let last = self.course.run.stops.iter().rposition(|stop| stop.part == self.at().part);
         self.course.moment(last.unwrap_or(self.stop))
     }
@@ -334,6 +326,7 @@ struct Score {
     /// The room for messages, capped at `SUFFICIENT_GAP`.
     sufficient_gap: f32,
     has_second_line: bool,
+    has_legend: bool,
     gap: f32,
 }
 
@@ -368,6 +361,7 @@ impl Scorer<'_> {
             font_size: room.font_size.min(self.em),
             sufficient_gap: room.gap.min(SUFFICIENT_GAP),
             has_second_line: grid.is_none_or(|(_, format)| format.has_second_line),
+            has_legend: grid.is_none_or(|(_, format)| format.has_legend),
             gap: room.gap,
         }
     }

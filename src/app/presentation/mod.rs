@@ -13,7 +13,8 @@ mod pages;
 pub(crate) mod report;
 pub(crate) mod slides;
 
-use super::{AppState, Jump, LessonPage, Page, Playback, Request, TimeTab, TimeView, ViewChange};
+use super::feature::Claim;
+use super::{Effect, Jump, LessonPage, Playback, Request, ViewChange};
 use crate::lesson::{Block, Item};
 
 /// The state of presentation mode.
@@ -118,109 +119,57 @@ impl PresentationState {
     pub fn has_diagram(self) -> bool {
         self.view != PresentationView::Stage
     }
-}
 
-impl AppState {
     /// Applies a presentation action.
-    pub(super) fn present(&mut self, action: PresentationAction) {
-        let presentation = self.presentation_mut();
+    pub(super) fn update(&mut self, action: PresentationAction) -> Vec<Effect> {
         match action {
             PresentationAction::Present | PresentationAction::Leave => {
-                presentation.is_broken_off =
-                    action == PresentationAction::Leave && (presentation.is_on || presentation.is_broken_off);
-                presentation.is_on = action == PresentationAction::Present && !presentation.is_on;
-                presentation.is_blank = false;
-                presentation.pointer = Pointer::Hand;
-                self.set_dialog(None);
+                self.is_broken_off =
+                    action == PresentationAction::Leave && (self.is_on || self.is_broken_off);
+                self.is_on = action == PresentationAction::Present && !self.is_on;
+                self.is_blank = false;
+                self.pointer = Pointer::Hand;
+                return vec![Effect::CloseDialog];
             }
-            PresentationAction::Begin(view) => (presentation.is_on, presentation.view) = (true, view),
+            PresentationAction::Begin(view) => (self.is_on, self.view) = (true, view),
             PresentationAction::NextView => {
-                presentation.view = match presentation.view {
+                self.view = match self.view {
                     PresentationView::Stage => PresentationView::Diagram,
                     PresentationView::Diagram => PresentationView::Both,
                     PresentationView::Both => PresentationView::Stage,
                 };
             }
-            PresentationAction::Blank => presentation.is_blank = !presentation.is_blank,
+            PresentationAction::Blank => self.is_blank = !self.is_blank,
             PresentationAction::Point(pointer) => {
-                presentation.pointer = if presentation.pointer == pointer { Pointer::Hand } else { pointer };
+                self.pointer = if self.pointer == pointer { Pointer::Hand } else { pointer };
             }
-            PresentationAction::Speaker => presentation.speakers += 1,
-            PresentationAction::Stay => presentation.is_on = true,
-            PresentationAction::Frame => presentation.is_framed = true,
-            PresentationAction::Print(is_on_paper) => presentation.is_on_paper = is_on_paper,
+            PresentationAction::Speaker => self.speakers += 1,
+            PresentationAction::Stay => self.is_on = true,
+            PresentationAction::Frame => self.is_framed = true,
+            PresentationAction::Print(is_on_paper) => self.is_on_paper = is_on_paper,
         }
-        self.time.is_large = self.presentation().is_seen();
+        Vec::new()
     }
 
-    /// The effective settings of the space–time panel. A presentation shows a picture, whichever tab was open.
-    pub fn time_in_sight(&self) -> TimeView {
-        let mut time = self.time;
-        if self.presentation().is_seen() {
-            time.is_open = true;
-            // The specification counts as a picture.
-            if time.tab != TimeTab::Spec {
-                time.tab = TimeTab::Diagram;
-            }
-        }
-        time
-    }
-
-    /// On a blank screen, a step only restores the screen, so that the audience misses nothing. Returns whether the
-    /// request was consumed.
-    pub(super) fn unblank_screen(&mut self, request: &Request) -> bool {
+    /// On a blank screen, a step only restores the screen, so that the audience misses nothing.
+    pub(super) fn claim_for_blank_screen(&mut self, request: &Request) -> Claim {
         let moves = matches!(
             request,
             Request::Playback(Playback::Step | Playback::Play)
                 | Request::Jump(Jump::Back | Jump::First | Jump::Last)
                 | Request::View(ViewChange::Close)
         );
-        let was_blank = self.presentation().is_blank && moves;
-        if was_blank {
-            self.presentation_mut().is_blank = false;
-        }
-        was_blank
+        self.is_blank = !moves;
+        if moves { Claim::DONE } else { Claim::NONE }
     }
 
-    /// Closes the pointer tool first, then the presentation. Returns whether anything was closed.
-    pub(super) fn close_in_presentation(&mut self) -> bool {
-        if !self.presentation().is_on {
-            return false;
-        }
-        let action = match self.presentation().pointer {
+    /// Escape closes the pointer tool first, and then the presentation.
+    pub(super) fn claim(self, request: &Request) -> Option<Vec<Effect>> {
+        let action = match self.pointer {
             Pointer::Hand => PresentationAction::Leave,
             pointer => PresentationAction::Point(pointer),
         };
-        self.present(action);
-        true
-    }
-
-    /// Returns the narration at this moment. It is empty when off the lesson's path.
-    pub fn narration(&self) -> Vec<&Block> {
-        match &self.page {
-            Page::Lesson(page) if page.follows_script() => page.story().0,
-            _ => Vec::new(),
-        }
-    }
-
-    /// The index in this part of the current question: one that awaits an answer or that the last step answered.
-    pub fn current_question(&self) -> Option<usize> {
-        let Page::Lesson(page) = &self.page else { return None };
-        let items = page.visible();
-        let last = items.iter().rposition(|item| matches!(item, Item::Ask(_)))?;
-        let is_news = page.is_news(last) || page.is_undecided(last) || page.has_just_decided();
-        (is_news
-            && page.follows_script()
-            && page.task().is_none_or(|task| task.item < last || page.stop == task.start))
-        .then_some(last)
-    }
-
-    /// Adds `by` to the count of raised hands for an answer.
-    pub(super) fn count_hands(&mut self, item: usize, choice: usize, by: i16) {
-        let Page::Lesson(page) = &mut self.page else { return };
-        let key = (page.at().part, item, choice);
-        let count = page.hands_for(item, choice).saturating_add_signed(by);
-        page.hands.insert(key, count);
+        (self.is_on && *request == ViewChange::Close.into()).then(|| vec![Effect::request(action)])
     }
 }
 
@@ -242,6 +191,32 @@ impl LessonPage {
     pub fn has_stepped(&self) -> bool {
         let before = self.course.run.stops[..self.stop].last();
         before.is_some_and(|before| before.events < self.at().events)
+    }
+
+    /// Replaces the counts of raised hands for the current question.
+    pub(super) fn set_hands(&mut self, hands: &[u16]) {
+        let Some(item) = self.current_question() else { return };
+        for (choice, &count) in hands.iter().enumerate() {
+            self.hands.insert((self.at().part, item, choice), count);
+        }
+    }
+
+    /// The index in this part of the current question: one that awaits an answer or that the last step answered.
+    pub(crate) fn current_question(&self) -> Option<usize> {
+        let items = self.visible();
+        let last = items.iter().rposition(|item| matches!(item, Item::Ask(_)))?;
+        let is_news = self.is_news(last) || self.is_undecided(last) || self.has_just_decided();
+        (is_news
+            && self.follows_script()
+            && self.task().is_none_or(|task| task.item < last || self.stop == task.start))
+        .then_some(last)
+    }
+
+    /// Adds `by` to the count of raised hands for an answer.
+    pub(super) fn count_hands(&mut self, item: usize, choice: usize, by: i16) {
+        let key = (self.at().part, item, choice);
+        let count = self.hands_for(item, choice).saturating_add_signed(by);
+        self.hands.insert(key, count);
     }
 }
 

@@ -3,11 +3,14 @@
 //! After its first request, a listener receives a report on every step. Only the application's own windows may send key
 //! presses. See `docs/reference/embedding.md`.
 
-use crate::app::lecture::{Direction, LectureAction};
+use super::slides::Slides;
+use crate::app::class::Classroom;
+use crate::app::lecture::{Bookmark, Direction, LectureAction};
 use crate::app::lesson::page::WayBack;
+use crate::app::what_if::WhatIf;
 use crate::app::{
-    AppState, Jump, KeyPress, LessonPage, Page, Playback, PresentationAction, Request, TaskStatus,
-    is_enabled, request_for,
+    AppState, Jump, KeyPress, Layout, LessonPage, Page, Playback, PresentationAction, PresentationState,
+    Request, TaskStatus, is_enabled, request_for,
 };
 use crate::lesson::{Block, Inline, Item};
 use crate::protocol::saturating_u32;
@@ -57,15 +60,19 @@ pub struct AudienceQuestion {
 impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
-        Self::of_page(state).map(|report| state.report_on_lecture(report))
+        Self::of_page(state).map(|report| state.lectures().report(report, state.context()))
     }
 
     fn of_page(state: &AppState) -> Option<Self> {
         if let Some(crate::app::Section::Compare(script)) = state.section() {
-            return Some(script.report(state));
+            return Some(script.report(state.address(), state.presentation().is_blank));
         }
-        if let Some(page) = state.measurement_page() {
-            return Some(page.report(state));
+        if let Some(page) = state.context().measurement() {
+            return Some(page.report(
+                state.measuring().results(page),
+                state.address(),
+                state.presentation().is_blank,
+            ));
         }
         let (at, last) = state.step_and_last()?;
         let mut next = vec![state.next_words()];
@@ -85,8 +92,8 @@ impl PresenterReport {
                 );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
-            _ if let Some(question) = state.what_if_question() => trail = vec![question],
-            _ => trail = state.lab_trail().unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
+            _ if let Some(question) = state.what_if().title() => trail = vec![question],
+            _ => trail = state.lab().trail(&state.page).unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
         }
         // At a part boundary, the next step is described by the next part's title.
         next.dedup();
@@ -159,8 +166,11 @@ impl AppState {
         {
             return say("next-slide", &[]);
         }
-        if let Some(description) = self.describe_next_item().or_else(|| self.describe_point_at_stake()) {
+        if let Some(description) = self.lectures().describe_next_item(self.context()) {
             return description;
+        }
+        if let Some(lesson) = self.studied().filter(|_| self.has_point_at_stake()) {
+            return lesson.describe_point_at_stake();
         }
         if let Some(description) = self.describe_way_on().or_else(|| self.describe_next_round()) {
             return description;
@@ -174,10 +184,10 @@ impl AppState {
                 return say(if page.is_to_be_told() { "next-answer" } else { "next-outcome" }, &[]);
             }
             if page.is_on_path() {
-                if self.ends_course() {
+                if self.context().ends_course() {
                     return say("test-title", &[]);
                 }
-                if let Some(lesson) = self.neighbour(true) {
+                if let Some(lesson) = self.context().neighbour(true) {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }
                 let Some(stop) = page.course.run.stops.get(page.stop + 1) else { return nothing() };
@@ -209,7 +219,7 @@ impl AppState {
     /// Describes the next step of a review, a task, or scripted moves that were made in another order.
     fn describe_way_on(&self) -> Option<String> {
         let page = self.page.shown_lesson()?;
-        if let Some(words) = self.describe_review_step() {
+        if let Some(words) = self.studied()?.describe_review_step() {
             return Some(words);
         }
         let mut rejoined = page.clone();
@@ -251,6 +261,30 @@ impl AppState {
             "blank" => is_enabled(self, "blank").then_some(Request::Presentation(PresentationAction::Blank)),
             "key" => request_for(self, &KeyPress { key: key?.to_owned(), ..KeyPress::default() }, None),
             _ => None,
+        }
+    }
+
+    /// Presents a fresh copy of the open lecture on a 16:9 screen, and visits the state before each press.
+    #[cfg_attr(not(feature = "ui"), expect(dead_code, reason = "only the page prints"))]
+    pub(crate) fn rehearse(&self, visit: &mut dyn FnMut(&AppState)) {
+        let Some(lecture) = self.lectures().open(self.context()).cloned() else { return };
+        let mut state = self.clone();
+        *state.presentation_mut() = PresentationState { is_on: true, ..PresentationState::default() };
+        let extension = state.extension_mut();
+        extension.classroom = Classroom::default();
+        extension.what_if = WhatIf::default();
+        extension.origin = None;
+        extension.slides = Slides::default();
+        extension.layout = Layout { preferences: extension.layout.preferences, ..Layout::default() };
+        let effects = extension.lectures.start_afresh(lecture);
+        state.perform(effects);
+        state.handle(LectureAction::Go(Bookmark::default()));
+        let mut last = None;
+        while let Some(place) = state.player().map(|player| player.place).filter(|place| last != Some(*place))
+        {
+            visit(&state);
+            last = Some(place);
+            state.handle(Playback::Step);
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::cards;
 use super::layout::{LayoutCache, STEP, SlideLayout};
 use super::pages::{self, paginate};
-use crate::app::{AppState, Jump, LessonPage, Playback, Request, TaskStatus};
+use crate::app::{AppState, Effect, Jump, LessonPage, Playback, Request, TaskStatus};
 use crate::lesson::markup::convert;
 use crate::lesson::prose::{Block, Inline};
 use crate::lesson::{self, Item, Question};
@@ -19,12 +19,19 @@ const TEXT_MARGINS: Size = Size { width: 8.0, height: 2.0 };
 pub(in crate::app) struct Slides {
     pub screen: Size,
     index: usize,
+    /// The stop that the index belongs to.
+    place: SlidePlace,
     pub(super) layout: LayoutCache,
 }
 
 impl Default for Slides {
     fn default() -> Self {
-        Slides { screen: Size { width: 1280.0, height: 720.0 }, index: 0, layout: LayoutCache::default() }
+        Slides {
+            screen: Size { width: 1280.0, height: 720.0 },
+            index: 0,
+            place: SlidePlace::default(),
+            layout: LayoutCache::default(),
+        }
     }
 }
 
@@ -63,8 +70,8 @@ pub(crate) struct Slide {
 }
 
 /// Identifies a stop and the state of its question or task.
-#[derive(PartialEq)]
-pub(in crate::app) struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool);
+#[derive(Clone, Debug, Default, PartialEq)]
+struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool);
 
 /// Converts a lesson's blocks, without the pictures, which replace the stage.
 pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a lesson::Block>) -> Vec<Block> {
@@ -97,11 +104,16 @@ impl AppState {
     fn caption_within(&self, area: Size) -> String {
         match self.view().filter(|view| view.step.is_some() && self.shows_cluster()).zip(self.step_group()) {
             Some((view, group)) => {
-                let skipped = self.skipped_here().map(|text| format!(" {text}")).unwrap_or_default();
+                let skipped = self.session().and_then(|session| self.what_if().skipped_at(&session.history));
+                let skipped = skipped.map(|text| format!(" {text}")).unwrap_or_default();
                 scene::caption(&view, &group, &|text| fits(&format!("{text}{skipped}"), area)) + &skipped
             }
             None => self.describe_step(),
         }
+    }
+
+    pub(crate) fn slide_layout(&self) -> Option<SlideLayout> {
+        self.extension().slides.layout(&self.page, *self.presentation(), self.layout().wants_grid)
     }
 
     /// Returns the slide to show.
@@ -120,6 +132,7 @@ impl AppState {
 
     pub(in crate::app) fn show_slide(&mut self, index: usize) {
         self.extension_mut().slides.index = index;
+        self.extension_mut().slides.place = self.slide_place();
     }
 
     /// Whether this is the last slide with feedback on the stop's question.
@@ -127,25 +140,21 @@ impl AppState {
         self.slides().iter().rposition(|slide| !slide.feedback.is_empty()) == Some(self.slide_and_count().0)
     }
 
-    /// Shows the stop's next or previous slide, if the request is a step and there is one. Returns whether it did.
-    pub(in crate::app) fn turn_slide(&mut self, request: &Request) -> bool {
+    /// Shows the stop's next or previous slide, if the request is a step and there is one.
+    pub(in crate::app) fn turn_slide(&self, request: &Request) -> Option<Vec<Effect>> {
         let is_ahead = match request {
             Request::Playback(Playback::Step) => true,
             Request::Playback(Playback::Tick) if self.page.shown_lesson().is_some() => true,
             Request::Jump(Jump::Back) => false,
-            _ => return false,
+            _ => return None,
         };
         let (index, count) = self.slide_and_count();
         let next = if is_ahead { Some(index + 1).filter(|&next| next < count) } else { index.checked_sub(1) };
-        let Some(next) = next.filter(|_| !self.presentation().is_blank) else { return false };
-        self.extension_mut().slides.index = next;
-        if *request != Request::Playback(Playback::Tick) {
-            self.pause();
-        }
-        true
+        let show = Effect::ShowSlide(next.filter(|_| !self.presentation().is_blank)?);
+        Some(if *request == Playback::Tick.into() { vec![show] } else { vec![show, Effect::Pause] })
     }
 
-    pub(in crate::app) fn slide_place(&self) -> SlidePlace {
+    fn slide_place(&self) -> SlidePlace {
         let lesson = self.page.shown_lesson().map(|page| {
             let is_revealed = self.current_question().is_some_and(|item| page.is_revealed(item));
             (page.course.lesson.slug.clone(), page.stop, is_revealed)
@@ -154,9 +163,9 @@ impl AppState {
     }
 
     /// Starts at a new stop's first slide, or at its last one after a step back.
-    pub(in crate::app) fn follow_slides(&mut self, before: &SlidePlace, is_back: bool) {
-        if self.slide_place() != *before {
-            self.extension_mut().slides.index = if is_back { self.slide_and_count().1 - 1 } else { 0 };
+    pub(in crate::app) fn follow_slides(&mut self, is_back: bool) {
+        if self.slide_place() != self.extension().slides.place {
+            self.show_slide(if is_back { self.slide_and_count().1 - 1 } else { 0 });
         }
     }
 

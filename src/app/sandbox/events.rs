@@ -1,9 +1,12 @@
 //! Applies the user's events to the open run, and starts new runs.
 
-use crate::app::{AppState, Page, Problem, Sandbox, Session, Simulation};
+use super::guided_duel::new_sandbox;
+use super::reconfigure::Reconfiguration;
+use super::restrictions::describe_bans;
+use crate::app::{Alert, AppState, Page, Problem, Quiz, Sandbox, Session, Simulation};
 use crate::protocol::Setup;
-use crate::scene::{Target, Verb, offers, shared_ballot_notice};
-use crate::sim::{ClockEvent, Event};
+use crate::scene::{Target, Verb, neighbour_setup, offers, shared_ballot_notice};
+use crate::sim::{ClockEvent, Event, History, transpose};
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -63,7 +66,7 @@ impl AppState {
         self.rebuild(Setup::clone(world.setup()));
         self.extension_mut().layout.run_before_tour = None;
         if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
-            self.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
+            self.page.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }
     }
 
@@ -75,7 +78,7 @@ impl AppState {
     }
 
     pub(super) fn apply_event(&mut self, event: &Event) {
-        self.pause();
+        self.page.pause();
         let check = self.session().map_or(Ok(()), |session| session.history.world().check(event));
         if let Err(reason) = check {
             self.problem = Some(Problem::NotEnabled(reason));
@@ -84,7 +87,7 @@ impl AppState {
         if self.refuses(event) {
             return;
         }
-        self.with_session(|session| session.history.remember());
+        self.page.with_session(|session| session.history.remember());
         let result = match &mut self.page {
             Page::Lesson(page) => page.act(event),
             page => page.session_mut().map_or(Ok(()), |session| session.act(event)),
@@ -113,7 +116,8 @@ impl AppState {
             && let Some((item, question)) = page.open_question()
         {
             let order = self.option_order().of(item, question.choices.len());
-            return self.answer(item, order.get(index).copied().unwrap_or(index));
+            let choice = order.get(index).copied().unwrap_or(index);
+            return self.handle_quiz(Quiz::Answer { item, choice });
         }
         // An extra digit press must leave the answered question on screen, including in a presentation.
         if self.current_question().is_some() {
@@ -139,5 +143,48 @@ impl AppState {
             let session = Session { player, ..Session::new(Rc::new(setup), terms) };
             *sandbox = Sandbox { previous, ..Sandbox::new(session, None) };
         }
+    }
+
+    fn reconfigure(&mut self, setup: Setup) {
+        let Page::Sandbox(sandbox) = &self.page else { return };
+        let replayed = Reconfiguration::new(sandbox, &setup, self.extension().reconfiguration.as_deref());
+        self.rebuild(setup);
+        if let (Some(replayed), Page::Sandbox(sandbox)) = (replayed, &mut self.page) {
+            replayed.show_in(sandbox);
+            self.extension_mut().reconfiguration = Some(Rc::new(replayed));
+        }
+    }
+
+    /// Replays the schedule on the rung above or below, in the sandbox. Undo restores the previous run.
+    pub(crate) fn climb(&mut self, is_above: bool) {
+        let Some(session) = self.session() else { return };
+        let history = &session.history;
+        let terms = session.terms;
+        let Some(rung) = neighbour_setup(history.world().setup(), is_above) else { return };
+        let session = Session::with_history(transpose(history, &rung).history, terms);
+        self.explore();
+        if let Page::Sandbox(sandbox) = &mut self.page {
+            sandbox.session.is_playing = false;
+            let previous = Some(Rc::new(sandbox.clone()));
+            *sandbox = Sandbox { previous, ..Sandbox::new(session, None) };
+        }
+    }
+
+    /// Whether an event is forbidden. If so, the reason becomes the current problem.
+    pub(in crate::app) fn refuses(&mut self, event: &Event) -> bool {
+        let Some((ban, view)) = self.restrictions().violated_by(event).zip(self.view()) else { return false };
+        let moves = describe_bans(&view.notation(), &[ban]);
+        self.page.pause();
+        self.alert(Alert::Forbidden { moves });
+        true
+    }
+
+    /// Opens the sandbox. If it holds an earlier run, the tour begins with *New run*.
+    pub(super) fn start_guided_duel(&mut self) {
+        self.go(&new_sandbox());
+        self.extension_mut().layout.is_duel_guided = true;
+        let earlier_run =
+            self.session().map(|session| &session.history).filter(|history| history.position() > 0);
+        self.extension_mut().layout.run_before_tour = earlier_run.map(History::cursor);
     }
 }

@@ -1,10 +1,9 @@
 //! A new sandbox, and the tour of a duel in it. Each hint follows from the run, so the tour cannot get stuck.
 
-use crate::app::{AppState, Page};
+use crate::app::{Context, Layout, Page};
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup};
 use crate::share::Route;
-use crate::sim::History;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
@@ -39,31 +38,13 @@ impl DuelHint {
     pub(crate) fn key(self) -> &'static str {
         self.into()
     }
-}
-
-impl AppState {
-    /// Opens the sandbox. If it holds an earlier run, the tour begins with *New run*.
-    pub(super) fn start_guided_duel(&mut self) {
-        self.go(&new_sandbox());
-        self.extension_mut().layout.is_duel_guided = true;
-        let earlier_run =
-            self.session().map(|session| &session.history).filter(|history| history.position() > 0);
-        self.extension_mut().layout.run_before_tour = earlier_run.map(History::cursor);
-    }
 
     /// Returns `None` once the user has gone their own way.
-    #[doc(hidden)]
-    pub fn duel_hint(&self) -> Option<DuelHint> {
-        let Page::Sandbox(sandbox) = &self.page else { return None };
+    pub(in crate::app) fn at(layout: Layout, context: Context<'_>) -> Option<DuelHint> {
+        let Page::Sandbox(sandbox) = context.page else { return None };
         let world = sandbox.session.history.world();
-        let is_in_view = !self.presentation().is_seen()
-            && !self.is_in_what_if()
-            && !self.progress.reads_tables
-            && !self.layout().is_setup_open;
-        if !self.layout().is_duel_guided
-            || !is_in_view
-            || **world.setup() != new_cluster()
-            || world.time().is_some()
+        let is_in_view = !context.presentation.is_seen() && !context.is_in_what_if && !layout.is_setup_open;
+        if !layout.is_duel_guided || !is_in_view || **world.setup() != new_cluster() || world.time().is_some()
         {
             return None;
         }
@@ -84,7 +65,7 @@ impl AppState {
             (Some(1), Some(2)) if can_propose => DuelHint::Propose,
             (Some(1), Some(2)) if flies(MessageKind::Accept, FIRST) => DuelHint::DeliverAccepts,
             (Some(1), Some(2)) if was_refused && flies(MessageKind::Promise, RIVAL) => DuelHint::GoOn,
-            _ if self.layout().run_before_tour == Some(sandbox.session.history.cursor()) => DuelHint::NewRun,
+            _ if layout.run_before_tour == Some(sandbox.session.history.cursor()) => DuelHint::NewRun,
             _ => return None,
         })
     }

@@ -3,7 +3,6 @@
 pub(crate) mod draft;
 mod events;
 pub(super) mod guided_duel;
-pub(crate) mod ladder;
 pub(crate) mod prediction;
 pub(crate) mod restrictions;
 pub(crate) mod reconfigure;

@@ -3,7 +3,7 @@
 //! The question is about the selected message, falling back to the next step and then to any message in flight.
 //! `scene/controls/prediction.rs` generates it from the protocol's rules.
 
-use crate::app::{AppState, Problem};
+use crate::app::{AppState, Problem, Session};
 use crate::scene::{Prediction, Target, consequence, prediction};
 use crate::share::{Run, write_link};
 use crate::sim::{Event, MomentId};
@@ -33,6 +33,14 @@ impl Guess {
         let raised = (0..self.hands.len()).rev().filter(|choice| is_wrong(choice) && self.hands[*choice] > 0);
         self.given.filter(is_wrong).or_else(|| raised.max_by_key(|&choice| self.hands[choice]))
     }
+
+    /// Returns the open question's event if it differs from the next step, so that stepping forward can apply it
+    /// instead.
+    pub(crate) fn event_in(&self, session: &Session) -> Option<Event> {
+        let event = &self.prediction.event;
+        let is_open = !self.is_told && self.at == session.history.cursor();
+        (is_open && session.next_event().as_ref().map(Event::bare) != Some(event)).then(|| event.clone())
+    }
 }
 
 impl AppState {
@@ -54,7 +62,7 @@ impl AppState {
         let mut events = selected.into_iter().chain(next).chain(arrivals);
         let found = events.find_map(|event| prediction(&session.history, session.terms, &event));
         let at = session.history.cursor();
-        self.pause();
+        self.page.pause();
         match found.map(Rc::new) {
             Some(prediction) => {
                 let hands = vec![0; prediction.answers.len()];
@@ -105,15 +113,6 @@ impl AppState {
             },
         );
         self.guess = Some(Guess { consequence: run.and_then(|run| write_link(&run).ok()), ..guess.clone() });
-    }
-
-    /// Returns the open question's event if it differs from the next step, so that stepping forward can apply it
-    /// instead.
-    pub(crate) fn prediction_event(&self) -> Option<Event> {
-        let (session, guess) = self.session().zip(self.guess.as_ref())?;
-        let event = &guess.prediction.event;
-        let is_open = !guess.is_told && guess.at == session.history.cursor();
-        (is_open && session.next_event().as_ref().map(Event::bare) != Some(event)).then(|| event.clone())
     }
 
     /// Closes the question after an action moves to another moment. A step taken without an answer reveals the answer.

@@ -1,7 +1,7 @@
 //! Replays the open run when its cluster's settings change.
 
 use crate::app::what_if::linked;
-use crate::app::{AppState, Page};
+use crate::app::{Sandbox, Session};
 use crate::protocol::{Setup, saturating_u32};
 use crate::scene::what_if::skipped_steps;
 use crate::sim::History;
@@ -16,52 +16,45 @@ pub(in crate::app) struct Reconfiguration {
     replay: Replay,
 }
 
-impl AppState {
-    /// Returns the last change of settings, unless the user has moved on from its result.
-    fn reconfiguration(&self) -> Option<&Reconfiguration> {
-        let world = self.session()?.history.world();
-        self.extension()
-            .reconfiguration
-            .as_deref()
-            .filter(|reconfiguration| Rc::ptr_eq(reconfiguration.replay.history.world(), world))
-    }
-
-    pub(super) fn reconfigure(&mut self, setup: Setup) {
-        let Page::Sandbox(sandbox) = &self.page else { return };
+impl Reconfiguration {
+    /// Returns `None` if the sandbox has nothing to replay.
+    pub(super) fn new(sandbox: &Sandbox, setup: &Setup, last: Option<&Self>) -> Option<Self> {
         // Several changes in a row all start from the same run, so that a step which one skips is not lost to the next.
-        let original = self
-            .reconfiguration()
-            .map_or(&sandbox.session.history, |reconfiguration| &reconfiguration.original)
-            .clone();
+        let last = last.filter(|last| last.led_to(&sandbox.session));
+        let original = last.map_or(&sandbox.session.history, |last| &last.original).clone();
         if original.position() == 0 && sandbox.origin.is_none() || setup.script().is_some() {
-            return self.rebuild(setup);
+            return None;
         }
-        let origin = sandbox.origin.clone();
-        let terms = sandbox.session.terms;
-        let named = setup.clone().named_like(original.world().setup());
-        // A sandbox's own address holds neither a lesson nor the names of nodes.
-        let needs_link = origin.is_some() || named != setup;
-        let replay = Replay::on(&original, named);
-        self.rebuild(setup);
-        if let Page::Sandbox(sandbox) = &mut self.page {
-            sandbox.session.history = replay.history.clone();
-            sandbox.session.terms = terms;
-            sandbox.link = linked(&replay.history, terms).filter(|_| needs_link);
-            sandbox.origin = origin.filter(|_| sandbox.link.is_some());
-        }
-        self.extension_mut().reconfiguration = Some(Rc::new(Reconfiguration { original, replay }));
+        let replay = Replay::on(&original, setup.clone().named_like(original.world().setup()));
+        Some(Reconfiguration { original, replay })
     }
 
-    /// Says how many steps the last change of settings kept, and lists those that it skipped.
-    #[doc(hidden)]
-    pub fn replay_report(&self) -> Option<(String, Vec<String>)> {
-        let Reconfiguration { original, replay } = self.reconfiguration()?;
+    fn led_to(&self, session: &Session) -> bool {
+        Rc::ptr_eq(self.replay.history.world(), session.history.world())
+    }
+
+    /// Puts the replay into a sandbox that has just been rebuilt with the new cluster.
+    pub(super) fn show_in(&self, sandbox: &mut Sandbox) {
+        let Some(previous) = &sandbox.previous else { return };
+        let history = &self.replay.history;
+        // A sandbox's own address holds neither a lesson nor the names of nodes.
+        let needs_link =
+            previous.origin.is_some() || history.world().setup() != sandbox.session.history.world().setup();
+        sandbox.session.history = history.clone();
+        sandbox.session.terms = previous.session.terms;
+        sandbox.link = linked(history, sandbox.session.terms).filter(|_| needs_link);
+        sandbox.origin = previous.origin.clone().filter(|_| sandbox.link.is_some());
+    }
+
+    /// Returns `None` once the user has moved on from the result.
+    pub(in crate::app) fn report(&self, session: &Session) -> Option<(String, Vec<String>)> {
+        let Reconfiguration { original, replay } = self.led_to(session).then_some(self)?;
         let count = saturating_u32(replay.steps.len());
         let kept = count - saturating_u32(replay.skipped().count());
         let summary = match replay.history.world().time() {
             Some(time) => say("cluster-replayed-timed", &[("time", milliseconds(time.0).into())]),
             None => say("cluster-replayed", &[("kept", kept.into()), ("count", count.into())]),
         };
-        Some((summary, skipped_steps(original, replay, self.session()?.terms)))
+        Some((summary, skipped_steps(original, replay, session.terms)))
     }
 }

@@ -1,8 +1,7 @@
 //! A file with all drafts and progress, for another browser or for one that has cleared its storage.
 
 use super::drafts::Drafts;
-use crate::app::Alert;
-use crate::app::{AppState, Download, LabRecord, Progress, Scores};
+use crate::app::{Alert, AppState, Download, Effect, LabRecord, Progress, Scores};
 use crate::protocol::saturating_u32;
 use crate::text::say;
 use serde::de::IgnoredAny;
@@ -66,14 +65,18 @@ impl Backup {
 
 impl AppState {
     /// Downloads this tab's drafts and progress, together with those that other tabs have `stored`.
-    pub(crate) fn export_backup(&mut self, stored: &Backup) {
+    pub(crate) fn export_backup(&mut self, stored: &Backup) -> Effect {
         self.add_backup(stored);
         let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
-            .with_lab(LabRecord::clone(self.lab_record()));
-        let lectures = self.saved_lectures().list().iter().map(|lecture| lecture.source.to_owned()).collect();
+            .with_lab(LabRecord::clone(self.lab().record()));
+        let lectures = self.lectures().saved.list().iter().map(|lecture| lecture.source.to_owned()).collect();
         let text =
             serde_json::to_string_pretty(&Backup { lectures, ..backup }).expect("a backup is serializable");
-        self.requests_mut().offer(Download::Backup, "paxoscope-backup.json".to_owned(), text.into());
+        Effect::Download {
+            kind: Download::Backup,
+            name: "paxoscope-backup.json".to_owned(),
+            text: text.into(),
+        }
     }
 
     /// Adds the contents of a backup file, and says what it held.
@@ -102,19 +105,15 @@ impl AppState {
         self.progress.add_results(&backup.progress);
         self.progress.has_toured |= backup.progress.has_toured;
         self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());
-        self.scores_mut().add(&backup.scores);
-        self.fit_scores_to_lessons();
-        self.add_lab_record(&backup.lab);
+        let catalogue = self.catalogue();
+        let mut effects = self.extension_mut().study.add_scores(&backup.scores, catalogue);
+        effects.extend(self.kept.extension.lab.add_record(&backup.lab, &mut self.page, catalogue));
+        self.perform(effects);
         for source in backup.lectures.iter().rev() {
             self.lectures_mut().saved.add(source);
         }
         let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
         self.author.kept =
             Drafts::parse(&self.author.kept).append(added.iter().map(String::as_str)).write().into();
-    }
-
-    /// A message that something has succeeded, until the user moves on.
-    pub fn notice(&self) -> Option<&str> {
-        self.extension().notice.as_deref()
     }
 }

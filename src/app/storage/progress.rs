@@ -1,6 +1,5 @@
 //! Persistent reading progress and preferences, such as the theme.
 
-use crate::app::{AppState, Page};
 use crate::protocol::Map;
 use serde::{Deserialize, Serialize};
 
@@ -124,22 +123,6 @@ impl Theme {
     /// The theme's key in the catalogue and in styles.
     pub fn key(self) -> &'static str {
         self.into()
-    }
-}
-
-impl AppState {
-    pub(crate) fn record_progress(&mut self) {
-        if let Page::Lesson(page) = &self.page
-            && !page.course.is_excerpt()
-        {
-            let goal = match self.lesson_score() {
-                // Full marks finish a lesson, wherever the last point was earned.
-                Some(score) => score.is_complete().then_some(0),
-                None if self.shows_article() => Some(0),
-                None => Some(page.course.last_stop()),
-            };
-            self.progress.record(&page.course.lesson.slug, page.stop, goal);
-        }
     }
 }
 

@@ -4,6 +4,7 @@
 //! run, are restored as branches of one history.
 
 use super::runs::{Saved, SavedRun};
+use crate::app::lesson::cache::Library;
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
 use crate::protocol::saturating_u32;
 use crate::share::{MOMENT_NAME_MAX, Route, Run, Unpacker, write_packed, write_route};
@@ -111,7 +112,7 @@ impl AppState {
         let (here, mut rest): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.saved.runs).into_iter().partition(|run| run.belongs_to(route));
         for run in here {
-            let is_merged = match (self.read_page(&run), &mut page) {
+            let is_merged = match (self.library().read_page(&run), &mut page) {
                 (Some(read), Some(page)) => page.merge_branches(&read),
                 (Some(read), None) => {
                     page = Some(read);
@@ -134,7 +135,7 @@ impl AppState {
         self.saved = Saved::parse(saved.trim_end());
         // Earlier versions stored a single run, in the file format.
         if let Some((address, file)) = saved.split_once('\n').filter(|(_, file)| file.starts_with('{')) {
-            return self.restore_legacy_file(address, file);
+            return self.requests_mut().restore_legacy_file(address, file);
         }
         if let Some(run) = self.saved.runs.iter().find(|run| !run.is_lesson()).cloned() {
             self.resume(&run);
@@ -151,8 +152,8 @@ impl AppState {
     /// Restores a stored run as a recently left page.
     fn resume(&mut self, saved: &SavedRun) {
         let Some(route) = saved.route() else { return };
-        self.load_lesson_for(&route);
-        if let Some(page) = self.read_page(saved) {
+        self.library().load_for(&route);
+        if let Some(page) = self.library().read_page(saved) {
             self.kept.put(page);
         }
     }
@@ -162,7 +163,7 @@ impl AppState {
     pub(crate) fn restore_page(&mut self, route: &Route) -> Option<Page> {
         if let Route::Lesson { slug, stop } = route {
             // A missing stop is an error in the URL, which the caller reports.
-            self.open_lesson(slug, *stop).ok()?;
+            self.library().open_lesson(slug, *stop).ok()?;
         }
         let mut page = self.kept.take(route);
         // A shared run that the user only viewed is not merged with saved runs.
@@ -176,7 +177,9 @@ impl AppState {
         }
         page
     }
+}
 
+impl Library<'_> {
     fn read_page(&self, saved: &SavedRun) -> Option<Page> {
         let (run, history) = Unpacker::new(saved.data.as_deref()?).and_then(Unpacker::finish).ok()?;
         let mut session = Session::of_replayed(&run, history);

@@ -62,17 +62,6 @@ struct QuestionHands {
     hands: Vec<u16>,
 }
 
-impl Page {
-    /// The lesson that is shown, or the one that the sandbox was opened from.
-    pub(crate) fn lesson(&self) -> Option<&LessonPage> {
-        match self {
-            Page::Lesson(page) => Some(page),
-            Page::Sandbox(sandbox) => sandbox.origin.as_deref(),
-            Page::Home | Page::Ladder | Page::Glossary(_) => None,
-        }
-    }
-}
-
 impl AppState {
     /// Serializes the tab's state for [`AppState::restore_tab`].
     pub fn tab_state(&self) -> String {
@@ -96,8 +85,8 @@ impl AppState {
         // After a reload, a solution that the search found would count as the student's own.
         let challenge = self
             .active_challenge()
-            .filter(|_| !self.is_on_found_run())
-            .map(|attempt| attempt.challenge.key.to_owned());
+            .filter(|run| !run.is_found())
+            .map(|run| run.taken_up.challenge.key.to_owned());
         serde_json::to_string(&Tab {
             lessons: lessons.collect(),
             question,
@@ -127,13 +116,6 @@ impl AppState {
         matches!(self.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
     }
 
-    /// Finishes [`Self::restore_tab`] once the lecture has been fetched.
-    pub(in crate::app) fn resume_lecture_tab(&mut self) {
-        if let Some(tab) = self.lectures_mut().tab.take() {
-            self.restore_tab(&tab);
-        }
-    }
-
     fn restore_live_run(&mut self, LecturePlace { slide, run }: LecturePlace) {
         if self.player().is_some_and(|player| player.route().to_string() == slide)
             && let Some(Ok(Route::Run(run))) = run.as_deref().map(parse_route)
@@ -156,7 +138,7 @@ impl AppState {
     }
 
     fn restore_exploration(&mut self, Exploration { stop, cursor, end, .. }: Exploration) {
-        let lesson = self.open_lesson(OWN, stop).ok();
+        let lesson = self.library().open_lesson(OWN, stop).ok();
         let Page::Sandbox(sandbox) = &mut self.page else { return };
         sandbox.origin = lesson.map(Rc::new);
         for moment in [end, cursor].map(MomentId) {
@@ -228,7 +210,7 @@ impl AppState {
         {
             session.selection = question.message.map(|id| Target::Message(MsgId(id)));
             self.toggle_prediction();
-            self.with_session(|session| session.selection = None);
+            self.page.with_session(|session| session.selection = None);
             if let Some(guess) = self.guess.as_mut().filter(|guess| guess.hands.len() == question.hands.len())
             {
                 guess.hands = question.hands;
@@ -239,7 +221,7 @@ impl AppState {
             && let (Some(setup), Page::Sandbox(sandbox)) = (challenge.setup(), &self.page)
             && setup == **sandbox.session.history.world().setup()
         {
-            self.set_challenge(challenge, setup);
+            self.checker.set_challenge(challenge, setup);
             self.apply_terms();
         }
     }
@@ -253,7 +235,7 @@ impl AppState {
                 Rc::make_mut(page).hands = hands;
             }
             _ => {
-                if let Some(course) = self.load_lesson(&slug).cloned() {
+                if let Some(course) = self.library().load(&slug) {
                     self.kept.put(Page::Lesson(LessonPage { hands, ..LessonPage::new(course, 0) }));
                 }
             }

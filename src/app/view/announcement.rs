@@ -4,8 +4,9 @@
 //! announces the parts that changed. Anything that a step or key press reveals belongs here rather than in a view's own
 //! live region.
 
+use crate::app::course::Studied;
 use crate::app::sandbox::restrictions::describe_restrictions;
-use crate::app::{AppState, Guess, LessonPage, OptionOrder, Page, TaskStatus};
+use crate::app::{Context, Guess, LessonPage, OptionOrder, Page, TaskStatus, VerdictsView};
 use crate::lesson::{Block, Consequence, Inline, Item, Question, Task};
 use crate::sim::MomentId;
 use crate::text::{Arg, say};
@@ -13,11 +14,16 @@ use crate::text::{Arg, say};
 /// A text and the moment it describes, or `None` if it spans several. Unchanged announcements are not repeated.
 pub type Announcement = (Option<MomentId>, String);
 
-impl AppState {
+impl Context<'_> {
     /// Returns the announcements for the current moment: the step and narration, then the question.
-    pub fn aloud(&self) -> Vec<Announcement> {
-        let Some(session) = self.session() else { return Vec::new() };
-        let step = self.describe_step();
+    pub(in crate::app) fn announcements(
+        self,
+        step: String,
+        studied: Option<Studied<'_>>,
+        verdicts: Option<VerdictsView>,
+    ) -> Vec<Announcement> {
+        let Some(session) = self.page.session() else { return Vec::new() };
+
         let (text, is_off_path) = match &self.page {
             Page::Lesson(page) => (page.describe_step(step), !page.follows_script()),
             _ => (step, false),
@@ -26,25 +32,27 @@ impl AppState {
         if is_off_path {
             announcements.push((None, say("lesson-off-path", &[])));
         }
-        let question = match (&self.guess, &self.page) {
+        let question = match (self.guess, studied) {
             (Some(guess), _) => Some(guess.describe(&announcements[0].1)),
-            (None, Page::Lesson(page)) => {
-                self.current_question().and_then(|item| page.describe_question(item, self.option_order()))
+            (None, Some(studied @ Studied { page, .. })) => {
+                page.current_question().and_then(|item| page.describe_question(item, studied.option_order()))
             }
             _ => None,
         };
-        let verdict = self
-            .lab_verdicts()
+        let verdict = verdicts
             .map(|verdicts| verdicts.summary().replace('`', ""))
             .filter(|summary| !summary.is_empty());
-        announcements
-            .extend(question.into_iter().chain(self.describe_task()).chain(verdict).map(|text| (None, text)));
+        let task = studied.and_then(Studied::describe_task);
+        announcements.extend(question.into_iter().chain(task).chain(verdict).map(|text| (None, text)));
         announcements
     }
+}
 
+impl Studied<'_> {
     /// Describes the current task with its latest hint, or the way in which it ended.
-    fn describe_task(&self) -> Option<String> {
-        let (view, page) = self.task().zip(self.page.shown_lesson())?;
+    fn describe_task(self) -> Option<String> {
+        let view = self.task()?;
+        let page = self.page;
         let task = page.part().items[view.item].task()?;
         let parts = match (task_feedback(task, view.status), task.hints[..view.hints].last()) {
             (Some((verdict, text)), _) => [verdict, Inline::plain(text), String::new()],

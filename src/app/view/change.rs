@@ -1,7 +1,11 @@
 //! Handles selection, dialogs and the other changes to what is shown.
 
-use crate::app::{AppState, Navigation, ViewChange};
+use crate::app::{
+    AppState, DialogKind, FIRST_LESSON, Locale, LocaleSource, PreferenceChange, Problem, ViewChange,
+};
 use crate::scene::Target;
+use crate::share::Route;
+use crate::text::{languages, speak, spoken};
 
 impl AppState {
     pub(in crate::app) fn change_view(&mut self, change: ViewChange) {
@@ -9,14 +13,15 @@ impl AppState {
             ViewChange::Highlight(target) => self.highlight = target,
             ViewChange::Select(target) => self.select(target, false),
             ViewChange::SelectInDiagram(target) => self.select(Some(target), true),
-            ViewChange::ShowKnowledge(node) => self.with_session(|session| session.ask(node)),
+            ViewChange::ShowKnowledge(node) => self.page.with_session(|session| session.ask(node)),
             ViewChange::ToggleTable => self.toggle_table_view(),
             ViewChange::ToggleDialog(dialog) => {
                 self.set_dialog((self.dialog() != Some(dialog)).then_some(dialog));
             }
             ViewChange::Tour(is_wanted) => self.set_tour(is_wanted),
             ViewChange::ShowError(problem) => self.problem = Some(problem),
-            ViewChange::Close => self.close(),
+            // One of the modes has taken it.
+            ViewChange::Close => {}
             ViewChange::FocusSearch => self.asked_to_search += 1,
             ViewChange::Search(text) => self.set_search_query(text),
             ViewChange::Resize(size) => self.stage_size = size,
@@ -30,31 +35,55 @@ impl AppState {
         // The clock's panel would cover the inspector.
         self.extension_mut().is_clock_open &= target.is_none();
         self.extension_mut().layout.is_menu_closed = false;
-        self.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
+        self.page.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
     }
 
-    fn close(&mut self) {
-        if self.dialog().is_some() {
-            self.set_dialog(None);
-        } else if self.lectures().dialog.is_some() {
-            self.lectures_mut().dialog = None;
-        } else if self.layout().shows_rules {
-            self.extension_mut().layout.shows_rules = false;
-        } else if self.tour().is_some() {
-            self.set_tour(false);
-        } else if self.problem.is_some() {
-            self.problem = None;
-        } else if self.is_clock_open() {
-            self.extension_mut().is_clock_open = false;
-        } else if self.guess.is_some() {
-            self.guess = None;
-        } else if self.session().is_some_and(|session| session.selection.is_some()) {
-            self.with_session(|session| session.selection = None);
-        } else if self.player().is_some() && self.shown_lecture().is_none() {
-            self.navigate(Navigation::Return);
-        } else if !self.close_in_presentation() {
-            self.set_search_query(String::new());
-            self.close_panel();
+    pub(in crate::app) fn change_preference(&mut self, change: PreferenceChange) {
+        match change {
+            PreferenceChange::NextTheme => self.progress.theme = self.progress.theme.next(),
+            PreferenceChange::ToggleShortcuts => self.progress.lacks_letters ^= true,
+            PreferenceChange::Language(tag, source) => self.set_language(&tag, source),
+            PreferenceChange::Restore(progress) => self.progress = progress,
         }
+    }
+
+    /// Restarts the tour from any page, or ends it permanently.
+    pub(crate) fn set_tour(&mut self, is_wanted: bool) {
+        self.progress.has_toured = !is_wanted;
+        self.is_touring = false;
+        self.extension_mut().layout.is_duel_guided = false;
+        if is_wanted {
+            self.set_dialog(self.dialog().filter(|dialog| *dialog != DialogKind::Help));
+            self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });
+        }
+    }
+
+    /// Switches the language. More specific tags, such as `de-AT`, are accepted.
+    pub(crate) fn set_language(&mut self, tag: &str, by: LocaleSource) {
+        let general = tag.split('-').next().unwrap_or_default();
+        let Some(language) = languages().find(|language| language.tag.eq_ignore_ascii_case(general)) else {
+            return;
+        };
+        *self.locale_mut() = Locale { wanted: language.tag, by };
+        if language.tag != spoken() && speak(language.tag) {
+            self.retranslate();
+        }
+    }
+
+    /// Regenerates the text stored in the state. All other text is translated at render time.
+    fn retranslate(&mut self) {
+        if self.problem.as_ref().is_some_and(Problem::has_localized_text) {
+            self.problem = None;
+        }
+        if !self.author.mistake.is_empty() {
+            self.play_draft(None);
+        }
+        self.translate_prediction();
+    }
+
+    /// Switches the stage and the diagram between pictures and their text forms: a table and a list of steps.
+    pub(crate) fn toggle_table_view(&mut self) {
+        self.progress.reads_tables = !self.progress.reads_tables;
+        self.time.show_as_text(self.progress.reads_tables);
     }
 }

@@ -121,7 +121,7 @@ impl AppState {
             page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
         }
         if self.active_challenge().is_some() {
-            self.with_session(|session| session.terms = Terms::Standard);
+            self.page.with_session(|session| session.terms = Terms::Standard);
         }
     }
 
@@ -131,7 +131,7 @@ impl AppState {
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
             LayoutChange::ToggleTerms if matches!(self.page, Page::Sandbox(_)) => {
-                self.with_session(|session| {
+                self.page.with_session(|session| {
                     let deck = Terms::of_deck(session.history.world().setup());
                     session.terms = deck.filter(|_| session.terms == Terms::Standard).unwrap_or_default();
                 });

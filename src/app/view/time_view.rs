@@ -1,6 +1,6 @@
 //! The settings of the space–time panel: its tab, zoom level and visible range of steps.
 
-use crate::app::AppState;
+use crate::app::{Page, Session};
 use crate::protocol::{NodeId, Role};
 use crate::scene::typesetting::count;
 use crate::scene::{Metrics, Size, Stretch};
@@ -214,30 +214,27 @@ pub enum LaneChange {
     Toggle,
 }
 
-impl AppState {
+impl TimeView {
     /// Applies a change to the settings of the space–time panel.
-    pub(crate) fn change_time_view(&mut self, change: TimeChange) {
+    pub(crate) fn update(&mut self, change: TimeChange, session: Option<&mut Session>) {
         match change {
-            TimeChange::Toggle => self.time.is_open = !self.time.is_open,
-            TimeChange::Show(tab) => {
-                self.time.tab = tab;
-                self.extension_mut().layout.wants_grid = Some(false);
-            }
-            TimeChange::LookUp(looks_up) => self.time.looks_up = looks_up,
-            TimeChange::Zoom { is_in } => self.time.zoom(is_in),
-            TimeChange::Follow => self.time.follows = !self.time.follows,
-            TimeChange::Resize(size) => self.time.size = size,
+            TimeChange::Toggle => self.is_open = !self.is_open,
+            TimeChange::Show(tab) => self.tab = tab,
+            TimeChange::LookUp(looks_up) => self.looks_up = looks_up,
+            TimeChange::Zoom { is_in } => self.zoom(is_in),
+            TimeChange::Follow => self.follows = !self.follows,
+            TimeChange::Resize(size) => self.size = size,
             TimeChange::Look(first) => {
-                self.time.first = first;
-                self.time.follows = false;
+                self.first = first;
+                self.follows = false;
             }
             TimeChange::Group(role) => {
-                let Some(session) = self.session_mut() else { return };
+                let Some(session) = session else { return };
                 let setup = Rc::clone(session.history.world().setup());
                 session.lanes.toggle_group(&setup, role);
             }
             TimeChange::Lane(node, change) => {
-                let Some(session) = self.session_mut() else { return };
+                let Some(session) = session else { return };
                 let setup = Rc::clone(session.history.world().setup());
                 match change {
                     LaneChange::Up | LaneChange::Down => {
@@ -249,24 +246,16 @@ impl AppState {
         }
     }
 
-    /// Switches the stage and the diagram between pictures and their text forms: a table and a list of steps.
-    pub(crate) fn toggle_table_view(&mut self) {
-        self.progress.reads_tables = !self.progress.reads_tables;
-        self.time.show_as_text(self.progress.reads_tables);
-    }
-
     /// Scrolls the diagram to follow the cursor.
-    pub(crate) fn scroll_diagram(&mut self) {
-        if let Some(session) = self.session() {
+    pub(crate) fn follow_page(&mut self, page: &Page) {
+        if let Some(session) = page.session() {
             let now = session.history.position();
             let length = session.history.line().len() - 1;
             // Without a script, the diagram narrows only every few steps.
-            let expected = self
-                .page
-                .shown_lesson()
-                .map_or(length.next_multiple_of(8), |page| page.course.run.events.len());
-            self.time.fitted_steps = Some(length.max(expected));
-            self.time.follow(now, length);
+            let expected =
+                page.shown_lesson().map_or(length.next_multiple_of(8), |page| page.course.run.events.len());
+            self.fitted_steps = Some(length.max(expected));
+            self.follow(now, length);
         }
     }
 }

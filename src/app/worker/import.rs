@@ -1,7 +1,6 @@
 //! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
 
-use crate::app::Alert;
-use crate::app::{AppState, Problem, Session};
+use crate::app::{Alert, Effect, Problem, RequestQueue, Sandbox, Session};
 use crate::scene::erratum_notice;
 use crate::share::{Unpacker, ignored_settings};
 use crate::text::say;
@@ -24,37 +23,38 @@ impl Import {
     }
 }
 
-impl AppState {
+impl RequestQueue {
     /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
-    pub fn import_progress(&self) -> Option<usize> {
-        self.requests().import.as_ref().map(|import| import.unpacker.progress().0)
+    pub(crate) fn import_progress(&self) -> Option<usize> {
+        self.import.as_ref().map(|import| import.unpacker.progress().0)
     }
 
-    pub(super) fn begin_import(&mut self, source: Rc<str>, packed: &str) {
+    pub(super) fn begin_import(&mut self, source: Rc<str>, packed: &str) -> Vec<Effect> {
         let Ok(unpacker) = Unpacker::new(packed) else {
-            self.problem = Some(Problem::OtherTools);
-            return;
+            return vec![Effect::Fail(Problem::OtherTools)];
         };
-        self.requests_mut().import = Some(Import { source, unpacker: Rc::new(unpacker) });
-        self.continue_import();
+        self.import = Some(Import { source, unpacker: Rc::new(unpacker) });
+        self.continue_import()
     }
 
-    pub(in crate::app) fn continue_import(&mut self) {
-        let Some(mut import) = self.requests_mut().import.take() else { return };
+    pub(in crate::app) fn continue_import(&mut self) -> Vec<Effect> {
+        let Some(mut import) = self.import.take() else { return Vec::new() };
         let has_more = Rc::make_mut(&mut import.unpacker).advance(EVENTS_PER_SLICE);
         if has_more == Ok(true) {
-            self.requests_mut().import = Some(import);
+            self.import = Some(import);
+            Vec::new()
         } else if let Ok((run, history)) =
             has_more.and_then(|_| Rc::unwrap_or_clone(import.unpacker).finish())
         {
-            self.show_run(Session::of_replayed(&run, history));
+            let mut effects = Effect::show_run(Sandbox::imported(Session::of_replayed(&run, history)));
             let mut warnings = ignored_settings(&import.source, &run);
             warnings.extend(erratum_notice(&run.setup));
             if !warnings.is_empty() {
-                self.alert(Alert::Warning(warnings.join(" ")));
+                effects.push(Effect::alert(Alert::Warning(warnings.join(" "))));
             }
+            effects
         } else {
-            self.problem = Some(Problem::OtherTools);
+            vec![Effect::Fail(Problem::OtherTools)]
         }
     }
 }

@@ -4,9 +4,8 @@
 //! reply, or reports that the worker failed. A failure does not affect the open run.
 
 use super::import::Import;
-use crate::app::Alert;
 use crate::app::storage::runs::SavedRun;
-use crate::app::{AppState, ExportFormat, Page, Problem, Sandbox, Session};
+use crate::app::{Alert, Effect, ExportFormat, Problem, Session};
 use crate::share::{FILE_MAX, Qr, STATES_MAX};
 use crate::text::say;
 use crate::tools::Task;
@@ -67,7 +66,7 @@ pub struct Finished {
 }
 
 /// A file that the page writes without the worker.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Download {
     Lesson,
     /// The student's code in the lab.
@@ -165,136 +164,109 @@ impl RequestQueue {
         let at = self.waiting.iter().position(|waiting| waiting.id == id)?;
         Some(self.waiting.remove(at).purpose)
     }
-}
 
-impl AppState {
     /// Exports the log grid or the ballot table at the current step.
-    pub(crate) fn export_grid(&mut self, format: ExportFormat, title: &str) {
-        self.export(format, title, |request, at| match request {
+    pub(crate) fn export_grid(
+        &mut self,
+        format: ExportFormat,
+        title: &str,
+        session: Option<&Session>,
+    ) -> Vec<Effect> {
+        self.export(format, title, session, |request, at| match request {
             Task::Draw(picture) => Task::DrawGrid(picture, at),
             other => other,
-        });
+        })
     }
 
     /// Asks the worker for a file. `task` is given the format's request and the current step.
-    fn export(&mut self, format: ExportFormat, title: &str, task: fn(Task<'_>, usize) -> Task<'_>) {
-        self.problem = None;
-        let Some(session) = self.session() else { return };
+    fn export(
+        &mut self,
+        format: ExportFormat,
+        title: &str,
+        session: Option<&Session>,
+        task: fn(Task<'_>, usize) -> Task<'_>,
+    ) -> Vec<Effect> {
+        let Some(session) = session else { return Vec::new() };
         let run = session.packed(format);
         let lanes = session.lanes.write(session.history.world().setup());
         let task = task(format.request(title, &lanes, &run), session.history.position());
-        self.requests_mut().add(Purpose::Save(format, format.file_name(title)), &task);
+        self.add(Purpose::Save(format, format.file_name(title)), &task);
+        vec![Effect::DismissError]
     }
 
     /// Applies a worker action.
-    pub(crate) fn handle_tools_action(&mut self, action: &ToolsAction) {
+    pub(crate) fn update(&mut self, action: ToolsAction, session: Option<&Session>) -> Vec<Effect> {
         match action {
-            ToolsAction::Code(text) => self.requests_mut().request_code(text),
-            ToolsAction::Take(format, title) => self.export(*format, title, |task, _| task),
-            ToolsAction::Reply(id, answer) => {
-                if let Some(purpose) = self.requests_mut().take(*id) {
-                    self.handle_reply(*id, purpose, answer);
-                }
-            }
-            ToolsAction::Lost => self.handle_worker_failure(Problem::ToolsLost),
-            ToolsAction::Other => self.handle_worker_failure(Problem::OtherTools),
+            ToolsAction::Code(text) => self.request_code(&text),
+            ToolsAction::Take(format, title) => return self.export(format, &title, session, |task, _| task),
+            ToolsAction::Reply(id, answer) => return self.handle_reply(id, answer, session),
+            ToolsAction::Lost => return self.handle_failure(Problem::ToolsLost),
+            ToolsAction::Other => return self.handle_failure(Problem::OtherTools),
             ToolsAction::Again => {
-                self.problem = None;
-                self.requests_mut().restart();
+                self.restart();
+                return vec![Effect::DismissError];
             }
-            ToolsAction::Offered(id) => self.requests_mut().finished.retain(|finished| finished.id > *id),
+            ToolsAction::Offered(id) => self.finished.retain(|finished| finished.id > id),
         }
+        Vec::new()
     }
 
     /// Imports a run from text, opening it once the worker has parsed it.
-    pub(crate) fn open_text(&mut self, text: &str) {
-        if crate::app::Backup::is_meant(text) {
-            return self.import_backup(text);
-        }
-        if crate::app::homework::HandIn::is_meant(text) {
-            return self.alert(Alert::Unreadable(say("hand-in-not-opened", &[])));
-        }
-        if crate::lesson::is_lecture(text) {
-            return self.import_lecture(text);
-        }
-        if crate::lesson::is_lesson(text) {
-            return self.import_lesson(text, None);
-        }
-        self.requests_mut().add(Purpose::Open(text.into()), &Task::Open(text));
+    pub(crate) fn open_run(&mut self, text: &str) {
+        self.add(Purpose::Open(text.into()), &Task::Open(text));
     }
 
     /// Asks the worker to parse a run saved by an earlier version.
     pub(crate) fn restore_legacy_file(&mut self, address: &str, file: &str) {
-        self.requests_mut().add(Purpose::Restore(Rc::from(address)), &Task::Open(file));
+        self.add(Purpose::Restore(Rc::from(address)), &Task::Open(file));
     }
 
-    fn handle_reply(&mut self, id: u32, purpose: Purpose, answer: &Result<Rc<str>, Rc<str>>) {
+    fn handle_reply(
+        &mut self,
+        id: u32,
+        answer: Result<Rc<str>, Rc<str>>,
+        session: Option<&Session>,
+    ) -> Vec<Effect> {
+        let Some(purpose) = self.take(id) else { return Vec::new() };
         match (purpose, answer) {
             (Purpose::Code(of), Ok(text)) => {
-                self.requests_mut().code = Qr::parse(text).map(|code| (of, Rc::new(code)));
+                self.code = Qr::parse(&text).map(|code| (of, Rc::new(code)));
+                Vec::new()
             }
             (Purpose::Save(format, name), Ok(text)) => {
-                let states = self.session().map_or(0, |session| session.history.line().len());
+                let states = session.map_or(0, |session| session.history.line().len());
+                let is_large = text.len() > FILE_MAX;
+                self.finished.push(Finished { id, parcel: format, name, text });
                 match format {
-                    ExportFormat::Itf if text.len() > FILE_MAX || states > STATES_MAX => {
-                        self.alert(Alert::LargeTrace);
+                    ExportFormat::Itf if is_large || states > STATES_MAX => {
+                        vec![Effect::alert(Alert::LargeTrace)]
                     }
-                    ExportFormat::Run if text.len() > FILE_MAX => self.alert(Alert::LargeRunFile),
-                    _ => {}
+                    ExportFormat::Run if is_large => vec![Effect::alert(Alert::LargeRunFile)],
+                    _ => Vec::new(),
                 }
-                self.requests_mut().finished.push(Finished {
-                    id,
-                    parcel: format,
-                    name,
-                    text: Rc::clone(text),
-                });
             }
-            (Purpose::Open(text), Ok(run)) => self.begin_import(text, run),
+            (Purpose::Open(text), Ok(run)) => self.begin_import(text, &run),
             (Purpose::Restore(address), Ok(run)) => {
-                self.restore_packed(&SavedRun { address, data: Some(Rc::clone(run)) });
+                vec![Effect::RestoreRun(SavedRun { address, data: Some(run) })]
             }
             // The run may come from a newer version, so it is left unchanged.
-            (Purpose::Restore(_), Err(_)) => {}
-            (_, Err(message)) => self.problem = Some(Problem::Refused(Rc::clone(message))),
-        }
-    }
-
-    /// Shows an imported run and retains the current one.
-    pub(crate) fn show_run(&mut self, session: Session) {
-        self.set_dialog(None);
-        self.problem = None;
-        let brought = Some(session.history.clone());
-        self.open_run(Sandbox { brought, ..Sandbox::new(session, None) });
-    }
-
-    /// Opens a run in the sandbox.
-    pub(crate) fn open_run(&mut self, mut next: Sandbox) {
-        self.save_open_run();
-        if let Page::Sandbox(sandbox) = &mut self.page {
-            // In the sandbox, undo restores the previous run.
-            sandbox.session.is_playing = false;
-            next.previous = Some(Rc::new(sandbox.clone()));
-            self.page = Page::Sandbox(next);
-        } else {
-            let left = std::mem::replace(&mut self.page, Page::Sandbox(next));
-            self.kept.put(left);
+            (Purpose::Restore(_), Err(_)) => Vec::new(),
+            (_, Err(message)) => vec![Effect::Fail(Problem::Refused(message))],
         }
     }
 
     /// Handles a worker failure. The page keeps working, and requests wait for a restart.
-    fn handle_worker_failure(&mut self, problem: Problem) {
-        self.requests_mut().is_lost = true;
+    fn handle_failure(&mut self, problem: Problem) -> Vec<Effect> {
+        self.is_lost = true;
         // Runs saved by an earlier version are retried on the next visit; the user is not waiting for them.
-        self.requests_mut().waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Restore(_)));
-        if !self.requests().waiting.is_empty() {
-            self.problem = Some(problem);
-        }
+        self.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Restore(_)));
+        if self.waiting.is_empty() { Vec::new() } else { vec![Effect::Fail(problem)] }
     }
 
     /// Drops pending requests once the user dismisses the worker failure.
-    pub(crate) fn forget_lost_requests(&mut self) {
-        if self.requests().is_lost && !matches!(self.problem, Some(Problem::ToolsLost)) {
-            self.requests_mut().waiting.clear();
+    pub(crate) fn forget_lost_requests(&mut self, problem: Option<&Problem>) {
+        if self.is_lost && !matches!(problem, Some(Problem::ToolsLost)) {
+            self.waiting.clear();
         }
     }
 }

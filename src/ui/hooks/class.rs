@@ -108,7 +108,7 @@ fn lead(dispatch: &Dispatch) {
 fn use_relay(state: &AppState, dispatch: &Dispatch) {
     let last_reply = use_mut_ref(|| None);
     let dispatch = dispatch.clone();
-    let update = state.class().filter(|class| class.is_leader()).map(|class| class.update());
+    let update = state.class().filter(|class| class.is_leader()).map(|class| class.relay_update());
     use_effect_with(update, move |update| {
         last_reply.take();
         let repeater = update.clone().map(|update| {

@@ -44,7 +44,8 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
             let is_ahead = request == Playback::Step.into();
             if event.repeat()
                 && (is_ahead || request == Jump::Back.into())
-                && (store.0.neighbour(is_ahead).is_some() || is_ahead && store.0.ends_course())
+                && (store.0.context().neighbour(is_ahead).is_some()
+                    || is_ahead && store.0.context().ends_course())
             {
                 return;
             }

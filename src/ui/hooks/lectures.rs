@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[hook]
 pub fn use_lecture_files(state: &AppState, dispatch: &Dispatch) {
     let in_flight = use_mut_ref(BTreeSet::new);
-    for path in state.pending_lectures() {
+    for path in state.lectures().pending(state.context()) {
         if in_flight.borrow_mut().insert(path.clone()) {
             let in_flight = in_flight.clone();
             let dispatch = dispatch.clone();
@@ -36,7 +36,7 @@ pub fn stored_lectures() -> LectureAction {
 pub fn use_saved_lectures(state: &AppState, dispatch: &Dispatch) -> Html {
     let is_refused = use_state_eq(|| false);
     let set_refused = is_refused.setter();
-    use_effect_with((state.saved_lectures().clone(), dispatch.clone()), move |(lectures, dispatch)| {
+    use_effect_with((state.lectures().saved.clone(), dispatch.clone()), move |(lectures, dispatch)| {
         if lectures.is_stored() {
             return set_refused.set(false);
         }

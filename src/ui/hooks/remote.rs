@@ -307,7 +307,7 @@ fn report_to_js(report: &PresenterReport, state: &AppState, is_first: bool) -> J
     set("notes", list(&report.notes));
     set("blank", report.is_blank.into());
     set("first", is_first.into());
-    if let Some((player, plan)) = state.player().zip(state.lecture_plan()) {
+    if let Some((player, plan)) = state.player().zip(state.lectures().plan()) {
         let minutes = [("start", plan.start.into()), ("end", plan.end.into()), ("total", plan.total.into())];
         set("slide", player.counter().into());
         set("plan", say("lecture-plan", &minutes).into());

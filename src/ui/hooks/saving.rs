@@ -139,8 +139,8 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
     });
     // Firefox asks the user, so wait until there is something to lose. Its prompt would also end a full-screen presentation.
     let has_work = !state.author.kept.is_empty()
-        || !state.saved_lectures().list().is_empty()
-        || state.lab_record().has_code()
+        || !state.lectures().saved.list().is_empty()
+        || state.lab().record().has_code()
         || has_results(&state.progress);
     use_effect_with(has_work && !state.presentation().is_on, |should_ask| {
         if *should_ask {
@@ -186,7 +186,7 @@ fn use_lab_record(state: &AppState, dispatch: &Dispatch) -> bool {
     let received = use_mut_ref(Vec::<LabRecord>::new);
     let set_refused = is_refused.setter();
     let pending = Rc::clone(&received);
-    use_effect_with(Rc::clone(state.lab_record()), move |record| {
+    use_effect_with(Rc::clone(state.lab().record()), move |record| {
         let mut pending = pending.borrow_mut();
         if let Some(at) = pending.iter().position(|queued| *queued == **record) {
             pending.drain(..=at);

@@ -29,7 +29,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(_) | WorkerEvent::Unavailable => return,
         }));
     });
-    use_effect_with(state.import_progress(), {
+    use_effect_with(state.requests().import_progress(), {
         let dispatch = dispatch.clone();
         move |progress| {
             let next = progress.map(|_| Timeout::new(0, move || dispatch.dispatch(Transfer::ContinueImport)));
@@ -55,8 +55,8 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         }));
     });
     let requests = Requests {
-        pending: state.lab_request().into_iter().collect(),
-        generation: state.lab_worker_generation(),
+        pending: state.lab().request().into_iter().collect(),
+        generation: state.lab().worker_generation(),
         on_main_thread: false,
     };
     use_lab_watchdog(state, dispatch);
@@ -93,7 +93,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
 #[hook]
 fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
     let requests = Requests {
-        pending: state.measurement_request().into_iter().collect(),
+        pending: state.measuring().request().into_iter().collect(),
         generation: state.measuring().generation,
         on_main_thread: false,
     };
@@ -115,8 +115,8 @@ fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
 fn use_lab_watchdog(state: &AppState, dispatch: &Dispatch) {
     const SILENCE_MS: u32 = 60_000;
     let dispatch = dispatch.clone();
-    let id = state.lab_request().map(|(id, _)| id);
-    use_effect_with((id, state.lab_report_count()), move |&(id, _)| {
+    let id = state.lab().request().map(|(id, _)| id);
+    use_effect_with((id, state.lab().report_count()), move |&(id, _)| {
         let give_up = |id| move || dispatch.dispatch(LabAction::Refused(id, say("lab-too-slow", &[]).into()));
         let timeout = id.map(|id| Timeout::new(SILENCE_MS, give_up(id)));
         move || drop(timeout)

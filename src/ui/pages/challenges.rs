@@ -1,6 +1,6 @@
 //! *Break it*: one page for the scenarios, the experiments and the challenges.
 
-use crate::app::{AppState, Location, Section};
+use crate::app::{AppState, ChallengeView, Location, Section};
 use crate::check::Experiment;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -27,7 +27,7 @@ pub fn challenges(state: &AppState) -> Html {
         <>
             <p class="lead">{ localized("challenges-lead") }</p>
             <div class="tiles wide">
-                for challenge in state.challenges() {
+                for challenge in ChallengeView::all(state.active_challenge(), &state.progress) {
                     <a class="tile" href={Location::Challenge(challenge.key).to_string()}>
                         <b>{ challenge.title }</b>
                         <p>{ challenge.lead }</p>

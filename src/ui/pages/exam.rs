@@ -21,7 +21,7 @@ pub fn page(state: &AppState, seed: u32) -> Html {
     let seed = if site_catalogue().has_personal_test() { student.test_seed() } else { Some(seed) };
     html! {
         if let Some(seed) = seed {
-            <ExamPage key={seed} {seed} scores={state.scores().clone()} course={Record::of(state).total()} home={state.course_section()} />
+            <ExamPage key={seed} {seed} scores={state.scores().clone()} course={Record::of(state).total()} home={state.context().course_section()} />
         } else {
             <p class="lead">{ localized("test-who") }</p>
             <StudentForm student={student.clone()} label="test-start" />

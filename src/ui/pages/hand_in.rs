@@ -60,7 +60,7 @@ pub fn HandInPage(StateProps { state }: &StateProps) -> Html {
             { unfinished(&lessons) }
             { leaf("h2", "", localized("lab-title")) }
             { learn::lab_stages(record.lab) }
-            <p class="starts">{ review_button(&dispatch, total) }{ back(&state.course_section()) }</p>
+            <p class="starts">{ review_button(&dispatch, total) }{ back(&state.context().course_section()) }</p>
         </div>
     }
 }

@@ -28,7 +28,7 @@ pub struct Record<'a> {
 
 impl<'a> Record<'a> {
     pub fn of(state: &'a AppState) -> Self {
-        Record { progress: &state.progress, scores: state.scores(), lab: state.lab_record() }
+        Record { progress: &state.progress, scores: state.scores(), lab: state.lab().record() }
     }
 
     pub fn total(self) -> Score {

@@ -21,7 +21,7 @@ use yew::prelude::*;
 #[component]
 pub fn MeasurementView(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
-    let Some(page) = state.measurement_page() else { return nothing() };
+    let Some(page) = state.context().measurement() else { return nothing() };
     let measurement = &page.measurement;
     let rows = rows(measurement, state.measured());
     let title = state.player().map_or_else(|| question(measurement), |player| player.item().title.clone());
@@ -51,7 +51,7 @@ fn Curves(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let frame = use_size(|size| ViewChange::Resize(size).into());
     let pointer = use_state_eq(|| None::<Point>);
-    let Some(page) = state.measurement_page() else { return nothing() };
+    let Some(page) = state.context().measurement() else { return nothing() };
     let chart = Chart::new(&page.measurement, state.measured(), state.stage_size);
     let locate = {
         let frame = frame.clone();
@@ -61,7 +61,7 @@ fn Curves(StateProps { state }: &StateProps) -> Html {
         let state = state.clone();
         let locate = locate.clone();
         Callback::from(move |event: MouseEvent| {
-            let Some(page) = state.measurement_page() else { return };
+            let Some(page) = state.context().measurement() else { return };
             let chart = Chart::new(&page.measurement, state.measured(), state.stage_size);
             if let Some(ChartPoint { timing, sample, .. }) = locate(&event).and_then(|at| chart.nearest(at)) {
                 dispatch.dispatch(MeasurementAction::Watch { timing, seed: sample.seed });
@@ -136,7 +136,7 @@ fn settings(dispatch: &Dispatch, state: &AppState, measurement: &Measurement, ro
         let dispatch = dispatch.clone();
         Callback::from(move |timing| dispatch.dispatch(MeasurementAction::Set(Rc::new(timing))))
     };
-    let is_running = state.measurement_request().is_some();
+    let is_running = state.measuring().request().is_some();
     let (label, action) = if is_running {
         ("measure-cancel", MeasurementAction::Cancel)
     } else {

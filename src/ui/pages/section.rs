@@ -30,7 +30,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
-            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab_record().clone()} query={state.search_query().to_owned()} {draft} run={state.kept.latest_run()} /> };
+            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab().record().clone()} query={state.search_query().to_owned()} {draft} run={state.kept.latest_run()} /> };
         }
         Section::Learn => learn::course(&dispatch, record, true),
         Section::Test(seed) => exam::page(state, seed),

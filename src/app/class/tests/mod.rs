@@ -37,7 +37,7 @@ fn class(state: &AppState) -> &Class {
 }
 
 fn update(state: &AppState) -> Value {
-    serde_json::from_str(&class(state).update()).expect("JSON")
+    serde_json::from_str(&class(state).relay_update()).expect("JSON")
 }
 
 fn poll(state: &AppState) -> Value {

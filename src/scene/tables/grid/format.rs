@@ -28,6 +28,8 @@ pub(crate) struct GridFormat {
     pub scale: f32,
     /// Whether a log entry has its state or ballot below its value.
     pub has_second_line: bool,
+    /// Whether a line below a ballot table explains its closed cells.
+    pub has_legend: bool,
     /// The widths of the first column and of the others, in em of the table's font.
     pub columns: [f32; 2],
     pub size: Size,
@@ -81,6 +83,7 @@ impl GridFormat {
         forms
             .iter()
             .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line, has_takeover))
+            .flat_map(|format| (!is_log).then(|| format.with_legend()).into_iter().chain([format]))
             .collect()
     }
 
@@ -114,12 +117,17 @@ impl GridFormat {
         let first = names.fold(width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
         let columns = [first, column].map(|width| width + PADDING);
         let rows = ROWS[usize::from(has_second_line)] * count(table.rows.len());
-        let legend = if table.kind == GridKind::Ballots { LEGEND } else { 0.0 };
+
         let size = Size {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
-            height: scale * (HEADER + rows + legend + MARGINS.height),
+            height: scale * (HEADER + rows + MARGINS.height),
         };
-        GridFormat { length, scale, has_second_line, columns, size }
+        GridFormat { length, scale, has_second_line, has_legend: false, columns, size }
+    }
+
+    fn with_legend(self) -> Self {
+        let size = Size { height: self.size.height + self.scale * LEGEND, ..self.size };
+        GridFormat { has_legend: true, size, ..self }
     }
 
     /// Returns the format at the size of the slide's text.

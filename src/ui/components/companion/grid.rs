@@ -64,7 +64,7 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)} data-by-term={grid.is_by_term.then_some("true")}
             data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|fixed| flag(fixed.has_second_line))} {style}>
             { table(&grid, window.selected, &select) }
-            { legend(&grid) }
+            if format.is_none_or(|fixed| fixed.has_legend) { { legend(&grid) } }
             if grid.earlier.or(grid.later).is_some() {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
             }

@@ -27,12 +27,16 @@ pub struct LabPaneProps {
 #[component]
 pub fn LabPane(LabPaneProps { shown }: &LabPaneProps) -> Html {
     let Some(actual) = use_context::<Motion>().map(|motion| motion.actual) else { return nothing() };
-    let Some(view) = actual.lab_view() else { return nothing() };
+    let Some(view) = actual.lab().view(actual.context()) else { return nothing() };
     let is_shown = |shown: &LabView| shown.source == view.source;
-    let lines = if shown.lab_view().as_ref().is_some_and(is_shown) { shown.lab_lines() } else { Vec::new() };
+    let lines = if shown.lab().view(shown.context()).as_ref().is_some_and(is_shown) {
+        shown.lab().lines(&shown.page, shown.step_group())
+    } else {
+        Vec::new()
+    };
     let lines: Vec<usize> = lines.into_iter().map(|line| line as usize).collect();
     // A presentation has no other place for the verdict.
-    let verdicts = actual.presentation().is_seen().then(|| actual.lab_verdicts()).flatten();
+    let verdicts = actual.presentation().is_seen().then(|| actual.lab().verdicts(&actual.page)).flatten();
     html! { <Pane {view} {lines} {verdicts} /> }
 }
 

@@ -94,7 +94,7 @@ impl Standing {
             Some(Standing::Ended(
                 state.lesson_score().filter(|_| has_ended)?,
                 state.first_lesson_score()?,
-                state.course_section(),
+                state.context().course_section(),
             ))
         };
         state.review_left().map(Standing::Reviewing).or_else(ended)

@@ -3,7 +3,8 @@
 use super::challenge::challenge_panel;
 use crate::app::lecture::LectureAction;
 use crate::app::{
-    AppState, CheckAction, FindingView, Request, Section, goals, loopless, preset_words, unsplit,
+    AppState, ChallengeView, CheckAction, FindingView, Request, Section, goals, loopless, preset_words,
+    unsplit,
 };
 use crate::check::{Bounds, Experiment, Goal, Preset};
 use crate::protocol::Setup;
@@ -28,7 +29,10 @@ pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html
             <p class="actions">{ button("line", localized("check-title"), act(dispatch, CheckAction::Open)) }</p>
         };
     }
-    if let Some(challenge) = state.challenges().into_iter().find(|challenge| challenge.is_taken_up) {
+    if let Some(challenge) = ChallengeView::all(state.active_challenge(), &state.progress)
+        .into_iter()
+        .find(|challenge| challenge.is_taken_up)
+    {
         return challenge_panel(dispatch, state, &challenge);
     }
     html! {

@@ -56,7 +56,7 @@ pub fn items(state: &AppState) -> Vec<MenuItem> {
             ));
         }
     }
-    if !state.clips().is_empty() {
+    if !state.context().clips().is_empty() {
         items.push(MenuItem::action("lecture-add", LectureAction::Toggle(LectureDialog::Add)));
     }
     let theme = say("theme-label", &[("theme", state.progress.theme.label().into())]);

@@ -32,7 +32,7 @@ pub fn Dialog(StateProps { state }: &StateProps) -> Html {
         dom::reset_selects(".lecture-dialog select");
         dom::focus_first(".lecture-dialog :is(input, .tile, [aria-current])");
     });
-    let (title, body) = match (state.lectures().dialog, state.open_lecture()) {
+    let (title, body) = match (state.lectures().dialog, state.lectures().open(state.context())) {
         (Some(LectureDialog::Add), _) => ("lecture-add", add(dispatch, state, &target)),
         (Some(LectureDialog::Lessons), _) => ("lecture-choose-lesson", lessons(dispatch, state, &query)),
         (Some(LectureDialog::Print), _) => ("lecture-pdf", print(dispatch)),
@@ -78,7 +78,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
             </li>
         }
     };
-    let saved = state.saved_lectures().id_of(&lecture.source).map(LectureKey::Saved);
+    let saved = state.lectures().saved.id_of(&lecture.source).map(LectureKey::Saved);
     let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
     let share = action(dispatch, "line", "nav-share", LectureAction::Toggle(LectureDialog::Share).into());
     let outline =
@@ -95,7 +95,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
 
 /// `target` is the index of a saved lecture, the latest first. After them comes a new one.
 fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) -> Html {
-    let saved = state.saved_lectures().list();
+    let saved = state.lectures().saved.list();
     let mut titles: Vec<String> = saved
         .iter()
         .map(|lecture| list::title(&Lecture::parse(lecture.source).unwrap_or_default()))
@@ -121,7 +121,7 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
     let setter = target.setter();
     Html::from_iter(vec![
         select("lecture-target", &titles, **target, &Callback::from(move |index| setter.set(index))),
-        leaf("div", "tiles", state.clips().into_iter().map(choice).collect::<Html>()),
+        leaf("div", "tiles", state.context().clips().into_iter().map(choice).collect::<Html>()),
     ])
 }
 

@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
     let named = |names: &[&str]| names.iter().map(|name| LectureKey::Named((*name).to_owned())).collect();
     let own =
-        state.saved_lectures().list().into_iter().map(|lecture| LectureKey::Saved(lecture.id)).collect();
+        state.lectures().saved.list().into_iter().map(|lecture| LectureKey::Saved(lecture.id)).collect();
     let group = |title, keys: Vec<LectureKey>| {
         let tiles: Result<Html, _> =
             keys.iter().map(|key| Ok(tile(dispatch, key, &state.lecture_source(key)?))).collect();
@@ -31,7 +31,7 @@ pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
                     <input type="file" class="visually-hidden" accept=".md,text/markdown" onchange={open_file(dispatch.clone())} />
                 </label>
             </p>
-            { group("lectures-course", named(&state.course_lectures())) }
+            { group("lectures-course", named(&state.catalogue().course_lectures())) }
             { group("lectures-own", own) }
             { group("lectures-ready", named(&READY_LECTURES)) }
         </>

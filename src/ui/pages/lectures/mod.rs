@@ -78,6 +78,6 @@ pub fn offer(dispatch: &Dispatch, offer: &Offer) -> Html {
 /// Every slide, for the printer. Printing resizes the page, which must not draw them again.
 #[component]
 pub fn PrintedLecture(StateProps { state }: &StateProps) -> Html {
-    let inputs = (state.open_lecture().map(Rc::as_ptr), state.lectures().printout);
+    let inputs = (state.lectures().open(state.context()).map(Rc::as_ptr), state.lectures().printout);
     Html::clone(&use_memo(inputs, |_| prose::node(printed_lecture(state).into(), None)))
 }

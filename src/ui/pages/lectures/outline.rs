@@ -29,18 +29,18 @@ pub fn Outline(StateProps { state }: &StateProps) -> Html {
         dispatch.dispatch(LectureEdit::Type(Field::Source, text.to_string()));
     });
     use_effect(|| dom::reset_selects(".item-form select"));
-    use_effect_with(state.selected_item(), |_| rows::follow_selection());
+    use_effect_with(state.lectures().selected(state.context()), |_| rows::follow_selection());
     let remarks = use_memo(
-        state.open_lecture().map(|lecture| (Rc::clone(&lecture.source), lecture.language)),
+        state.lectures().open(state.context()).map(|lecture| (Rc::clone(&lecture.source), lecture.language)),
         |open| {
             let found = open.iter().flat_map(|(source, _)| warnings(source)).take(WARNINGS_MAX);
             found.map(|warning| leaf("p", "", describe(&warning))).collect::<Html>()
         },
     );
-    let Some(lecture) = state.open_lecture() else { return nothing() };
+    let Some(lecture) = state.lectures().open(state.context()) else { return nothing() };
     let is_own = matches!(lecture.key, LectureKey::Saved(_));
     let shows_source = *wants_source || lecture.items[0].error().is_some();
-    let selected = state.selected_item();
+    let selected = state.lectures().selected(state.context());
     let toggle_source = move |_| wants_source.set(!shows_source);
     let error_line = lecture.items.iter().find_map(|item| item.error()).map(|error| error.line);
     html! {
@@ -77,13 +77,13 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
     let dialog = |label, dialog| action(dispatch, "line", label, LectureAction::Toggle(dialog).into());
     let mut status = lecture.length();
     let first = if let LectureKey::Saved(_) = lecture.key {
-        if state.saved_lectures().is_stored() {
+        if state.lectures().saved.is_stored() {
             status.extend([" · ", &say("lecture-saved", &[])]);
         }
         icon_button(
             localized_attr("command-undo"),
             icon("undo"),
-            state.undoable_revision().is_none(),
+            state.lectures().undoable_revision(state.context()).is_none(),
             send(dispatch, Playback::Undo),
         )
     } else {

@@ -89,7 +89,7 @@ fn head(
             <div>
                 { leaf("h1", "", prose::title(&title)) }
                 <p class="chips">{ choice_chip(&safety, knowledge.as_ref()) }</p>
-                if state.presentation().is_on && state.can_ask_what_if() {
+                if state.presentation().is_on && state.context().can_ask_what_if() {
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>

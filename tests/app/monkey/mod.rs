@@ -15,6 +15,8 @@ use paxoscope::scene::{Target, safety, table};
 use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
 use std::rc::Rc;
 
+mod features;
+
 struct Monkey {
     state: AppState,
     rng: Rng,
@@ -23,6 +25,10 @@ struct Monkey {
 }
 
 impl Monkey {
+    fn new(seed: u64) -> Self {
+        Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None }
+    }
+
     fn pick<T>(&mut self, choices: impl IntoIterator<Item = T>) -> Option<T> {
         let mut choices: Vec<T> = choices.into_iter().collect();
         let at = usize::try_from(self.rng.below(choices.len() as u64)).expect("an index");
@@ -175,7 +181,7 @@ fn handle(state: &mut AppState, request: Request, context: &str) {
 fn random_requests_keep_the_state_consistent() {
     let mut findings = 0;
     for seed in seeds::of(0..150) {
-        let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
+        let mut monkey = Monkey::new(seed);
         for turn in 0..500 {
             let Some(request) = monkey.next_request() else { continue };
             let (context, state) = (format!("seed {seed}, turn {turn}: {request:?}"), &mut monkey.state);
@@ -190,7 +196,7 @@ fn random_requests_keep_the_state_consistent() {
 fn random_requests_keep_the_lab_consistent() {
     let mut failures = 0;
     for seed in seeds::of(0..100) {
-        let mut monkey = Monkey { state: AppState::new(Progress::default()), rng: Rng::new(seed), job: None };
+        let mut monkey = Monkey::new(seed);
         for turn in 0..300 {
             let request = if monkey.rng.below(4) == 0 { monkey.lab_request() } else { monkey.next_request() };
             let Some(request) = request else { continue };

@@ -1,0 +1,125 @@
+//! The interface between a feature and the root.
+//!
+//! A feature owns its state and never sees an `AppState`. It reads a [`Context`], or borrows the page if its job is to work
+//! on the run, and asks for everything else with an [`Effect`].
+
+use super::lesson::task::Graded;
+use super::storage::runs::SavedRun;
+use super::{
+    Alert, Backup, Download, Guess, Navigation, Page, PresentationState, Problem, Request, Sandbox, Section,
+    Session,
+};
+use crate::lesson::Catalogue;
+use crate::share::Route;
+use crate::sim::{History, MomentId};
+use std::rc::Rc;
+
+/// What is on the screen.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub page: &'a Page,
+    pub section: Option<&'a Section>,
+    pub guess: Option<&'a Guess>,
+    pub catalogue: Catalogue,
+    pub presentation: PresentationState,
+    /// Whether the lesson editor is open.
+    pub is_writing: bool,
+    pub is_in_what_if: bool,
+}
+
+/// A change outside a feature's own state. The root makes these in order.
+#[derive(Debug)]
+pub(crate) enum Effect {
+    /// Handles a request, which the modes may claim like any other.
+    Request(Box<Request>),
+    Fail(Problem),
+    DismissError,
+    Notify(String),
+    Download {
+        kind: Download,
+        name: String,
+        text: Rc<str>,
+    },
+    Pause,
+    CloseDialog,
+    ClosePrediction,
+    /// Closes the sandbox's settings and the checker.
+    ClosePanels,
+
+    OpenRoute(Route),
+    OpenSection(Section),
+    /// Opens a page. The one that is left becomes a recent page.
+    OpenPage(Box<Page>),
+    /// Opens a run in the sandbox, where undo brings back the previous one.
+    OpenRun(Box<Sandbox>),
+    /// Opens this run's cluster and plays its events. Earlier steps on that cluster remain as branches.
+    StartOver(Box<History>),
+    /// Replaces the open run, and plays it from this moment to its cursor.
+    Watch(Box<History>, MomentId),
+    /// Shows an item of a lecture, which keeps its pages itself.
+    ShowItem(Box<Page>),
+    ShowSection(Section),
+    /// Shows one of the current stop's slides.
+    ShowSlide(usize),
+    /// Goes to a stop of the open lesson.
+    ShowStop(usize),
+
+    /// Remembers the page for [`Effect::Uncover`], unless one is already covered.
+    Cover,
+    Uncover,
+    /// Shows a run in place of the covered page.
+    ShowReplay(Box<Session>),
+    /// Checks all properties from the current moment, within the usual bounds.
+    CheckFromHere,
+
+    ForgetAnswer(Graded),
+    /// Sets the show of hands for the question on the screen.
+    CountHands(Vec<u16>),
+    /// Puts a question back as it was before the class watched a wrong answer.
+    ResumeQuestion {
+        is_told: bool,
+        guess: Option<Guess>,
+    },
+    /// Records a challenge's solution. Zero steps means that the goal was proved unreachable.
+    RecordSolution {
+        key: &'static str,
+        steps: u32,
+    },
+    /// Ticks or reopens lessons, after scores have arrived from elsewhere.
+    UpdateTicks,
+    AddBackup(Rc<Backup>),
+    RestoreRun(SavedRun),
+    RestoreTab(String),
+}
+
+impl Effect {
+    pub(super) fn request(request: impl Into<Request>) -> Self {
+        Effect::Request(Box::new(request.into()))
+    }
+
+    pub(super) fn go(route: Route) -> Self {
+        Effect::request(Navigation::Go(route.into()))
+    }
+
+    pub(super) fn alert(alert: Alert) -> Self {
+        Effect::Fail(alert.into())
+    }
+
+    /// Opens a run that has come from a file or a search, with nothing in front of it.
+    pub(super) fn show_run(sandbox: Sandbox) -> Vec<Self> {
+        vec![Effect::CloseDialog, Effect::DismissError, Effect::OpenRun(Box::new(sandbox))]
+    }
+}
+
+/// A mode's answer to a request.
+pub(super) enum Claim {
+    /// The request has these effects and no others.
+    Take(Vec<Effect>),
+    /// After these effects, the request goes to the next mode.
+    Pass(Vec<Effect>),
+}
+
+impl Claim {
+    pub(super) const NONE: Claim = Claim::Pass(Vec::new());
+    pub(super) const DONE: Claim = Claim::Take(Vec::new());
+}

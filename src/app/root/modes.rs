@@ -1,0 +1,174 @@
+//! Decides who gets a step, Back or Escape.
+
+use crate::app::class::Classroom;
+use crate::app::feature::Claim;
+use crate::app::lecture::LectureDialog;
+use crate::app::{AppState, DialogKind, Effect, Request, ViewChange};
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    Dialog,
+    Blank,
+    WhatIf,
+    /// A presentation to a class that votes.
+    LiveQuestion,
+    /// A question or task whose first try counts.
+    Task,
+    /// A lecture, or any other presentation.
+    Lecture,
+    Run,
+}
+
+/// The modes, from the front of the screen to the back. The first active one that wants a request gets it.
+pub(super) const MODES: [Mode; 7] =
+    [Mode::Dialog, Mode::Blank, Mode::WhatIf, Mode::LiveQuestion, Mode::Task, Mode::Lecture, Mode::Run];
+
+/// Where a request comes from.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::app) enum Source {
+    User,
+    /// Page Up or Page Down, which move through a lecture even where the arrows move through a run.
+    PageKey,
+    /// Another feature, or a user of the library.
+    Program,
+}
+
+/// Something small that is open over the run. Escape closes it before it ends a lecture's detour or the presentation.
+#[derive(Clone, Copy)]
+enum Overlay {
+    Tour,
+    Error,
+    ClockPanel,
+    Prediction,
+    Selection,
+}
+
+impl AppState {
+    /// The active modes, from the front.
+    #[doc(hidden)]
+    pub fn modes(&self) -> Vec<Mode> {
+        MODES.into_iter().filter(|&mode| self.is_in(mode)).collect()
+    }
+
+    fn is_in(&self, mode: Mode) -> bool {
+        match mode {
+            Mode::Dialog => {
+                self.dialog().is_some() || self.lectures().dialog.is_some() || self.layout().shows_rules
+            }
+            Mode::Blank => self.presentation().is_blank,
+            Mode::WhatIf => self.is_in_what_if(),
+            // The vote stays open beneath *What if…*, whose steps and hands are about another run.
+            Mode::LiveQuestion => self.class().is_some() && !self.is_in_what_if(),
+            Mode::Task => self.has_point_at_stake(),
+            Mode::Lecture => self.player().is_some() || self.presentation().is_on,
+            Mode::Run => true,
+        }
+    }
+
+    pub(super) fn claim(&mut self, mode: Mode, source: Source, request: &Request) -> Claim {
+        if !self.is_in(mode) {
+            return Claim::NONE;
+        }
+        let is_escape = *request == ViewChange::Close.into();
+        match mode {
+            // A dialog blocks the keyboard, but an embedding page can still step.
+            Mode::Dialog if is_escape => self.close_dialog(),
+            Mode::Blank => self.presentation_mut().claim_for_blank_screen(request),
+            Mode::WhatIf => {
+                let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
+                let has_overlay = has_menu || self.guess.is_some();
+                self.with_context(
+                    |all| &mut all.what_if,
+                    |what_if, context| what_if.claim(request, has_overlay, context),
+                )
+            }
+            Mode::LiveQuestion if Classroom::may_claim(request) => {
+                let slide = self.shown_slide();
+                self.with_context(
+                    |all| &mut all.classroom,
+                    |classroom, context| classroom.claim(request, &slide, context),
+                )
+            }
+            Mode::Task if source == Source::User => {
+                self.studied().map_or(Claim::NONE, |lesson| lesson.claim(request))
+            }
+            Mode::Lecture if is_escape && self.overlay().is_some() => Claim::NONE,
+            Mode::Lecture => self.claim_for_lecture(source, request),
+            Mode::Run => self.claim_for_run(request),
+            Mode::Dialog | Mode::LiveQuestion | Mode::Task => Claim::NONE,
+        }
+    }
+
+    /// Whether the modes in front let a key reach its command.
+    pub(in crate::app) fn admits_key(&self, key: &str, command: &str) -> bool {
+        // A dialog's own shortcut closes it.
+        let closes_dialog = match (self.dialog(), self.lectures().dialog) {
+            (Some(DialogKind::Help), _) => key == "?",
+            (Some(DialogKind::Share), _) => key == "l",
+            (None, Some(dialog)) => dialog == LectureDialog::Overview && key == "o",
+            (None, None) => key == "R",
+        };
+        let is_for_question = ["step", "back", "what-if", "return", "blank", "stay"].contains(&command);
+        let is_blocked =
+            self.is_in(Mode::Dialog) && !closes_dialog || self.is_asking_what_if() && !is_for_question;
+        command == "close" || !is_blocked
+    }
+
+    fn close_dialog(&mut self) -> Claim {
+        if self.dialog().is_some() {
+            self.set_dialog(None);
+        } else if self.lectures_mut().dialog.take().is_none() {
+            self.extension_mut().layout.shows_rules = false;
+        }
+        Claim::DONE
+    }
+
+    /// The slides of a stop come before the lecture's next item, and a detour ends before the presentation does.
+    fn claim_for_lecture(&mut self, source: Source, request: &Request) -> Claim {
+        let effects = self
+            .turn_slide(request)
+            .or_else(|| {
+                self.with_context(
+                    |all| &mut all.lectures,
+                    |lectures, context| lectures.claim(request, source, context),
+                )
+            })
+            .or_else(|| self.presentation().claim(request));
+        effects.map_or(Claim::NONE, Claim::Take)
+    }
+
+    fn claim_for_run(&mut self, request: &Request) -> Claim {
+        let is_presented = self.presentation().is_on;
+        if let Some(section) = self.section().and_then(|section| section.after(request, is_presented)) {
+            return Claim::Take(vec![Effect::ShowSection(section)]);
+        }
+        if *request != ViewChange::Close.into() {
+            return Claim::NONE;
+        }
+        match self.overlay() {
+            Some(Overlay::Tour) => self.set_tour(false),
+            Some(Overlay::Error) => self.problem = None,
+            Some(Overlay::ClockPanel) => self.extension_mut().is_clock_open = false,
+            Some(Overlay::Prediction) => self.guess = None,
+            Some(Overlay::Selection) => self.page.with_session(|session| session.selection = None),
+            None => {
+                self.set_search_query(String::new());
+                self.close_panel();
+            }
+        }
+        Claim::DONE
+    }
+
+    /// The overlay in front.
+    fn overlay(&self) -> Option<Overlay> {
+        let overlays = [
+            (Overlay::Tour, self.tour().is_some()),
+            (Overlay::Error, self.problem.is_some()),
+            (Overlay::ClockPanel, self.is_clock_open()),
+            (Overlay::Prediction, self.guess.is_some()),
+            (Overlay::Selection, self.marks().selected.is_some()),
+        ];
+        overlays.into_iter().find_map(|(overlay, is_open)| is_open.then_some(overlay))
+    }
+}

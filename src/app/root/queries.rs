@@ -1,0 +1,203 @@
+//! Answers the questions that involve more than one feature, or a feature and the screen.
+
+use crate::app::checker::challenges::ChallengeRun;
+use crate::app::class::follow::ShownSlide;
+use crate::app::course::Studied;
+use crate::app::lecture::player::Player;
+use crate::app::{
+    Announcement, AppState, Context, DuelHint, Focus, LessonPage, OptionOrder, Page, TaskView, TimeTab,
+    TimeView, TourStop, WhatIfView,
+};
+use crate::lesson::Block;
+use crate::protocol::script::Stage;
+use crate::scene::RoundRow;
+use crate::sim::Restrictions;
+
+impl AppState {
+    pub(crate) fn context(&self) -> Context<'_> {
+        Context {
+            page: &self.page,
+            section: self.section(),
+            guess: self.guess.as_ref(),
+            catalogue: self.catalogue(),
+            presentation: *self.presentation(),
+            is_writing: self.is_writing(),
+            is_in_what_if: self.is_in_what_if(),
+        }
+    }
+
+    pub(crate) fn shows_article(&self) -> bool {
+        self.context().shows_article()
+    }
+
+    pub(crate) fn shows_cluster(&self) -> bool {
+        self.context().shows_cluster()
+    }
+
+    pub(crate) fn is_in_what_if(&self) -> bool {
+        self.extension().origin.is_some()
+    }
+
+    /// Whether the question's screen covers the run.
+    pub(crate) fn is_asking_what_if(&self) -> bool {
+        self.what_if().is_asking()
+    }
+
+    #[doc(hidden)]
+    pub fn what_if_view(&self) -> Option<WhatIfView> {
+        self.what_if().view(&self.checker, &self.page, *self.locale())
+    }
+
+    /// The lecture that is being shown, even during a detour from it.
+    pub(crate) fn player(&self) -> Option<&Player> {
+        self.lectures().player()
+    }
+
+    /// Like [`Self::player`], but only while the page is the item's own.
+    pub(crate) fn shown_lecture(&self) -> Option<&Player> {
+        self.lectures().shown(self.context())
+    }
+
+    /// The stage, if the lab is open.
+    pub fn lab_stage(&self) -> Option<Stage> {
+        self.page.script().map(|config| config.program().stage())
+    }
+
+    /// The student's work on the open lesson.
+    pub(crate) fn studied(&self) -> Option<Studied<'_>> {
+        Some(self.extension().study.at(self.page.shown_lesson()?, self.context().into()))
+    }
+
+    /// Returns the task at the current stop, if there is one.
+    pub fn task(&self) -> Option<TaskView> {
+        self.studied()?.task()
+    }
+
+    /// The order in which options are shown. Those of the question under review are shuffled, so that none keeps its place.
+    #[doc(hidden)]
+    pub fn option_order(&self) -> OptionOrder {
+        self.studied().map(Studied::option_order).unwrap_or_default()
+    }
+
+    /// Whether the student is at a question or task that counts, and has neither tried nor skipped it.
+    #[doc(hidden)]
+    pub fn has_point_at_stake(&self) -> bool {
+        // A lecturer steps through a vote or a detour without answering.
+        self.class().is_none()
+            && !self.is_in_what_if()
+            && self.studied().and_then(Studied::point_at_stake).is_some()
+    }
+
+    /// The index in this part of the current question: one that awaits an answer or that the last step answered.
+    pub fn current_question(&self) -> Option<usize> {
+        self.page.shown_lesson()?.current_question()
+    }
+
+    pub(crate) fn active_challenge(&self) -> Option<ChallengeRun<'_>> {
+        self.checker.challenge_in(self.session()?)
+    }
+
+    /// The moves that are forbidden now.
+    pub fn restrictions(&self) -> Restrictions {
+        let of_task = self.page.shown_lesson().and_then(LessonPage::task_restrictions);
+        of_task.or_else(|| self.active_challenge().map(ChallengeRun::restrictions)).unwrap_or_default()
+    }
+
+    /// The current tour hint, or `None` if the tour is not active.
+    pub fn tour(&self) -> Option<TourStop> {
+        self.page
+            .toured_lesson()
+            .filter(|_| self.is_touring && !self.presentation().is_seen())
+            .map(LessonPage::tour_stop)
+    }
+
+    #[doc(hidden)]
+    pub fn duel_hint(&self) -> Option<DuelHint> {
+        DuelHint::at(self.layout(), self.context()).filter(|_| !self.progress.reads_tables)
+    }
+
+    pub(crate) fn shows_class_panel(&self) -> bool {
+        let is_first_item = self.player().is_none_or(|player| player.place.item == 0);
+        self.class().is_some_and(|class| class.shows_panel(is_first_item, self.context()))
+    }
+
+    /// What the class must know about the slide.
+    pub(super) fn shown_slide(&self) -> ShownSlide {
+        let is_presented = self.presentation().is_on;
+        ShownSlide {
+            address: self.address(),
+            locale: *self.locale(),
+            index: self.slide_and_count().0,
+            has_card: is_presented && self.slide().card.is_some(),
+            ends_feedback: is_presented && self.ends_feedback(),
+            consequence_end: self.extension().consequence_end,
+        }
+    }
+
+    /// Returns the part of the page that the reader needs to see now.
+    pub fn lesson_focus(&self) -> Focus {
+        self.page
+            .lesson()
+            .map_or(Focus::Stage, |page| page.focus(self.task(), self.current_question(), &self.narration()))
+    }
+
+    /// Returns the announcements for the current moment: the step and narration, then the question.
+    pub fn aloud(&self) -> Vec<Announcement> {
+        self.context().announcements(self.describe_step(), self.studied(), self.lab().verdicts(&self.page))
+    }
+
+    /// Returns the rows of the round bar.
+    #[doc(hidden)]
+    pub fn round_rows(&self) -> Vec<RoundRow> {
+        let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
+        // A state that is shown during an animation has had no request.
+        let mut bar = self.extension().round_bar.clone();
+        bar.follow(Some(session), false);
+        bar.rows.view(&session.history, &view)
+    }
+
+    /// Says how many steps the last change of settings kept, and lists those that it skipped.
+    #[doc(hidden)]
+    pub fn replay_report(&self) -> Option<(String, Vec<String>)> {
+        self.extension().reconfiguration.as_ref()?.report(self.session()?)
+    }
+
+    /// The class as it is stored, in JSON.
+    #[doc(hidden)]
+    pub fn saved_class(&self, now: u64) -> Option<String> {
+        self.class().map(|class| class.saved(now))
+    }
+
+    /// Whether the page has no script to follow, so that only the page keys move through the lecture.
+    pub(in crate::app) fn is_improvising(&self) -> bool {
+        let is_scripted = self.page.shown_lesson().is_some_and(LessonPage::follows_script);
+        // A class's vote leads through its wrong answer by itself.
+        let is_led = self.is_at_consequence_end() && self.class().is_some_and(|class| class.is_on_detour());
+        self.player().is_some()
+            && self.session().is_some()
+            && !is_scripted
+            && !is_led
+            && !self.is_asking_what_if()
+    }
+
+    /// The effective settings of the space–time panel. A presentation shows a picture, whichever tab was open.
+    pub fn time_in_sight(&self) -> TimeView {
+        let mut time = self.time;
+        if self.presentation().is_seen() {
+            time.is_open = true;
+            // The specification counts as a picture.
+            if time.tab != TimeTab::Spec {
+                time.tab = TimeTab::Diagram;
+            }
+        }
+        time
+    }
+
+    /// Returns the narration at this moment. It is empty when off the lesson's path.
+    pub fn narration(&self) -> Vec<&Block> {
+        match &self.page {
+            Page::Lesson(page) if page.follows_script() => page.story().0,
+            _ => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! The reducer, through which every change to the application state passes.
+
+use super::derived::Gesture;
+use super::modes::{MODES, Mode, Source};
+use crate::app::course::{Scoring, Study};
+use crate::app::feature::Claim;
+use crate::app::homework::HandIn;
+use crate::app::lab::import_code;
+use crate::app::lecture::LectureAction;
+use crate::app::lesson::cache::Library;
+use crate::app::state::Extension;
+use crate::app::{
+    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, Problem, Quiz, Request, TimeChange,
+    Transfer, ViewChange,
+};
+use crate::text::say;
+use std::rc::Rc;
+
+impl AppState {
+    /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
+    pub fn handle(&mut self, request: impl Into<Request>) {
+        self.handle_from(Source::Program, request.into());
+    }
+
+    /// Like [`Self::handle`], for the user's input. A step that would reveal the answer to an untried question or task only
+    /// reminds the student of it.
+    #[doc(hidden)]
+    pub fn handle_input(&mut self, request: impl Into<Request>) {
+        self.handle_from(Source::User, request.into());
+    }
+
+    fn handle_from(&mut self, source: Source, request: Request) {
+        // These two stand for an ordinary step.
+        let (source, request) = match request {
+            Request::Lecture(LectureAction::Turn(direction)) if self.is_improvising() => {
+                (Source::PageKey, self.lectures().page_key(direction, self.context()))
+            }
+            Request::Lecture(LectureAction::Turn(direction)) => (Source::PageKey, direction.step()),
+            Request::Quiz(Quiz::Skip) if self.has_point_at_stake() => {
+                self.with_lesson(|study, page, scoring| study.skip(page, scoring));
+                (Source::Program, Playback::Step.into())
+            }
+            request => (source, request),
+        };
+        let gesture = self.dispatch(source, request);
+        self.update_derived(gesture);
+    }
+
+    /// Gives a request to the first mode that wants it, or else to the feature that it names.
+    pub(super) fn dispatch(&mut self, source: Source, request: Request) -> Gesture {
+        self.dismiss_messages(&request);
+        for mode in MODES {
+            match self.claim(mode, source, &request) {
+                Claim::Pass(effects) => self.perform(effects),
+                Claim::Take(effects) => {
+                    // A lecture's next item may go on with the same run.
+                    let gesture = if mode == Mode::Lecture {
+                        Gesture::of(&request, self.standing())
+                    } else {
+                        Gesture::claimed(&request, self.standing())
+                    };
+                    self.perform(effects);
+                    return gesture;
+                }
+            }
+        }
+        let gesture = Gesture::of(&request, self.standing());
+        self.update_feature(request);
+        gesture
+    }
+
+    fn dismiss_messages(&mut self, request: &Request) {
+        // A storage failure persists but is reported only once, so it stays until the user closes it.
+        if request.dismisses_error() && self.problem != Some(Problem::NotKept) {
+            self.problem = None;
+        }
+        if request.dismisses_error() || *request == ViewChange::Close.into() {
+            self.extension_mut().notice = None;
+        }
+    }
+
+    fn update_feature(&mut self, request: Request) {
+        let catalogue = self.catalogue();
+        let effects = match request {
+            Request::Check(action) => self.checker.update(action, &mut self.page),
+            Request::StandardCheck => self.checker.run_preset(&self.page),
+            Request::Class(action) => {
+                let shows_panel = self.shows_class_panel();
+                return self.extension_mut().classroom.update(action, shows_panel);
+            }
+            Request::Course(action) => {
+                let lab = Rc::clone(self.lab().record());
+                self.with_library(
+                    |all| &mut all.study,
+                    |study, context, library| study.update(action, &lab, context, library),
+                )
+            }
+            Request::Lab(action) => self.kept.extension.lab.update(action, &mut self.page, catalogue),
+            Request::Lecture(action) => self
+                .with_context(|all| &mut all.lectures, |lectures, context| lectures.update(action, context)),
+            Request::Measurement(action) => self.with_context(
+                |all| &mut all.measuring,
+                |measuring, context| measuring.update(action, context),
+            ),
+            Request::Presentation(action) => self.presentation_mut().update(action),
+            Request::Task(action) => {
+                return self.with_lesson(|study, page, scoring| study.update_task(action, page, scoring));
+            }
+            Request::Time(change) => {
+                if matches!(change, TimeChange::Show(_)) {
+                    self.extension_mut().layout.wants_grid = Some(false);
+                }
+                return self.time.update(change, self.page.session_mut());
+            }
+            Request::Tools(action) => self.errands.update(action, self.page.session()),
+            Request::Transfer(transfer) => self.transfer(transfer),
+            Request::WhatIf(action) => {
+                self.with_context(|all| &mut all.what_if, |what_if, context| what_if.update(action, context))
+            }
+            // The root itself owns the page, its run and its layout.
+            Request::Navigation(navigation) => return self.navigate(navigation),
+            Request::Playback(playback) => return self.control_playback(playback),
+            Request::Jump(jump) => return self.jump(jump),
+            Request::Simulation(simulation) => return self.simulate(simulation),
+            Request::Runs(action) => self.page.change_runs(&action),
+            Request::Clock(action) => return self.act_on_clock(action),
+            Request::Quiz(quiz) => return self.handle_quiz(quiz),
+            Request::Author(action) => return self.handle_editor_action(&action),
+            Request::Editor(action) => return self.handle_caret_action(action),
+            Request::View(change) => return self.change_view(change),
+            Request::Layout(change) => return self.change_layout(change),
+            Request::Preference(change) => return self.change_preference(change),
+        };
+        self.perform(effects);
+    }
+
+    /// Lets a feature read the screen while it changes itself. Rust needs it to be out of the state for that time.
+    pub(in crate::app) fn with_context<F: Default, R>(
+        &mut self,
+        select: fn(&mut Extension) -> &mut F,
+        update: impl FnOnce(&mut F, Context<'_>) -> R,
+    ) -> R {
+        let mut feature = std::mem::take(select(self.extension_mut()));
+        let result = update(&mut feature, self.context());
+        *select(self.extension_mut()) = feature;
+        result
+    }
+
+    /// Like [`Self::with_context`], for a feature that also loads lessons.
+    pub(in crate::app) fn with_library<F: Default, R>(
+        &mut self,
+        select: fn(&mut Extension) -> &mut F,
+        update: impl FnOnce(&mut F, Context<'_>, &mut Library<'_>) -> R,
+    ) -> R {
+        let mut cache = std::mem::take(&mut self.shelf);
+        let mut library = Library::new(self.catalogue(), &mut cache);
+        let result = self.with_context(select, |feature, context| update(feature, context, &mut library));
+        self.shelf = cache;
+        result
+    }
+
+    /// Lends the open lesson, if there is one, to the course.
+    pub(in crate::app) fn with_lesson(&mut self, update: impl FnOnce(&mut Study, &mut LessonPage, Scoring)) {
+        let scoring = Scoring::from(self.context());
+        if let Page::Lesson(page) = &mut self.page {
+            update(&mut self.kept.extension.study, page, scoring);
+        }
+    }
+
+    pub(in crate::app) fn handle_quiz(&mut self, quiz: Quiz) {
+        match quiz {
+            Quiz::Answer { item, choice } => {
+                self.with_lesson(|study, page, scoring| study.answer(item, choice, page, scoring))
+            }
+
+            Quiz::Hands { item: Some(item), choice, by } => {
+                if let Page::Lesson(page) = &mut self.page {
+                    page.count_hands(item, choice, by);
+                }
+            }
+            Quiz::Hands { item: None, choice, by } => self.count_prediction_hands(choice, by),
+            Quiz::TogglePrediction => self.toggle_prediction(),
+            Quiz::Skip => {}
+        }
+    }
+
+    fn transfer(&mut self, transfer: Transfer) -> Vec<Effect> {
+        match transfer {
+            Transfer::Import(text) => self.open_text(&text),
+            Transfer::ImportFile { name, text } if name.to_lowercase().ends_with(".rhai") => {
+                import_code(&name, &text, self.lab_stage())
+            }
+            Transfer::ImportFile { name, text } => {
+                let effects = self.open_text(&text);
+                if self.author.source == text {
+                    self.extension_mut().editor.file_name = Some(name);
+                }
+                effects
+            }
+            Transfer::ExportBackup(stored) => vec![self.export_backup(&stored)],
+            Transfer::ContinueImport => self.errands.continue_import(),
+            Transfer::ExportGrid(format, title) => {
+                self.errands.export_grid(format, &title, self.page.session())
+            }
+        }
+    }
+
+    /// Gives a file to the feature that reads it.
+    fn open_text(&mut self, text: &str) -> Vec<Effect> {
+        if Backup::is_meant(text) {
+            self.import_backup(text);
+        } else if HandIn::is_meant(text) {
+            self.alert(Alert::Unreadable(say("hand-in-not-opened", &[])));
+        } else if crate::lesson::is_lecture(text) {
+            return self.lectures_mut().import(text);
+        } else if crate::lesson::is_lesson(text) {
+            self.import_lesson(text, None);
+        } else {
+            self.errands.open_run(text);
+        }
+        Vec::new()
+    }
+}
