@@ -123,3 +123,40 @@ impl Claim {
     pub(super) const NONE: Claim = Claim::Pass(Vec::new());
     pub(super) const DONE: Claim = Claim::Take(Vec::new());
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::{CheckAction, Checker, WhatIfAction, what_if::WhatIf};
+    use crate::sim::replay::Change;
+
+    #[test]
+    fn what_if_works_on_a_page_alone() {
+        let session = Session::new(crate::share::default_cluster().into(), crate::text::Terms::Standard);
+        let context = Context {
+            page: &Page::Sandbox(Sandbox::new(session, None)),
+            section: None,
+            guess: None,
+            catalogue: Catalogue::default(),
+            presentation: PresentationState::default(),
+            is_writing: false,
+            is_in_what_if: false,
+        };
+        let mut what_if = WhatIf::default();
+        let ask = WhatIfAction::Ask(Change::parse("size=5").expect("a change"));
+        let actions = [WhatIfAction::Open, ask, WhatIfAction::CarryOn, WhatIfAction::Leave];
+        let effects: Vec<_> =
+            actions.into_iter().flat_map(|action| what_if.update(action, context)).collect();
+        let [Effect::Cover, Effect::DismissError, Effect::ShowReplay(replay), Effect::Uncover] = &effects[..]
+        else {
+            panic!("{effects:?}")
+        };
+        assert_eq!(replay.history.world().setup().with_role(crate::protocol::Role::Acceptor).count(), 5);
+    }
+
+    #[test]
+    fn checker_asks_for_the_cluster_of_a_challenge() {
+        let effects = Checker::default().update(CheckAction::TakeUp("two-kings"), &mut Page::Ladder);
+        assert!(matches!(&effects[..], [Effect::StartOver(run)] if run.world().setup().key() == "election"));
+    }
+}

@@ -1,7 +1,7 @@
 //! The page that plays a thousand timed runs, at `#/simulate/CODE`. Like a slide, it has two steps: the settings, and
 //! then their curves.
 
-use super::{Context, Effect, Location, Navigation, PresenterReport, Problem, Section};
+use super::{Context, Effect, PresenterReport, Problem, Section};
 use crate::scene::measurement::{conditions, question, rows};
 use crate::share::{Route, Run, parse_measurement, write_measurement};
 use crate::sim::{Distribution, History, Measurement, Timing};
@@ -48,7 +48,7 @@ pub enum MeasurementAction {
 }
 
 /// The latest measurement. It outlasts a visit to one of its runs.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Measuring {
     /// The code of the measurement that the results belong to.
     code: Option<Rc<str>>,

@@ -115,13 +115,15 @@ pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use what_if::{ComparedProtocol, WhatIfAction, WhatIfView};
 pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
+#[cfg(feature = "ui")]
+pub(crate) use {
+    measurement::Measuring, sandbox::restrictions::describe_restrictions, view::announcement::task_feedback,
+};
 #[doc(hidden)]
 pub use {
     measurement::{MeasurementAction, MeasurementPage},
     playback::timed::ClockAction,
 };
-#[cfg(feature = "ui")]
-pub(crate) use {sandbox::restrictions::describe_restrictions, view::announcement::task_feedback};
 
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};

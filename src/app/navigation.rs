@@ -22,10 +22,10 @@ impl AppState {
                 Err(error) => self.problem = Some(Problem::Route(error)),
             },
             Navigation::Go(Location::Challenge(key)) => {
-                self.perform([Effect::request(CheckAction::TakeUp(key))])
+                self.perform([Effect::request(CheckAction::TakeUp(key))]);
             }
             Navigation::Go(Location::Experiment(key)) => {
-                self.perform([Effect::request(CheckAction::Try(key))])
+                self.perform([Effect::request(CheckAction::Try(key))]);
             }
             Navigation::Go(Location::Section(section)) => self.open_section(section),
             Navigation::Go(Location::Lab(stage)) => {
@@ -200,6 +200,7 @@ impl AppState {
     /// Opens a run in the sandbox.
     pub(crate) fn open_run(&mut self, mut next: Sandbox) {
         self.save_open_run();
+        self.guess = None;
         self.extension_mut().consequence_end = None;
         if let Page::Sandbox(sandbox) = &mut self.page {
             // In the sandbox, undo restores the previous run.

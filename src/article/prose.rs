@@ -2,7 +2,7 @@
 
 use super::html::{Element, Node, element};
 use super::math::formula;
-use crate::lesson::markup::convert;
+use crate::lesson::prose::convert;
 use crate::lesson::prose::{Alignment, Block, Cell, Inline, Rank, TextStyle};
 use crate::lesson::{self, Catalogue};
 use crate::text::{node_label, say};

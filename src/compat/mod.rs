@@ -9,6 +9,7 @@ pub mod errors;
 pub mod ink;
 pub mod intent;
 pub mod lesson;
+pub mod markup;
 pub mod quiz;
 pub mod renamed;
 pub mod stage;

@@ -217,37 +217,3 @@ pub enum Inline {
         text: Vec<Inline>,
     },
 }
-
-impl Block {
-    /// Returns the block's text without formatting. A fold gives only its summary.
-    pub fn plain(&self) -> String {
-        let joined = |blocks: &[Block]| blocks.iter().map(Block::plain).collect::<Vec<_>>().join(" ");
-        match self {
-            Block::Paragraph(content) => Inline::plain(content),
-            Block::List(_, items) => items.iter().map(|item| joined(item)).collect::<Vec<_>>().join(" · "),
-            Block::Quote(content) => self.summary().map_or_else(|| joined(content), Inline::plain),
-            Block::Code(text) => text.clone(),
-        }
-    }
-}
-
-impl Inline {
-    /// Returns the text of inline content without formatting.
-    pub fn plain(content: &[Inline]) -> String {
-        let bare = |inline: &Inline| match inline {
-            Inline::Text(text) | Inline::Code(text) => text.clone(),
-            Inline::Link { text, .. }
-                if inline.markup().is_some_and(|(markup, _)| {
-                    use super::Markup::{Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript};
-                    ![Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript].contains(&markup)
-                }) =>
-            {
-                Inline::plain(text) + " "
-            }
-            Inline::Emphasis(content) | Inline::Strong(content) | Inline::Link { text: content, .. } => {
-                Inline::plain(content)
-            }
-        };
-        content.iter().map(bare).collect()
-    }
-}

@@ -27,17 +27,9 @@ impl Figure {
         }
     }
 
-    /// Parses the output of [`Figure::words`].
+    /// Parses the content of a `figure` block, such as the output of [`Figure::words`].
     pub fn of_words(words: &str) -> Option<Self> {
-        let (name, nodes) = words.split_once(' ').unwrap_or((words, ""));
-        let nodes = || nodes.parse().ok().filter(|nodes| (3..=NODES_MAX).contains(nodes));
-        match name {
-            "majorities" => nodes().map(Figure::Majorities),
-            "failures" => nodes().map(Figure::Failures),
-            "roles" => Some(Figure::Roles),
-            "office" => Some(Figure::Office),
-            _ => None,
-        }
+        parse(Span::within(words, 0..words.len())).ok()
     }
 }
 
@@ -59,5 +51,18 @@ pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
         ("roles", "") => Ok(Figure::Roles),
         ("office", "") => Ok(Figure::Office),
         _ => Err(line.quoting_error("lesson-unknown-figure")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Figure;
+
+    #[test]
+    fn only_odd_sizes_are_read_back() {
+        for figure in [Figure::Majorities, Figure::Failures] {
+            let read: Vec<_> = (0..12).filter_map(|nodes| Figure::of_words(&figure(nodes).words())).collect();
+            assert_eq!(read, [3, 5, 7, 9].map(figure));
+        }
     }
 }

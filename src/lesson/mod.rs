@@ -15,8 +15,7 @@ mod figure;
 mod headings;
 pub(crate) mod lecture;
 mod manuscript;
-pub(crate) mod markup;
-mod math;
+pub(crate) mod math;
 mod parsing;
 mod playing;
 mod practice;
@@ -27,6 +26,7 @@ mod script;
 mod source;
 pub(crate) mod task;
 
+pub use crate::compat::markup::{Markup, mathml};
 pub use catalogue::decks::{Deck, Scene, SceneKind, decks, scenes};
 pub use catalogue::index::Entry;
 pub use catalogue::installed::{index, parse, starts};
@@ -40,7 +40,6 @@ pub(crate) use headings::Anchors;
 pub use headings::headings;
 pub use lecture::{Passage, is_lecture};
 pub use manuscript::Manuscript;
-pub use markup::{Markup, mathml};
 pub use parsing::file::{LENGTH_MAX, is_lesson, warnings};
 pub(crate) use parsing::file::{could_be_repaired, parse_current};
 #[doc(hidden)]

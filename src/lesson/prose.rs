@@ -1,6 +1,6 @@
 //! The document tree of a lesson's prose, which the parser builds and the page renders.
 //!
-//! The fields of [`Lesson`](super::Lesson) hold it in the released form, [`super::Block`]. `markup.rs` converts both ways.
+//! The fields of [`Lesson`](super::Lesson) hold it in the released form, [`super::Block`]. `compat` converts both ways.
 
 /// A block of prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,12 +25,30 @@ pub(crate) enum Block {
 impl Block {
     /// Whether the block is a top-level heading that only repeats a title.
     pub fn is_title(&self, title: &str) -> bool {
-        matches!(self, Block::Heading(Rank::Major, _)) && super::Block::from(self).plain().trim() == title
+        matches!(self, Block::Heading(Rank::Major, _)) && self.plain().trim() == title
     }
 
     /// Whether the block holds nothing but a picture from the course folder.
     pub fn is_picture(&self) -> bool {
         matches!(self, Block::Paragraph(content) if matches!(content[..], [Inline::Picture { .. }]))
+    }
+
+    /// The text without markup. Of a fold, only the summary counts.
+    pub fn plain(&self) -> String {
+        let joined = |blocks: &[Block]| blocks.iter().map(Block::plain).collect::<Vec<_>>().join(" ");
+        match self {
+            Block::Paragraph(content)
+            | Block::Heading(_, content)
+            | Block::Fold(content, _)
+            | Block::Footnote(content) => Inline::plain(content),
+            Block::List(_, items) => items.iter().map(|item| joined(item)).collect::<Vec<_>>().join(" · "),
+            Block::Quote(blocks) => joined(blocks),
+            Block::Code(text) => text.clone(),
+            Block::Rule => String::new(),
+            Block::Table(rows) => {
+                rows.iter().flatten().map(|cell| Inline::plain(&cell.content) + " ").collect()
+            }
+        }
     }
 }
 
@@ -72,6 +90,23 @@ pub(crate) enum Inline {
     FootnoteMark(usize),
 }
 
+impl Inline {
+    pub fn plain(content: &[Inline]) -> String {
+        let text = |inline: &Inline| match inline {
+            Inline::Text(text) | Inline::Code(text) | Inline::Math(text, MathStyle::Inline) => text.clone(),
+            Inline::Emphasis(text)
+            | Inline::Strong(text)
+            | Inline::Styled(_, text)
+            | Inline::Link { text, .. }
+            | Inline::Picture { text, .. } => Inline::plain(text),
+            Inline::Math(tex, MathStyle::Display) => format!("{tex} "),
+            Inline::FootnoteMark(number) => format!("{number} "),
+            Inline::Break => " ".to_owned(),
+        };
+        content.iter().map(text).collect()
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MathStyle {
     Inline,
@@ -97,4 +132,34 @@ pub(crate) enum TextStyle {
     Struck,
     Subscript,
     Superscript,
+}
+
+/// Converts each element of a list to or from the released form.
+pub(crate) fn convert<'a, A, B: From<&'a A>>(items: &'a [A]) -> Vec<B> {
+    items.iter().map(B::from).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::parsing::markdown::{Findings, Piece, parse};
+    use crate::lesson::source::Span;
+    use crate::lesson::{Catalogue, Syllabus};
+
+    #[test]
+    fn lowering_loses_nothing() {
+        let source = "# ~~a~~\n#### b<sub>1</sub>\n\n<details>c</details>\n\n### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
+                      2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
+        let addresses = [("y.png".to_owned(), String::new())].into();
+        let catalogue = Catalogue::new(Syllabus { addresses, ..Default::default() });
+        let pieces =
+            parse(Span::within(source, 0..source.len()), catalogue, &mut Findings::default()).expect("prose");
+        assert_eq!(pieces.len(), 10);
+        for piece in pieces {
+            let Piece::Prose(block) = piece else { panic!("expected prose") };
+            let released = crate::lesson::Block::from(&block);
+            assert_eq!(Block::from(&released), block);
+            assert!(released.plain().split_whitespace().eq(block.plain().split_whitespace()), "{block:?}");
+        }
+    }
 }

@@ -1,49 +1,49 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
+use super::components::common::words::{leaf, localized};
+use super::components::shell::announcement::LiveRegion;
+use super::components::shell::banner::{Banner, BannerProps};
+use super::components::shell::class;
+use super::components::shell::help::{HelpDialog, HelpProps};
+use super::components::shell::offline::update_note;
+use super::components::shell::preview::diagnostics;
+use super::components::shell::problem::{notice, problem_bar};
+use super::components::shell::rules::RulesCard;
+use super::components::shell::share::ShareDialog;
+use super::components::shell::tour::{TourHint, TourProps};
 use super::dispatch::{use_new_store, use_store};
+use super::hooks::address::{open_current_url, use_address};
+use super::hooks::class::{class_start, use_class};
+use super::hooks::deferred::use_deferred;
+use super::hooks::focus::{use_focus_rescue, use_heading_focus};
+use super::hooks::keys::use_keys;
+use super::hooks::lectures::{stored_lectures, use_lecture_files, use_saved_lectures};
+use super::hooks::motion::{Motion, use_motion};
+use super::hooks::playback::{use_clock, use_rapid_steps};
+use super::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
+use super::hooks::saving::{
+    TAB_KEY, TAB_LESSON_KEY, load_tab, use_drop, use_records, use_saving, use_tab_state,
+};
+use super::hooks::tools::{busy_note, use_tools};
+use super::pages::article::{NotePage, printable_lesson};
+use super::pages::glossary::{GlossaryPage, TermNote};
+use super::pages::lab::LabPage;
+use super::pages::ladder::LadderPage;
+use super::pages::lectures::{self, PrintedLecture};
+use super::pages::presentation::PresentationPage;
+use super::pages::run::RunPage;
+use super::pages::section::SectionPage;
+use super::pages::what_if::WhatIfPage;
+use super::platform::document::site_catalogue;
+use super::platform::{document, dom, saved, url};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
 use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
-    PreferenceChange, Request, Scores,
+    PreferenceChange, Request, Scores, Screen,
 };
 use crate::sim::Restrictions;
 use crate::text::spoken;
-use crate::ui::components::common::words::{leaf, localized};
-use crate::ui::components::shell::announcement::LiveRegion;
-use crate::ui::components::shell::banner::{Banner, BannerProps};
-use crate::ui::components::shell::class;
-use crate::ui::components::shell::help::{HelpDialog, HelpProps};
-use crate::ui::components::shell::offline::update_note;
-use crate::ui::components::shell::preview::diagnostics;
-use crate::ui::components::shell::problem::{notice, problem_bar};
-use crate::ui::components::shell::rules::RulesCard;
-use crate::ui::components::shell::share::ShareDialog;
-use crate::ui::components::shell::tour::{TourHint, TourProps};
-use crate::ui::hooks::address::{open_current_url, use_address};
-use crate::ui::hooks::class::{class_start, use_class};
-use crate::ui::hooks::deferred::use_deferred;
-use crate::ui::hooks::focus::{use_focus_rescue, use_heading_focus};
-use crate::ui::hooks::keys::use_keys;
-use crate::ui::hooks::lectures::{stored_lectures, use_lecture_files, use_saved_lectures};
-use crate::ui::hooks::motion::{Motion, use_motion};
-use crate::ui::hooks::playback::{use_clock, use_rapid_steps};
-use crate::ui::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
-use crate::ui::hooks::saving::{
-    TAB_KEY, TAB_LESSON_KEY, load_tab, use_drop, use_records, use_saving, use_tab_state,
-};
-use crate::ui::hooks::tools::{busy_note, use_tools};
-use crate::ui::pages::article::{NotePage, printable_lesson};
-use crate::ui::pages::glossary::{GlossaryPage, TermNote};
-use crate::ui::pages::lab::LabPage;
-use crate::ui::pages::ladder::LadderPage;
-use crate::ui::pages::lectures::{self, PrintedLecture};
-use crate::ui::pages::presentation::PresentationPage;
-use crate::ui::pages::run::RunPage;
-use crate::ui::pages::section::SectionPage;
-use crate::ui::pages::what_if::WhatIfPage;
-use crate::ui::platform::document::site_catalogue;
-use crate::ui::platform::{document, dom, saved, url};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -184,23 +184,25 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     let actual = state;
     let (state, motion, clock) = &use_motion(state);
     let deferred = &use_deferred(state);
-    let page = match &state.page {
-        _ if actual.is_asking_what_if() => html! { <WhatIfPage state={actual.clone()} /> },
-        Page::Home => html! { <SectionPage state={state.clone()} /> },
-        Page::Ladder => html! { <LadderPage /> },
-        Page::Glossary(term) => html! { <GlossaryPage at={term.clone()} /> },
+    let page = match state.context().screen() {
+        _ if let Some(view) = actual.what_if_view() => {
+            html! { <WhatIfPage {view} return_label={actual.return_label()} is_blank={actual.presentation().is_blank} /> }
+        }
+        Screen::Section(_) => html! { <SectionPage state={state.clone()} /> },
+        Screen::Ladder => html! { <LadderPage /> },
+        Screen::Glossary(term) => html! { <GlossaryPage at={term.to_owned()} /> },
         // `static/reload.js` looks for this class.
-        _ if cfg!(starter) && state.lab_stage().is_some() => {
+        Screen::Lab(_) if cfg!(starter) => {
             leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
         }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
-        Page::Lesson(_) if state.shows_article() => html! { <NotePage state={state.clone()} /> },
-        Page::Sandbox(_) if !cfg!(starter) && state.lab_stage().is_some() => {
+        Screen::Article(_) => html! { <NotePage state={state.clone()} /> },
+        Screen::Lab(_) if !cfg!(starter) => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
-        Page::Lesson(_) | Page::Sandbox(_) => {
+        Screen::Lesson(_) | Screen::Sandbox(_) | Screen::Lab(_) => {
             html! { <RunPage state={state.clone()} deferred={deferred.clone()} /> }
         }
     };

@@ -1,38 +1,45 @@
 //! The title and heading of the current page.
 
+use super::platform::document::site_catalogue;
 use crate::app::lecture::LectureRoute;
-use crate::app::{AppState, Page, Sandbox, Section};
+use crate::app::{AppState, Sandbox, Screen, Section};
 use crate::text::Label as _;
 use crate::text::say;
-use crate::ui::platform::document::site_catalogue;
 
-/// Identifies the page for the browser's history. A lecture has one entry, and so has a detour, so that Back ends it.
-pub fn history_entry(state: &AppState) -> (&'static str, String) {
+/// Identifies a page for the browser's history. A lecture has one entry, and so has a detour.
+#[derive(Clone, PartialEq)]
+pub enum HistoryEntry {
+    WhatIf,
+    Lecture,
+    Page { key: &'static str, slug: String },
+}
+
+pub fn history_entry(state: &AppState) -> HistoryEntry {
     let awaits_lecture = matches!(state.section(), Some(Section::Lectures(LectureRoute::Slide(..))));
     if state.is_in_what_if() {
-        ("what-if", String::new())
+        HistoryEntry::WhatIf
     } else if state.shown_lecture().is_some() || awaits_lecture {
-        ("lecture", String::new())
+        HistoryEntry::Lecture
     } else {
-        (page_key(state), slug(state))
+        HistoryEntry::Page { key: page_key(state), slug: slug(state) }
     }
 }
 
 pub fn page_key(state: &AppState) -> &'static str {
-    match state.page {
-        Page::Home if matches!(state.section(), Some(Section::Lectures(_))) => "lectures",
-        Page::Home => "home",
-        Page::Ladder => "ladder",
-        Page::Glossary(_) => "glossary",
-        Page::Lesson(_) => "lesson",
-        Page::Sandbox(_) if state.lab_stage().is_some() => "lab",
-        Page::Sandbox(_) => "sandbox",
+    match state.context().screen() {
+        Screen::Section(Section::Lectures(_)) => "lectures",
+        Screen::Section(_) => "home",
+        Screen::Ladder => "ladder",
+        Screen::Glossary(_) => "glossary",
+        Screen::Lesson(_) | Screen::Article(_) => "lesson",
+        Screen::Lab(_) => "lab",
+        Screen::Sandbox(_) => "sandbox",
     }
 }
 
 /// Returns a key that changes whenever screen readers should announce a new page.
 pub fn page_identity(state: &AppState) -> String {
-    let term = if let Page::Glossary(term) = &state.page { term } else { "" };
+    let term = if let Screen::Glossary(term) = state.context().screen() { term } else { "" };
     let detour = if state.is_asking_what_if() { "what-if" } else { "" };
     let (page, slug) =
         state.shown_lecture().map_or_else(|| (page_key(state), slug(state)), |_| ("lecture", String::new()));
@@ -41,35 +48,31 @@ pub fn page_identity(state: &AppState) -> String {
 
 /// Returns the banner's breadcrumb trail: the deck or the sandbox, then the lesson.
 pub fn trail(state: &AppState) -> Vec<String> {
-    match &state.page {
+    match state.context().screen() {
         _ if let Some(player) = state.shown_lecture() => {
             let mut trail = vec![player.lecture.title().to_owned(), player.item().title.clone()];
             trail.dedup();
             trail
         }
-        Page::Home if let Some(lecture) = state.lectures().open(state.context()) => {
+        Screen::Section(_) if let Some(lecture) = state.lectures().open(state.context()) => {
             vec![say("lectures-title", &[]), lecture.title().to_owned()]
         }
-        Page::Home => state
-            .section()
-            .filter(|section| **section != Section::Front)
-            .map(Section::title)
-            .into_iter()
-            .collect(),
-        Page::Ladder => vec![say("ladder-title", &[])],
-        Page::Glossary(_) => vec![say("glossary-title", &[])],
-        Page::Lesson(page) => {
+        Screen::Section(Section::Front) => Vec::new(),
+        Screen::Section(section) => vec![section.title()],
+        Screen::Ladder => vec![say("ladder-title", &[])],
+        Screen::Glossary(_) => vec![say("glossary-title", &[])],
+        Screen::Lesson(page) | Screen::Article(page) => {
             let lesson = &page.course.lesson;
             let deck = lesson.deck.filter(|_| !site_catalogue().is_in_course(&lesson.slug));
             let deck = deck.map(|deck| deck.title.to_owned());
             deck.into_iter().chain([page.course.title_in(site_catalogue()).to_owned()]).collect()
         }
-        Page::Sandbox(_) if let Some(question) = state.what_if().title() => vec![question],
-        Page::Sandbox(_) if let Some(trail) = state.lab().trail(&state.page) => trail,
-        Page::Sandbox(Sandbox { start: Some(start), .. }) => {
+        Screen::Sandbox(_) if let Some(question) = state.what_if().title() => vec![question],
+        Screen::Lab(_) => state.lab().trail(&state.page).unwrap_or_default(),
+        Screen::Sandbox(Sandbox { start: Some(start), .. }) => {
             vec![say("nav-sandbox", &[]), start.title_in(site_catalogue()).to_owned()]
         }
-        Page::Sandbox(sandbox) => {
+        Screen::Sandbox(sandbox) => {
             let protocol = sandbox.session.history.world().setup().label();
             vec![say("nav-sandbox", &[]), protocol]
         }
@@ -78,7 +81,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
 
 /// Returns a run's top-level heading. The panel shows a scenario's name, which must not be announced twice.
 pub fn heading(state: &AppState) -> String {
-    if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.start.is_some()) {
+    if matches!(state.context().screen(), Screen::Sandbox(sandbox) if sandbox.start.is_some()) {
         return say("nav-sandbox", &[]);
     }
     trail(state).pop().unwrap_or_default()
@@ -102,8 +105,9 @@ pub fn shows_presentation(state: &AppState) -> bool {
 }
 
 fn slug(state: &AppState) -> String {
-    if let Some(stage) = state.lab_stage() {
-        return stage.key().to_owned();
+    match state.context().screen() {
+        Screen::Lab(lab_stage) => lab_stage.key().to_owned(),
+        Screen::Section(section) => section.page_address(),
+        _ => state.route().text().unwrap_or_default().to_owned(),
     }
-    state.section().map_or_else(|| state.route().text().unwrap_or_default().to_owned(), Section::page_address)
 }

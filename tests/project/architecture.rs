@@ -1,6 +1,7 @@
 //! Enforces the import rules and the pure core that ARCHITECTURE.md describes.
 
-use crate::common::source::{File, code, code_and_literals, files, has_word};
+use super::syntax::{Kind, Mention, Module, modules};
+use crate::common::source::{File, code, code_and_literals, files};
 
 /// The layers in order, each with the layers it may import.
 const LAYERS: [(&str, &[&str]); 14] = [
@@ -33,99 +34,84 @@ const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 const BROWSER: [&str; 7] = ["yew", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
 
 /// Clocks, randomness, I/O and logging, which the core may not use.
-const IMPURE: [&str; 16] = [
-    "std::time",
-    "Instant",
-    "SystemTime",
-    "std::thread",
-    "std::fs",
-    "std::env",
-    "std::net",
-    "std::process",
-    "log::error!",
-    "log::warn!",
-    "log::info!",
-    "log::debug!",
-    "println!",
-    "eprintln!",
-    "print!",
-    "rand",
-];
+const IMPURE: [&str; 7] =
+    ["std::time", "std::thread", "std::fs", "std::env", "std::net", "std::process", "rand"];
+const LOGGING: [&str; 8] =
+    ["log::error", "log::warn", "log::info", "log::debug", "println", "eprintln", "print", "dbg"];
 
 /// Returns one message for each rule violation in a source file.
-fn violations(file: &File) -> Vec<String> {
-    let mut violations = Vec::new();
-    let inside = file.path.strip_prefix("src/").expect("a file of the crate");
+fn violations(module: &Module) -> Vec<String> {
+    let inside = module.path.strip_prefix("src/").expect("a file of the crate");
     let layer = inside.split_once('/').map_or("", |(layer, _)| layer);
-    let known = LAYERS.iter().find(|(name, _)| *name == layer);
-    if known.is_none() && !OUTSIDE.contains(&inside) {
-        violations.push(format!("{}: belongs to no layer", file.path));
+    let allowed = LAYERS.iter().find(|(name, _)| *name == layer).map(|(_, allowed)| allowed);
+    if allowed.is_none() && !OUTSIDE.contains(&inside) {
+        return vec![format!("{}: belongs to no layer", module.path)];
     }
-    let mut depth = depth(inside);
-    for (number, line) in (1..).zip(code(&file.text).lines()) {
-        let mut report = |what: &str| violations.push(format!("{}:{number}: {what}", file.path));
-        if let Some((_, allowed)) = known {
-            for name in after_each(line, "crate::") {
-                let is_reexport = line.starts_with("pub use crate::compat::");
-                if name != layer && !is_reexport && !allowed.contains(&name) {
-                    report(&format!("{layer} may not import {name:?}"));
-                }
-            }
-            // An inline test module is one level deeper.
-            depth += line.matches("mod tests {").count();
-            if supers(line) >= depth {
-                report("reaches the crate root through super; use crate::");
-            }
-        }
-        if ["ui", "worker"].contains(&layer) || OUTSIDE.contains(&inside) && inside != "lib.rs" {
-            continue;
-        }
-        for word in BROWSER.iter().filter(|word| has_word(line, word)) {
-            report(&format!("{word} belongs to the interface"));
-        }
-        for word in IMPURE.iter().filter(|word| has_word(line, word)) {
-            report(&format!("{word} is not allowed in the core"));
-        }
-        if has_word(line, "chacha20") && inside != "sim/schedule/random.rs" {
-            report("randomness must come from sim/schedule/random.rs");
-        }
-    }
-    violations
-}
-
-/// Returns the number of `super::` segments from a file's module to the crate root.
-fn depth(inside: &str) -> usize {
-    let parts = inside.split('/').count();
-    if inside.ends_with("mod.rs") { parts - 1 } else { parts }
-}
-
-fn supers(line: &str) -> usize {
-    let chains = line.match_indices("super::").map(|(at, _)| {
-        let mut rest = &line[at..];
-        let mut length = 0;
-        while let Some(next) = rest.strip_prefix("super::") {
-            (rest, length) = (next, length + 1);
-        }
-        length
-    });
-    chains.max().unwrap_or(0)
-}
-
-/// Returns the name after each occurrence of `prefix` in `line`. A brace, which hides the names, counts as a name.
-fn after_each<'a>(line: &'a str, prefix: &str) -> Vec<&'a str> {
-    let name = |(at, _): (usize, &str)| {
-        let rest = &line[at + prefix.len()..];
-        match rest.find(|c: char| !c.is_alphanumeric() && c != '_') {
-            Some(0) => "{",
-            end => &rest[..end.unwrap_or(rest.len())],
-        }
+    let crosses_layers = |mention: &Mention| {
+        let target = mention.path.strip_prefix("crate::").and_then(|path| path.split("::").next());
+        let is_alias =
+            target == Some("compat") && matches!(mention.kind, Kind::Import { is_reexport: true, .. });
+        !is_alias
+            && target
+                .zip(allowed)
+                .is_some_and(|(target, allowed)| target != layer && !allowed.contains(&target))
     };
-    line.match_indices(prefix).map(name).collect()
+    let is_core = !["ui", "worker"].contains(&layer) && inside != "main.rs";
+    let is_impure = |mention: &Mention| {
+        BROWSER.iter().chain(&IMPURE).any(|name| mention.is_within(name))
+            || mention.kind == Kind::Macro && LOGGING.iter().any(|name| mention.has(name))
+            || mention.is_within("chacha20") && inside != "sim/schedule/random.rs"
+    };
+    let forbidden =
+        module.mentions.iter().filter(|mention| crosses_layers(mention) || is_core && is_impure(mention));
+    forbidden.map(|mention| format!("{} may not use {}", module.path, mention.path)).collect()
+}
+
+/// Fails if code below these paths, other than a test, mentions something forbidden.
+#[track_caller]
+fn forbid(paths: &[&str], is_forbidden: impl Fn(&str, &Mention) -> bool) {
+    let mut found = Vec::new();
+    for module in modules(paths) {
+        let forbidden = module.outside_tests().filter(|mention| is_forbidden(&module.path, mention));
+        found.extend(forbidden.map(|mention| format!("{}: {}", module.path, mention.path)));
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+/// Parses items or statements as if they stood in a file.
+fn snippet(path: &str, text: &str) -> Module {
+    Module::parse(path, &format!("fn snippet() {{\n{text}\n}}"))
+}
+
+#[test]
+fn features_never_see_the_whole_state() {
+    let features =
+        ["checker", "class", "course", "homework", "lab", "lecture", "measurement", "what_if", "worker"];
+    for feature in features {
+        forbid(&[&format!("src/app/{feature}")], |_, mention| {
+            mention.has("AppState") || mention.has("Extension")
+        });
+    }
+}
+
+#[test]
+fn few_files_add_methods_to_the_state() {
+    let is_impl = |mention: &Mention| mention.kind == Kind::Impl && mention.has("AppState");
+    let count =
+        modules(&["src/app", "src/ui"]).iter().filter(|module| module.mentions.iter().any(is_impl)).count();
+    assert!((1..=25).contains(&count), "{count}");
+}
+
+#[test]
+fn only_compat_reads_markup_links() {
+    forbid(&["src/app", "src/article", "src/lesson", "src/ui"], |path, mention| {
+        mention.has("Markup") && path != "src/lesson/mod.rs"
+    });
 }
 
 #[test]
 fn every_file_keeps_to_its_layer() {
-    let violations: Vec<String> = files(&["src"], &[".rs"]).iter().flat_map(violations).collect();
+    let violations: Vec<String> = modules(&["src"]).into_iter().flat_map(violations).collect();
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
@@ -175,7 +161,7 @@ const LADDER_REGISTRIES: [&str; 3] = [
 ];
 
 /// Returns what a file knows about Raft or textbook Multi-Paxos, but should ask through an interface.
-fn protocol_leaks(file: &File) -> Vec<&'static str> {
+fn protocol_leaks(file: &Module) -> Vec<&'static str> {
     let path = file.path.as_str();
     let is_in = |module| REGISTRIES.contains(&path) || path.split(['/', '.']).any(|part| part == module);
     let mut forbidden = Vec::new();
@@ -191,20 +177,19 @@ fn protocol_leaks(file: &File) -> Vec<&'static str> {
         ]);
     }
     if !is_in("textbook") && !is_in("ladder") {
-        forbidden.extend(["textbook::", "Textbook"]);
+        forbidden.extend(["textbook", "Textbook"]);
     }
     if !is_in("textbook") && !LADDER_REGISTRIES.contains(&path) {
         forbidden.push("is_textbook");
     }
-    let code = code(&file.text);
-    forbidden.retain(|name| code.contains(name));
+    forbidden.retain(|name| file.mentions.iter().any(|mention| mention.has(name)));
     forbidden
 }
 
 #[test]
 fn protocols_stay_in_their_own_folders() {
-    for file in files(&["src"], &[".rs"]) {
-        assert_eq!(protocol_leaks(&file), [""; 0], "{}", file.path);
+    for file in modules(&["src"]) {
+        assert_eq!(protocol_leaks(file), [""; 0], "{}", file.path);
     }
 }
 
@@ -216,7 +201,7 @@ fn protocol_outside_its_folders_is_detected() {
         ("config.is_textbook()", "src/protocol/ladder/leader.rs", "src/protocol/ladder/textbook/mod.rs"),
         ("key == textbook::KEY", "src/text/notation.rs", "src/check/protocols/ladder/witness.rs"),
     ] {
-        let leaks = |path: &str| protocol_leaks(&File { path: path.to_owned(), text: text.to_owned() }).len();
+        let leaks = |path: &str| protocol_leaks(&snippet(path, text)).len();
         assert_eq!((leaks(foreign), leaks(own)), (1, 0), "{text}");
     }
 }
@@ -231,52 +216,46 @@ fn lower_modules_do_not_name_their_higher_siblings() {
         ("src/scene/stage", &["controls", "panels"]),
         ("src/scene/controls", &["panels"]),
     ] {
-        for file in files(&[lower], &[".rs"]) {
-            let named = higher.iter().find(|name| code(&file.text).contains(&format!("::{name}::")));
-            assert_eq!(named, None, "{}", file.path);
-        }
+        forbid(&[lower], |_, mention| {
+            mention.is_within("crate") && higher.iter().any(|name| mention.has(name))
+        });
     }
 }
 
 /// The page installs no catalogue, so these functions would hide a lecturer's course.
 #[test]
 fn page_is_given_its_catalogue() {
-    let installed = [
-        "Entry::find(",
-        "::index(",
-        " index()",
-        " starts()",
-        "course.title()",
-        "start.title()",
-        "lesson::parse(",
-        ".ranked(query",
-        "LessonCache::full(",
-        "record.code(",
-    ];
+    let installed = ["Entry::find", "lesson::index", "lesson::starts", "lesson::parse", "LessonCache::full"];
     let views =
         ["home", "syllabus_view", "deck_lessons", "deck_progress", "scenario_groups", "learning_path"];
+    forbid(&["src/app", "src/ui"], |_, mention| {
+        installed.iter().any(|name| mention.has(name))
+            || mention.path.strip_prefix("crate::app::").is_some_and(|name| views.contains(&name))
+    });
+    // The syntax does not say whose method is called, so these go by the receiver's usual name.
     for file in files(&["src/app", "src/ui"], &[".rs"]) {
-        let code = code(file.text.split("mod tests {").next().unwrap()).replace("fn ", "fn.");
-        let views = views.iter().flat_map(|name| [format!(" {name}("), format!("::{name}(")]);
-        let called = views.chain(installed.map(String::from)).find(|call| code.contains(call));
-        assert_eq!(called, None, "{}", file.path);
+        let code = code(file.text.split("mod tests {").next().unwrap());
+        let calls = ["course.title()", "start.title()", ".ranked(query", "record.code("];
+        assert_eq!(calls.iter().find(|call| code.contains(**call)), None, "{}", file.path);
     }
 }
 
 #[test]
-fn released_field_names_of_the_state_stay_in_its_file() {
-    for file in files(&["src/app", "src/ui"], &[".rs"]).iter().filter(|it| it.path != "src/app/state.rs") {
-        let code = code(&file.text);
-        let is_field = |name: &&str| ["hall", "errands", "shelf", "speech", "sheet"].contains(name);
-        assert_eq!(after_each(&code, ".").into_iter().find(is_field), None, "{}", file.path);
-    }
+fn released_field_names_of_the_state_stay_in_the_root() {
+    forbid(&["src/app", "src/ui"], |path, mention| {
+        let is_root = path == "src/app/state.rs" || path.starts_with("src/app/root/");
+        !is_root
+            && mention.kind == Kind::Field
+            && ["hall", "errands", "shelf", "speech", "sheet"].contains(&&*mention.path)
+    });
 }
 
 #[test]
 fn lib_declares_the_layers_in_order() {
     let lib = files(&["src/lib.rs"], &[".rs"]).remove(0);
-    let declared = after_each(&lib.text, "mod ").join(" ");
-    assert_eq!(declared, LAYERS.map(|(layer, _)| layer).join(" "));
+    let items = syn::parse_file(&lib.text).expect("Rust").items;
+    let name = |item| if let syn::Item::Mod(module) = item { Some(module.ident.to_string()) } else { None };
+    assert_eq!(items.into_iter().filter_map(name).collect::<Vec<_>>(), LAYERS.map(|(layer, _)| layer));
 }
 
 #[test]
@@ -292,37 +271,33 @@ fn no_file_refers_to_the_shared_folder_outside_the_repository() {
 
 #[test]
 fn check_and_scene_match_on_protocols_only_in_their_protocol_folders() {
-    for file in
-        files(&["src/check", "src/scene"], &[".rs"]).iter().filter(|it| !it.path.contains("/protocols/"))
-    {
-        let code = code(file.text.split("mod tests {").next().unwrap());
-        let is_variant = |name: &&str| name.starts_with(char::is_uppercase) && *name != "KEYS";
-        assert_eq!(after_each(&code, "Setup::").into_iter().find(is_variant), None, "{}", file.path);
-    }
+    forbid(&["src/check", "src/scene"], |path, mention| {
+        let member = mention.path.split("::").skip_while(|name| *name != "Setup").nth(1);
+        !path.contains("/protocols/")
+            && member.is_some_and(|name| name.starts_with(char::is_uppercase) && name != "KEYS")
+    });
 }
 
 #[test]
 fn nothing_imports_a_deprecated_reexport() {
-    let renamed = files(&["src/compat/renamed.rs"], &[".rs"]).remove(0);
-    // `Replica` is also the current name of two node types.
-    let names: Vec<_> =
-        after_each(&renamed.text, " as ").into_iter().filter(|name| *name != "Replica").collect();
-    assert!(names.contains(&"Errand"));
-    for file in files(&["src", "cli", "xtask", "benches"], &[".rs"]) {
-        let code = code(&file.text);
-        assert!(!code.contains("Replica for"), "{}", file.path);
-        for import in code.split(';').filter(|item| item.trim_start().starts_with("use ")) {
-            assert!(!names.iter().any(|name| has_word(import, name)), "{}: {import}", file.path);
-        }
-    }
+    let renamed = modules(&["src/compat/renamed.rs"])[0];
+    let is_alias =
+        |name: &str| renamed.import(name).is_some_and(|path| path.rsplit("::").next() != Some(name));
+    assert!(is_alias("Errand"));
+    forbid(&["src", "cli", "xtask", "benches"], |_, mention| match &mention.kind {
+        // `Replica` is also the current name of two node types.
+        Kind::Import { name, is_reexport: false } if name == "Replica" => mention.has("protocol::Replica"),
+        Kind::Import { name, is_reexport: false } => name != "_" && is_alias(name),
+        _ => false,
+    });
 }
 
 fn check(path: &str, text: &str) -> usize {
-    violations(&File { path: path.to_owned(), text: text.to_owned() }).len()
+    violations(&snippet(path, text)).len()
 }
 
 #[test]
-fn scanner_detects_violations() {
+fn violations_are_detected() {
     for (path, text) in [
         ("src/protocol/ids.rs", "use crate::sim::World;"),
         ("src/sim/world.rs", "fn f() { let x: crate::text::Terms; }"),
@@ -335,7 +310,9 @@ fn scanner_detects_violations() {
         ("src/scene/mod.rs", "let window = web_sys::window();"),
         ("src/share/mod.rs", "gloo_timers::callback();"),
         ("src/sim/schedule/random.rs", "use std::time::Duration;"),
-        ("src/sim/schedule/random.rs", "let now = Instant::now();"),
+        ("src/sim/schedule/random.rs", "use std::{fmt, time::Instant as Now};"),
+        ("src/sim/world.rs", "use std as core; core::fs::read(path);"),
+        ("src/sim/world.rs", "vec![crate::ui::App];"),
         ("src/lesson/run.rs", "println!(\"{x}\");"),
         ("src/lesson/run.rs", "log::info!(\"\");"),
         ("src/app/mod.rs", "std::thread::sleep(d);"),
@@ -351,7 +328,7 @@ fn scanner_detects_violations() {
 }
 
 #[test]
-fn scanner_accepts_allowed_code() {
+fn allowed_code_is_accepted() {
     for (path, text) in [
         ("src/sim/world.rs", "use crate::protocol::Node;\nuse crate::sim::Event;\nuse super::Event;"),
         ("src/protocol/synod/config.rs", "use super::super::NodeId;\nuse crate::protocol::Value;"),

@@ -5,5 +5,6 @@ mod cycles;
 mod deploy;
 mod settings;
 mod surface;
+mod syntax;
 mod tidy;
 mod writing;

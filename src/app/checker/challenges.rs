@@ -137,7 +137,7 @@ impl Challenge {
         [say(key, &[("faults", faults.into())]), say("challenge-once", &[])].join(" ")
     }
 
-    fn view(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> ChallengeView {
+    pub(crate) fn view(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> ChallengeView {
         let run = run.filter(|run| run.taken_up.challenge == self);
         ChallengeView {
             key: self.key,

@@ -90,7 +90,7 @@ impl Classroom {
             (Request::Jump(Jump::Back), Some(question))
                 if question.open_round().is_none() && !question.is_revealed =>
             {
-                self.change(Class::ask_again)
+                self.change(Class::ask_again);
             }
             (Request::Playback(Playback::Step), None)
                 if context.page.is_sandbox_at(slide.consequence_end) =>

@@ -131,7 +131,7 @@ impl Study {
         match action {
             CourseAction::Review => return self.start_review(context, library),
             CourseAction::Practise { role, seed, is_right } => {
-                self.scores_mut().practise(role, seed, is_right)
+                self.scores_mut().practise(role, seed, is_right);
             }
             CourseAction::Select { seed, problem, answer } => self.scores_mut().select(seed, problem, answer),
             CourseAction::HandIn(seed) => self.scores_mut().hand_in(seed, &exam::exam(seed)),

@@ -3,7 +3,7 @@
 use super::{Studied, Study};
 use crate::app::lesson::cache::Library;
 use crate::app::lesson::task::Graded;
-use crate::app::{Context, Effect, LessonPage, Location, Navigation, Page};
+use crate::app::{Context, Effect, LessonPage, Page};
 use crate::share::Route;
 use crate::sim::SeededRng;
 use crate::text::say;

@@ -7,8 +7,8 @@ use super::{Direction, Lectures, SLUG_PREFIX};
 use crate::app::homework::responses::checksum;
 use crate::app::root::modes::Source;
 use crate::app::{
-    Context, Effect, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Section,
-    ViewChange,
+    Context, Effect, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Sandbox,
+    Section, Session, ViewChange,
 };
 use std::rc::Rc;
 
@@ -183,8 +183,13 @@ impl Lectures {
             (Page::Lesson(page), Direction::Back) => {
                 page.session.history.cursor() == page.course.moment(0) && page.stop == 0 && !page.is_told
             }
-            // A live sandbox is one slide. It is stepped by hand, or with Play.
-            (Page::Sandbox(_), _) => true,
+            // In a live sandbox, the arrows take back the lecturer's moves and repeat them, but make no new ones.
+            (Page::Sandbox(Sandbox { session: Session { history, .. }, .. }), Direction::Forward) => {
+                history.position() + 1 == history.line().len()
+            }
+            (Page::Sandbox(sandbox), Direction::Back) => {
+                sandbox.session.history.position() <= sandbox.given()
+            }
             (_, Direction::Forward) => {
                 let ends_script =
                     context.section.is_some_and(|section| section.at_step(usize::MAX) == *section);
@@ -208,7 +213,11 @@ impl Lectures {
         let lesson = context.page.shown_lesson();
         let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.course.lesson.parts.len());
         let is_scripted = context.section.is_some() || lesson.is_some_and(LessonPage::follows_script);
-        let leaves = |direction| self.is_at_edge(direction, context);
+        let leaves = |direction| match context.page {
+            // The page keys leave a live sandbox at once.
+            Page::Sandbox(_) if source == Source::PageKey => !awaits_prediction(context),
+            _ => self.is_at_edge(direction, context),
+        };
         let place = match request {
             Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.start_of_next(),
             Request::Jump(Jump::Back) if leaves(Direction::Back) => player.end_of_previous(),

@@ -28,10 +28,10 @@ impl Page {
                 }
             }
             RunsAction::Name(moment, name) => {
-                self.with_session(|session| session.history.set_name(*moment, name))
+                self.with_session(|session| session.history.set_name(*moment, name));
             }
             RunsAction::Compare(moment) => {
-                self.with_session(|session| session.choose_for_comparison(*moment))
+                self.with_session(|session| session.choose_for_comparison(*moment));
             }
         }
         Vec::new()

@@ -27,7 +27,7 @@ impl AppState {
                 session.seek(position);
             }),
             Playback::Undo if self.section().is_some() => {
-                self.with_context(|all| &mut all.lectures, Lectures::undo)
+                self.with_context(|all| &mut all.lectures, Lectures::undo);
             }
             Playback::Undo => self.undo_or_redo(Sandbox::undone, History::undo),
             Playback::Redo => self.undo_or_redo(Sandbox::redone, History::redo),

@@ -1,8 +1,8 @@
 //! The heights of questions and tasks on a slide, in em. They match `hall.css`.
 
 use super::pages::{GAP, LINE, text_height};
-use crate::lesson::markup::convert;
 use crate::lesson::prose::Inline;
+use crate::lesson::prose::convert;
 use crate::lesson::{self, Question, Task};
 use crate::scene::typesetting::count;
 use crate::text::say;

@@ -315,6 +315,7 @@ impl Inputs {
 /// The merit of a layout. Fields are compared in order, so each only breaks the ties of those above it.
 /// A capped measure ties once it is good enough, which lets the later fields decide.
 #[derive(PartialEq, PartialOrd)]
+#[expect(clippy::struct_excessive_bools, reason = "the criteria are independent")]
 struct Score {
     grid_fits: bool,
     /// The cards' font size, capped where it is legible.
@@ -428,7 +429,7 @@ impl BandHeights {
         let mut wanted = STEP;
         for item in items {
             let card_height = if let Item::Ask(question) = item {
-                let explanation = Block::Paragraph(lesson::markup::convert(&question.explanation));
+                let explanation = Block::Paragraph(lesson::prose::convert(&question.explanation));
                 let answered_height =
                     cards::answered_question(question, width) + pages::height(&[explanation], width);
                 wanted = wanted.max(answered_height);

@@ -4,7 +4,7 @@ use super::cards;
 use super::layout::{LayoutCache, STEP, SlideLayout};
 use super::pages::{self, paginate};
 use crate::app::{AppState, Effect, Jump, LessonPage, Playback, Request, TaskStatus};
-use crate::lesson::markup::convert;
+use crate::lesson::prose::convert;
 use crate::lesson::prose::{Block, Inline};
 use crate::lesson::{self, Item, Question};
 use crate::scene::{self, Size, invitation};

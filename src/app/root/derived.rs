@@ -30,12 +30,12 @@ impl Gesture {
             is_step: matches!(request, Request::Playback(Playback::Step | Playback::Tick)),
             is_from_round_bar: matches!(request, Request::Simulation(Simulation::Messages(..))),
             is_from_checker: matches!(request, Request::Check(_)),
-            ..Gesture::claimed(request, origin)
+            ..Gesture::without_steps(request, origin)
         }
     }
 
-    /// A request that a mode has claimed takes no step of the run, whatever its name.
-    pub(super) fn claimed(request: &Request, origin: Option<Advance>) -> Self {
+    /// For a request that a mode has given another meaning.
+    pub(super) fn without_steps(request: &Request, origin: Option<Advance>) -> Self {
         Gesture { origin, is_back: *request == Jump::Back.into(), ..Gesture::default() }
     }
 }

@@ -48,7 +48,7 @@ impl AppState {
             Effect::ShowReplay(session) => self.show_replay(*session),
             Effect::CheckFromHere => self.page.with_session(|session| self.checker.check_from_here(session)),
             Effect::ForgetAnswer(place) => {
-                self.page.with_lesson(|page| _ = page.answers.remove(&(place.part, place.item)))
+                self.page.with_lesson(|page| _ = page.answers.remove(&(place.part, place.item)));
             }
             Effect::CountHands(hands) if self.guess.is_some() => self.set_prediction_hands(hands),
             Effect::CountHands(hands) => self.page.with_lesson(|page| page.set_hands(&hands)),

@@ -11,7 +11,7 @@ pub enum Mode {
     Dialog,
     Blank,
     WhatIf,
-    /// A presentation to a class that votes.
+    /// A class votes from its phones.
     LiveQuestion,
     /// A question or task whose first try counts.
     Task,
@@ -77,7 +77,7 @@ impl AppState {
             Mode::Blank => self.presentation_mut().claim_for_blank_screen(request),
             Mode::WhatIf => {
                 let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
-                let has_overlay = has_menu || self.guess.is_some();
+                let has_overlay = has_menu || self.guess.is_some() || self.is_clock_open();
                 self.with_context(
                     |all| &mut all.what_if,
                     |what_if, context| what_if.claim(request, has_overlay, context),

@@ -48,6 +48,9 @@ impl AppState {
         extension.layout = Layout { preferences: extension.layout.preferences, ..earlier.layout };
         extension.section = earlier.section;
         extension.advance = earlier.advance;
+        extension.playhead = earlier.playhead;
+        extension.is_clock_open = earlier.is_clock_open;
+        extension.reconfiguration = earlier.reconfiguration;
         extension.round_bar = earlier.round_bar;
         extension.consequence_end = earlier.consequence_end;
         extension.study.restore(earlier.study);
@@ -60,6 +63,7 @@ impl AppState {
         self.save_open_run();
         self.page = Page::Sandbox(Sandbox { link, ..Sandbox::new(session, lesson) });
         self.guess = None;
+        self.extension_mut().is_clock_open = false;
         self.checker.challenge = None;
         self.checker.is_open = false;
     }

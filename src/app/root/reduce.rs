@@ -57,7 +57,7 @@ impl AppState {
                     let gesture = if mode == Mode::Lecture {
                         Gesture::of(&request, self.standing())
                     } else {
-                        Gesture::claimed(&request, self.standing())
+                        Gesture::without_steps(&request, self.standing())
                     };
                     self.perform(effects);
                     return gesture;
@@ -170,7 +170,7 @@ impl AppState {
     pub(in crate::app) fn handle_quiz(&mut self, quiz: Quiz) {
         match quiz {
             Quiz::Answer { item, choice } => {
-                self.with_lesson(|study, page, scoring| study.answer(item, choice, page, scoring))
+                self.with_lesson(|study, page, scoring| study.answer(item, choice, page, scoring));
             }
 
             Quiz::Hands { item: Some(item), choice, by } => {

@@ -135,7 +135,7 @@ impl WhatIf {
                 effects.extend(self.begin(subject, context));
             }
             (WhatIfAction::OpenCompared(protocol), _) => {
-                effects.extend(self.begin(compared(protocol, context), context))
+                effects.extend(self.begin(compared(protocol, context), context));
             }
             (_, None) => {}
             (WhatIfAction::Open | WhatIfAction::Leave, _) => {
@@ -144,7 +144,7 @@ impl WhatIf {
             }
             (WhatIfAction::Show(topic), Some(detour)) => detour.phase = Phase::Options(topic),
             (WhatIfAction::Ask(change), Some(detour)) => {
-                effects.push(detour.ask(&change.to_string(), detour.question.with(&change)))
+                effects.push(detour.ask(&change.to_string(), detour.question.with(&change)));
             }
             (WhatIfAction::Remove(index), Some(detour)) => {
                 let clause = detour.question.clauses().into_iter().nth(index);

@@ -9,7 +9,7 @@ pub(in crate::lesson) use inline::is_safe;
 
 use super::mask::{OPTIONS, mask, unmask};
 use super::structure::{Fence, language, split_id};
-use crate::lesson::markup::convert;
+use crate::lesson::prose::convert;
 use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle, Rank};
 use crate::lesson::source::Span;
 use crate::lesson::{self, Catalogue, LessonError, Reference};
@@ -95,7 +95,7 @@ fn title_text(content: &[Inline]) -> String {
     let text = |inline: &Inline| match inline {
         Inline::Math(tex, _) => format!("${}$", tex.trim()),
         Inline::Emphasis(content) | Inline::Strong(content) => title_text(content),
-        _ => lesson::Inline::plain(&[inline.into()]),
+        _ => Inline::plain(std::slice::from_ref(inline)),
     };
     content.iter().map(text).collect()
 }

@@ -6,7 +6,7 @@ use super::structure::{Fence, fence_id};
 use super::{comments, front, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Block, Catalogue, LessonError, Line, Order, Wish};
+use crate::lesson::{Catalogue, LessonError, Line, Order, Wish};
 use crate::text::Notation;
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outli
             }
             Piece::Prose(block) => {
                 let prose = outline.parts.last_mut().map_or(&mut outline.intro, |(_, prose)| prose);
-                prose.extend([&Block::from(&block).plain(), " "]);
+                prose.extend([&block.plain(), " "]);
             }
             Piece::Fence(content, fence) => {
                 if outline.parts.is_empty() {

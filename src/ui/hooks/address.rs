@@ -1,10 +1,13 @@
 //! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
-use crate::app::{AppState, LocaleSource, Location, Navigation, PreferenceChange, Problem, Request};
+use crate::app::{
+    AppState, LocaleSource, Location, Navigation, PreferenceChange, Problem, Request, WhatIfAction,
+};
 use crate::share::{language_of, repaired};
 use crate::ui::platform::{url, window};
 use crate::ui::store::Dispatch;
+use crate::ui::titles::HistoryEntry;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
@@ -31,57 +34,165 @@ pub fn open_current_url(mut act: impl FnMut(Request)) {
 /// The entry is made while rendering. On a slow device, Yew handles further input before it runs the effects, which
 /// would then miss a page.
 #[hook]
-pub fn use_address(state: &AppState, page: (&'static str, String), dispatch: &Dispatch) {
-    // The last URL fragment that the page has seen.
-    let known = use_mut_ref(url::hash);
-    // Whether the URL has changed since the last render, so that the browser has made the entry.
-    let has_arrived = use_mut_ref(|| false);
-    let dispatch = dispatch.clone();
-    let latest = Rc::clone(&known);
-    let arrival = Rc::clone(&has_arrived);
+pub fn use_address(state: &AppState, entry: HistoryEntry, dispatch: &Dispatch) {
+    let place = Place {
+        entry,
+        address: state.address(),
+        has_failed: state.problem.as_ref().is_some_and(Problem::is_about_address),
+    };
+    let bar = use_mut_ref(|| AddressBar::new(&place));
+    let render = use_force_update();
+    let listening = (Rc::clone(&bar), dispatch.clone());
     use_effect_with((), move |()| {
-        let listener = EventListener::new(&window(), "hashchange", move |_| {
-            leave_field();
-            latest.replace(url::hash());
-            arrival.replace(true);
-            open_current_url(|action| dispatch.dispatch(action));
-        });
-        move || drop(listener)
+        let listeners = listen(listening.0, listening.1, render);
+        move || drop(listeners)
     });
-    let last = use_mut_ref(|| page.clone());
-    // The pending URL fragment, or an empty string if there is none.
-    let next = use_mut_ref(String::new);
-    let has_failed = state.problem.as_ref().is_some_and(Problem::is_about_address);
-    let has_entry = has_arrived.replace(false);
-    use_memo((state.address(), has_failed), move |(shown, has_failed): &(String, bool)| {
-        let is_new_page = last.replace(page.clone()) != page;
-        // An invalid address stays in the address bar, where it can be corrected.
-        let hash = if *has_failed || is_new_page { String::new() } else { shown.clone() };
-        let is_late = !hash.is_empty();
-        let is_waiting = !next.replace(hash).is_empty();
-        if is_new_page {
-            update_url(&known, shown, !has_entry);
-        } else if is_late && !is_waiting {
-            let late = move || {
-                let hash = next.take();
-                if !hash.is_empty() {
-                    update_url(&known, &hash, false);
-                }
-            };
-            Timeout::new(ADDRESS_AFTER_MS, late).forget();
-        }
-    });
+    let was_stale = bar.borrow().is_stale;
+    bar.borrow_mut().show(place);
+    if bar.borrow().is_stale && !was_stale {
+        Timeout::new(ADDRESS_AFTER_MS, move || bar.borrow_mut().flush()).forget();
+    }
 }
 
-/// Updates the URL to match the state, unless the user has navigated in the meantime. On a busy machine, the
-/// `hashchange` event for a link or the Back button may not have arrived yet.
-fn update_url(known: &RefCell<String>, hash: &str, is_new_page: bool) {
-    if *known.borrow() == url::hash() {
-        // A redirect replaces its history entry, because the Back button would otherwise lead forward again.
-        url::show_hash(
-            hash,
-            is_new_page && !url::hash().parse().is_ok_and(|current: Location| current.is_redirect()),
-        );
-        known.replace(url::hash());
+fn listen(
+    bar: Rc<RefCell<AddressBar>>,
+    dispatch: Dispatch,
+    render: UseForceUpdateHandle,
+) -> [EventListener; 2] {
+    let on_traversal = {
+        let bar = Rc::clone(&bar);
+        let dispatch = dispatch.clone();
+        move |_: &Event| {
+            let ended = bar.borrow_mut().end_detour();
+            match ended {
+                Detour::Open(_) => dispatch.dispatch(WhatIfAction::Leave),
+                Detour::Closing(_) => render.force_update(),
+                Detour::None => {}
+            }
+        }
+    };
+    let on_change = move |_: &Event| {
+        let is_arrival = bar.borrow_mut().arrive();
+        if is_arrival {
+            leave_field();
+            open_current_url(|action| dispatch.dispatch(action));
+        }
+    };
+    [
+        EventListener::new(&window(), "popstate", on_traversal),
+        EventListener::new(&window(), "hashchange", on_change),
+    ]
+}
+
+#[derive(Clone, PartialEq)]
+struct Place {
+    entry: HistoryEntry,
+    address: String,
+    /// An invalid address stays in the address bar, where it can be corrected.
+    has_failed: bool,
+}
+
+/// *What if…* has an entry above its page's for as long as it is open, so that Back closes it and never reopens it.
+#[derive(Default)]
+enum Detour {
+    #[default]
+    None,
+    Open(Place),
+    /// The browser is on its way back to this place, and no entry may be written until it is there.
+    Closing(Place),
+}
+
+struct AddressBar {
+    place: Place,
+    /// The last URL fragment that the page has seen.
+    known: String,
+    /// Whether the URL has yet to catch up with the place.
+    is_stale: bool,
+    /// Whether the URL has changed since the last render, so that the browser has made the entry.
+    has_arrived: bool,
+    /// Whether the next `hashchange` only reports the end of a detour.
+    skips_change: bool,
+    detour: Detour,
+}
+
+impl AddressBar {
+    fn new(place: &Place) -> Self {
+        // The first render finds the address changed, and writes it.
+        let place = Place { address: String::new(), ..place.clone() };
+        AddressBar {
+            place,
+            known: url::hash(),
+            is_stale: false,
+            has_arrived: false,
+            skips_change: false,
+            detour: Detour::None,
+        }
+    }
+
+    fn show(&mut self, place: Place) {
+        let has_entry = std::mem::take(&mut self.has_arrived);
+        if place == self.place || matches!(self.detour, Detour::Closing(_)) {
+            return;
+        }
+        let left = std::mem::replace(&mut self.place, place);
+        self.is_stale = left.entry == self.place.entry;
+        if self.is_stale || self.has_user_navigated() {
+            return;
+        }
+        if self.place.entry == HistoryEntry::WhatIf && !has_entry {
+            url::show_hash(&left.address, false);
+            let beneath = Place { address: url::hash(), ..left };
+            if url::push_hash(&self.place.address) {
+                self.detour = Detour::Open(beneath);
+            }
+        } else {
+            // A redirect replaces its history entry, because the Back button would otherwise lead forward again.
+            let is_redirect = url::hash().parse().is_ok_and(|current: Location| current.is_redirect());
+            url::show_hash(
+                &self.place.address,
+                !has_entry && !is_redirect && left.entry != HistoryEntry::WhatIf,
+            );
+            if let Detour::Open(beneath) = std::mem::take(&mut self.detour)
+                && beneath.entry == self.place.entry
+                && url::go_back()
+            {
+                self.detour = Detour::Closing(beneath);
+            }
+        }
+        self.known = url::hash();
+    }
+
+    fn flush(&mut self) {
+        if std::mem::take(&mut self.is_stale) && !self.place.has_failed && !self.has_user_navigated() {
+            url::show_hash(&self.place.address, false);
+            self.known = url::hash();
+        }
+    }
+
+    /// On a busy machine, the `hashchange` event for a link or the Back button may not have arrived yet.
+    fn has_user_navigated(&self) -> bool {
+        self.known != url::hash()
+    }
+
+    /// Forgets the detour when the browser moves to another entry. Returns it if that is the one beneath it.
+    fn end_detour(&mut self) -> Detour {
+        let detour = std::mem::take(&mut self.detour);
+        match &detour {
+            Detour::Open(beneath) | Detour::Closing(beneath) if beneath.address == url::hash() => {
+                self.skips_change = self.has_user_navigated();
+                self.known = url::hash();
+                self.place.address = url::hash();
+                detour
+            }
+            _ => Detour::None,
+        }
+    }
+
+    /// Notes a change of the URL. Returns whether the page must open it.
+    fn arrive(&mut self) -> bool {
+        let is_arrival = !std::mem::take(&mut self.skips_change) || self.has_user_navigated();
+        self.known = url::hash();
+        self.has_arrived |= is_arrival;
+        is_arrival
     }
 }

@@ -1,6 +1,6 @@
 //! *Break it*: one page for the scenarios, the experiments and the challenges.
 
-use crate::app::{AppState, ChallengeView, Location, Section};
+use crate::app::{ChallengeView, Location, Progress, Section};
 use crate::check::Experiment;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -22,17 +22,17 @@ pub fn break_it(open: &Section, list: Html) -> Html {
     }
 }
 
-pub fn challenges(state: &AppState) -> Html {
+pub fn challenges(progress: &Progress) -> Html {
     html! {
         <>
             <p class="lead">{ localized("challenges-lead") }</p>
             <div class="tiles wide">
-                for challenge in ChallengeView::all(state.active_challenge(), &state.progress) {
+                for challenge in ChallengeView::all(None, progress) {
                     <a class="tile" href={Location::Challenge(challenge.key).to_string()}>
                         <b>{ challenge.title }</b>
                         <p>{ challenge.lead }</p>
                         <span>{ challenge.par }</span>
-                        if state.progress.solved.get(challenge.key).is_some() {
+                        if progress.solved.get(challenge.key).is_some() {
                             <span class="success">{ icon("check") }{ challenge.status }</span>
                         }
                     </a>

@@ -1,68 +1,83 @@
 //! A thousand timed runs: their curves, their figures, and the settings to compare.
 
-use crate::app::{AppState, MeasurementAction, PresentationAction, ViewChange};
+use crate::app::{
+    MeasurementAction, MeasurementPage, Measuring, PresentationAction, PresentationState, ViewChange,
+};
 use crate::picture::inline::InlineSvg;
 use crate::picture::number as px;
-use crate::scene::Point;
 use crate::scene::measurement::{
     Chart, ChartPoint, Figure, Row, conditions, question, remarks, rows, time_text,
 };
+use crate::scene::{Point, Size};
 use crate::sim::{Distribution, Measurement};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
-use crate::ui::components::common::words::{button, flag, icon_button, localized, localized_attr, nothing};
+use crate::ui::components::common::words::{button, flag, icon_button, localized, localized_attr};
 use crate::ui::hooks::size::use_size;
-use crate::ui::store::{Dispatch, StateProps, send, slot_attribute, use_dispatch};
+use crate::ui::store::{Dispatch, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+#[derive(Clone, PartialEq, Properties)]
+pub struct MeasurementProps {
+    pub page: MeasurementPage,
+    pub measuring: Measuring,
+    pub size: Size,
+    pub presentation: PresentationState,
+    /// The item's title and the slide's number.
+    pub in_lecture: Option<(String, String)>,
+}
+
 #[component]
-pub fn MeasurementView(StateProps { state }: &StateProps) -> Html {
+pub fn MeasurementView(props: &MeasurementProps) -> Html {
+    let MeasurementProps { page, measuring, presentation, in_lecture, .. } = props;
+    use_language();
     let dispatch = &use_dispatch();
-    let Some(page) = state.context().measurement() else { return nothing() };
+
     let measurement = &page.measurement;
-    let rows = rows(measurement, state.measured());
-    let title = state.player().map_or_else(|| question(measurement), |player| player.item().title.clone());
+    let rows = rows(measurement, measuring.results(page));
+    let title = in_lecture.as_ref().map_or_else(|| question(measurement), |(title, _)| title.clone());
     html! {
         <main class="measurement">
             <header>
                 <h1>{ title }</h1>
-                if let Some(player) = state.player() { <span class="hall-place">{ player.counter() }</span> }
-                if state.presentation().is_on {
+                if let Some((_, counter)) = in_lecture { <span class="hall-place">{ counter }</span> }
+                if presentation.is_on {
                     { icon_button(localized_attr("command-present"), icon("close"), false, send(dispatch, PresentationAction::Present)) }
                 }
             </header>
-            <Curves state={state.clone()} />
-            { settings(dispatch, state, measurement, &rows) }
+            <Curves ..props.clone() />
+            { settings(dispatch, measuring, page, &rows) }
             <div class="measurement-figures" tabindex="0" role="group" aria-label={localized_attr("measure-table")}>
                 { table(dispatch, &rows) }
-                <p class="quiet">{ [vec![conditions(measurement)], remarks(measurement, state.measured())].concat().join(" ") }</p>
+                <p class="quiet">{ [vec![conditions(measurement)], remarks(measurement, measuring.results(page))].concat().join(" ") }</p>
             </div>
-            if state.presentation().is_blank { { super::presentation::blank_screen(dispatch) } }
+            if presentation.is_blank { { super::presentation::blank_screen(dispatch) } }
         </main>
     }
 }
 
 /// The chart. The pointer finds the nearest run, and a click plays it.
 #[component]
-fn Curves(StateProps { state }: &StateProps) -> Html {
+fn Curves(props: &MeasurementProps) -> Html {
+    let MeasurementProps { page, measuring, size, .. } = props;
+    use_language();
     let dispatch = use_dispatch();
     let frame = use_size(|size| ViewChange::Resize(size).into());
     let pointer = use_state_eq(|| None::<Point>);
-    let Some(page) = state.context().measurement() else { return nothing() };
-    let chart = Chart::new(&page.measurement, state.measured(), state.stage_size);
+
+    let chart = Chart::new(&page.measurement, measuring.results(page), *size);
     let locate = {
         let frame = frame.clone();
         move |event: &MouseEvent| Some(position(&frame.cast::<Element>()?, event))
     };
     let onclick = {
-        let state = state.clone();
+        let MeasurementProps { page, measuring, size, .. } = props.clone();
         let locate = locate.clone();
         Callback::from(move |event: MouseEvent| {
-            let Some(page) = state.context().measurement() else { return };
-            let chart = Chart::new(&page.measurement, state.measured(), state.stage_size);
+            let chart = Chart::new(&page.measurement, measuring.results(&page), size);
             if let Some(ChartPoint { timing, sample, .. }) = locate(&event).and_then(|at| chart.nearest(at)) {
                 dispatch.dispatch(MeasurementAction::Watch { timing, seed: sample.seed });
             }
@@ -73,10 +88,10 @@ fn Curves(StateProps { state }: &StateProps) -> Html {
     let setter = pointer.setter();
     let onmouseleave = Callback::from(move |_| setter.set(None));
     html! {
-        <div class="curves" ref={frame} data-run={flag(!state.measured().is_empty())} {onclick} {onmousemove} {onmouseleave}>
+        <div class="curves" ref={frame} data-run={flag(!measuring.results(page).is_empty())} {onclick} {onmousemove} {onmouseleave}>
             <div>{ Html::from_html_unchecked(InlineSvg::chart(&chart).markup().to_owned().into()) }</div>
             if let Some(ChartPoint { timing, sample, at }) = pointer.and_then(|at| chart.nearest(at)) {
-                <div class="curve-point" aria-hidden="true" data-owner={slot_attribute(timing)} data-right={flag(at.x > state.stage_size.width / 2.0)}
+                <div class="curve-point" aria-hidden="true" data-owner={slot_attribute(timing)} data-right={flag(at.x > size.width / 2.0)}
                     style={format!("left:{}px;top:{}px", px(at.x), px(at.y))}>
                     <span>{ say("measure-watch", &[("time", time_text(sample).into())]) }</span>
                 </div>
@@ -123,8 +138,9 @@ fn table(dispatch: &Dispatch, rows: &[Row]) -> Html {
     }
 }
 
-fn settings(dispatch: &Dispatch, state: &AppState, measurement: &Measurement, rows: &[Row]) -> Html {
-    let selected = state.selected_timing();
+fn settings(dispatch: &Dispatch, measuring: &Measuring, page: &MeasurementPage, rows: &[Row]) -> Html {
+    let measurement = &*page.measurement;
+    let selected = measuring.selected(page);
     let tab = |(index, row): (usize, &Row)| {
         let name = format!("{}: {}", index + 1, row.label);
         html! {
@@ -136,13 +152,13 @@ fn settings(dispatch: &Dispatch, state: &AppState, measurement: &Measurement, ro
         let dispatch = dispatch.clone();
         Callback::from(move |timing| dispatch.dispatch(MeasurementAction::Set(Rc::new(timing))))
     };
-    let is_running = state.measuring().request().is_some();
+    let is_running = measuring.request().is_some();
     let (label, action) = if is_running {
         ("measure-cancel", MeasurementAction::Cancel)
     } else {
         ("measure-run", MeasurementAction::Run)
     };
-    let runs = state.measured().first().map_or(0, Distribution::runs);
+    let runs = measuring.results(page).first().map_or(0, Distribution::runs);
     let status = match runs {
         _ if is_running => say("measure-running", &[]),
         0 => String::new(),
@@ -162,7 +178,7 @@ fn settings(dispatch: &Dispatch, state: &AppState, measurement: &Measurement, ro
                 if is_running { <progress max={Measurement::RUNS.to_string()} value={runs.to_string()} aria-label={localized_attr("measure-running")} /> }
             </p>
             <p class="quiet" role="status">{ status }</p>
-            if state.measurement_omits_moves() { <p class="warning">{ localized("measure-left-out") }</p> }
+            if measuring.omits_moves(page) { <p class="warning">{ localized("measure-left-out") }</p> }
         </section>
     }
 }

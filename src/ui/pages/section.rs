@@ -27,6 +27,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     });
     let dispatch = use_dispatch();
     let record = learn::Record::of(state);
+    let in_lecture = state.player().map(|player| (player.item().title.clone(), player.counter()));
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
@@ -36,14 +37,16 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         Section::Test(seed) => exam::page(state, seed),
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
         Section::Lectures(ref route) => return super::lectures::page(&dispatch, state, route),
-        Section::Measurement(_) => {
-            return html! { <super::measurement::MeasurementView state={state.clone()} /> };
+        Section::Measurement(page) => {
+            return html! { <super::measurement::MeasurementView {page} measuring={state.measuring().clone()} size={state.stage_size} presentation={*state.presentation()} {in_lecture} /> };
         }
         Section::Raft => super::raft::introduction(record),
         Section::Constructions => catalogue::constructions(&state.progress),
         Section::Deck(deck) => catalogue::deck(&state.progress, deck),
         Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),
-        Section::Challenges => return challenges::break_it(&section, challenges::challenges(state)),
+        Section::Challenges => {
+            return challenges::break_it(&section, challenges::challenges(&state.progress));
+        }
         Section::Experiments => return challenges::break_it(&section, challenges::experiments()),
         Section::Reach(ref cells) => {
             html! { <ReachPage key={section.address()} cells={cells.clone()} kind={TableKind::Votes} /> }
@@ -57,7 +60,6 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         }
         Section::RaftProblems(seed) => super::raft::problem_sheet(seed),
         Section::Compare(ref script) => {
-            let in_lecture = state.player().map(|player| (player.item().title.clone(), player.counter()));
             return html! { <super::compare::ComparePage script={script.clone()} presentation={*state.presentation()} {in_lecture} /> };
         }
         Section::Practice(role, seed) => {

@@ -7,23 +7,30 @@ use crate::scene::what_if::{Answer, OptionRow, Side, Topic, Verdict};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
-use crate::ui::components::common::words::{button, flag, folded_list, leaf, localized, nothing};
+use crate::ui::components::common::words::{button, flag, folded_list, leaf, localized};
 use crate::ui::components::companion::grid::static_grid;
 use crate::ui::platform::{dom, system, url};
-use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use crate::ui::store::{Dispatch, send, use_dispatch};
 use yew::prelude::*;
 
+#[derive(PartialEq, Properties)]
+pub struct WhatIfProps {
+    pub view: WhatIfView,
+    pub return_label: String,
+    pub is_blank: bool,
+}
+
 #[component]
-pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
+pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) -> Html {
     let dispatch = &use_dispatch();
-    let view = state.what_if_view();
+
     // The pressed option is gone, and a screen reader should read the answer from its top.
-    use_effect_with(view.as_ref().map(|view| (view.answer.is_some(), view.clauses.len())), |_| {
+    use_effect_with((view.answer.is_some(), view.clauses.len()), |_| {
         if dom::is_focus_lost() {
             dom::focus_first(".what-if h1");
         }
     });
-    let Some(view) = view else { return nothing() };
+
     let tab = |&topic: &Topic| {
         html! { <button type="button" class="line" aria-pressed={flag(Some(topic) == view.topic)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ topic.label() }</button> }
     };
@@ -31,8 +38,8 @@ pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
     html! {
         <main class="what-if">
             <header>
-                { heading(dispatch, &view) }
-                { button("line", format!("{} (Esc)", state.return_label()), send(dispatch, WhatIfAction::Leave)) }
+                { heading(dispatch, view) }
+                { button("line", format!("{return_label} (Esc)"), send(dispatch, WhatIfAction::Leave)) }
             </header>
             <p class="what-if-topics">
                 if !view.clauses.is_empty() { { leaf("span", "", localized("what-if-add")) } }
@@ -43,7 +50,7 @@ pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
                     { side(if view.builds_on_earlier { "what-if-so-far" } else { "what-if-original" }, &answer.original) }
                     { side("what-if-changed", &answer.changed) }
                 </div>
-                { conclusion(dispatch, &view, answer) }
+                { conclusion(dispatch, view, answer) }
             } else if view.options.is_empty() {
                 { leaf("p", "", localized("what-if-no-options")) }
             } else {
@@ -51,7 +58,7 @@ pub fn WhatIfPage(StateProps { state }: &StateProps) -> Html {
                     { for view.options.iter().map(|row| option_row(dispatch, row)) }
                 </ul>
             }
-            if state.presentation().is_blank { { blank_screen(dispatch) } }
+            if *is_blank { { blank_screen(dispatch) } }
         </main>
     }
 }

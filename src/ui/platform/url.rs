@@ -28,6 +28,20 @@ pub fn show_hash(hash: &str, is_new_page: bool) {
     };
 }
 
+/// Adds a history entry, even if the URL stays the same. Returns whether the browser allowed it.
+pub fn push_hash(hash: &str) -> bool {
+    window()
+        .history()
+        .and_then(|history| history.push_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(hash)))
+        .is_ok()
+}
+
+/// Starts to return to the previous history entry. Returns `false` in a frame, where that entry may be the host's.
+pub fn go_back() -> bool {
+    let is_top = window().top().ok().flatten() == Some(window());
+    is_top && window().history().and_then(|history| history.back()).is_ok()
+}
+
 /// Returns the page's URL without its query and fragment.
 pub fn address_without_hash() -> String {
     let address = window().location().href().unwrap_or_default();

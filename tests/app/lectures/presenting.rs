@@ -94,6 +94,28 @@ fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
 }
 
 #[test]
+fn arrows_go_through_the_moves_of_a_live_sandbox_before_they_leave_it() {
+    let mut state = presented(&outlined(WEEK), "4");
+    let slide = state.address();
+    for (key, position) in
+        [("1", 1), ("1", 2), ("ArrowLeft", 1), ("ArrowRight", 2), ("ArrowLeft", 1), ("ArrowLeft", 0)]
+    {
+        press(&mut state, key);
+        assert_eq!(
+            (&state.address(), state.session().expect("a run").history.position()),
+            (&slide, position)
+        );
+        for page_key in ["PageUp", "PageDown"] {
+            let mut turned = state.clone();
+            press(&mut turned, page_key);
+            assert_ne!(turned.address(), slide, "{page_key} at {position}");
+        }
+    }
+    press(&mut state, "ArrowLeft");
+    assert_ne!(state.address(), slide);
+}
+
+#[test]
 fn another_page_ends_the_lecture() {
     for address in ["#/", "#/sandbox", "#/lesson/duel/0", "#/compare/learning/0", "#/lab/accept"] {
         for item in ["2", "4"] {

@@ -63,6 +63,10 @@ impl Monkey {
             let source = std::fs::read_to_string(repository().join("static").join(&path)).expect("a lecture");
             return Some(LectureAction::Fetched(path, Some(source.into())).into());
         }
+        // The question covers every other feature's buttons.
+        if self.state.what_if_view().is_some() {
+            return self.next_request();
+        }
         let is_idle = self.state.session().is_none();
         match self.rng.below(if is_idle { 20 } else { 100 }) {
             0..2 => self.feature_address().map(|address| Navigation::Arrive(address).into()),
@@ -71,7 +75,7 @@ impl Monkey {
             20..34 if self.state.saved_class(0).is_some() => self.class_request(),
             20..34 => Some(Simulation::Do(self.state.session()?.next_event()?).into()),
             34..60 => self.next_request(),
-            60..92 if self.state.what_if_view().is_some() => self.next_request(),
+
             _ => {
                 let press = key_press(self.pick(KEYS)?);
                 request_for(&self.state, &press, None)
@@ -84,7 +88,7 @@ impl Monkey {
         Some(match self.rng.below(7) {
             0..2 => format!("#/lecture/marshall/{place}"),
             2..4 => format!("#/lesson/{}/{}", self.pick(LESSONS)?, place / 2),
-            4 => format!("#/experiments/{}", self.pick(paxoscope::check::EXPERIMENTS)?.key),
+            4 => format!("#/experiments/{}", self.pick(paxoscope::check::Experiment::all())?.key),
             _ => self.pick(ADDRESSES)?.to_owned(),
         })
     }

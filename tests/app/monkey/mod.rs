@@ -16,6 +16,7 @@ use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
 use std::rc::Rc;
 
 mod features;
+mod modes;
 
 struct Monkey {
     state: AppState,

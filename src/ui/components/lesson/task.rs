@@ -92,12 +92,12 @@ impl Standing {
             page.stop == page.course.last_stop() && page.follows_script() && !page.waits_for_answer();
         let ended = || {
             Some(Standing::Ended(
-                state.lesson_score().filter(|_| has_ended)?,
-                state.first_lesson_score()?,
+                state.studied()?.score().filter(|_| has_ended)?,
+                state.studied()?.first_score()?,
                 state.context().course_section(),
             ))
         };
-        state.review_left().map(Standing::Reviewing).or_else(ended)
+        state.studied()?.review_left().map(Standing::Reviewing).or_else(ended)
     }
 
     pub fn render(self, dispatch: &Dispatch) -> Html {

@@ -1,17 +1,22 @@
 //! The panel of the challenge in progress: its goal, its rules and its result.
 
-use crate::app::{AppState, CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Location, Section};
+use crate::app::{CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Location, Section};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
-pub fn challenge_panel(dispatch: &Dispatch, state: &AppState, view: &ChallengeView) -> Html {
+pub fn challenge_panel(
+    dispatch: &Dispatch,
+    view: &ChallengeView,
+    outcome: Option<ChallengeOutcome>,
+    is_searching: bool,
+) -> Html {
     let act = |label, action: CheckAction| button("line small", localized(label), send(dispatch, action));
     let mut from_here = CHALLENGES.iter().skip_while(|challenge| challenge.key != view.key);
     let is_possible = from_here.next().is_some_and(|challenge| challenge.par.is_some());
-    let outcome = state.challenge_outcome();
+
     let is_success = matches!(outcome, Some(ChallengeOutcome::Solved | ChallengeOutcome::Refuted));
     let status = if outcome == Some(ChallengeOutcome::Refuted) {
         localized("challenge-certificate")
@@ -25,7 +30,7 @@ pub fn challenge_panel(dispatch: &Dispatch, state: &AppState, view: &ChallengeVi
             { leaf("p", "quiet", &view.allowed) }
             { leaf("p", "quiet", &view.par) }
             <div role="status">
-                if state.checker.is_searching() {
+                if is_searching {
                     { leaf("p", "", localized("verdict-searching")) }
                 } else if is_success {
                     <p class="success">{ icon("check") }{ leaf("b", "", status) }</p>
@@ -38,7 +43,7 @@ pub fn challenge_panel(dispatch: &Dispatch, state: &AppState, view: &ChallengeVi
                 if let Some(next) = from_here.next().filter(|_| is_success) {
                     <a class="button solid small" href={Location::Challenge(next.key).to_string()}>{ localized("challenge-next") }</a>
                 }
-                if state.checker.is_searching() {
+                if is_searching {
                     { act("check-cancel", CheckAction::Cancel) }
                 } else if outcome.is_none() {
                     if is_possible { { act("challenge-hint", CheckAction::Hint) } }
@@ -49,7 +54,7 @@ pub fn challenge_panel(dispatch: &Dispatch, state: &AppState, view: &ChallengeVi
                 { act("challenge-restart", CheckAction::TakeUp(view.key)) }
                 <a class="button line small" href={Section::Challenges.address()}>{ Section::Challenges.title() }</a>
             </p>
-            if state.checker.is_searching() { <SlowCheckNotice /> }
+            if is_searching { <SlowCheckNotice /> }
         </section>
     }
 }

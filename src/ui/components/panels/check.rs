@@ -3,7 +3,7 @@
 use super::challenge::challenge_panel;
 use crate::app::lecture::LectureAction;
 use crate::app::{
-    AppState, ChallengeView, CheckAction, FindingView, Request, Section, goals, loopless, preset_words,
+    CheckAction, Checker, FindingView, Progress, Request, Section, Session, goals, loopless, preset_words,
     unsplit,
 };
 use crate::check::{Bounds, Experiment, Goal, Preset};
@@ -22,40 +22,37 @@ fn act<E>(dispatch: &Dispatch, action: CheckAction) -> Callback<E> {
 }
 
 /// Renders the panel, or the button that opens it.
-pub fn check_panel(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
-    let checker = &state.checker;
+pub fn check_panel(dispatch: &Dispatch, checker: &Checker, session: &Session, progress: &Progress) -> Html {
     if !checker.is_open {
         return html! {
             <p class="actions">{ button("line", localized("check-title"), act(dispatch, CheckAction::Open)) }</p>
         };
     }
-    if let Some(challenge) = ChallengeView::all(state.active_challenge(), &state.progress)
-        .into_iter()
-        .find(|challenge| challenge.is_taken_up)
-    {
-        return challenge_panel(dispatch, state, &challenge);
+    if let Some(run) = checker.challenge_in(session) {
+        let view = run.taken_up.challenge.view(Some(run), progress);
+        return challenge_panel(dispatch, &view, run.outcome(progress), checker.is_searching());
     }
     html! {
         <section class="check" aria-labelledby="check-title">
-            { experiment(state) }
+            { experiment(checker, session) }
             <h2 id="check-title" tabindex="-1">{ localized("check-title") }</h2>
-            { search(dispatch, state, setup) }
+            { search(dispatch, checker, session) }
             <p class="actions">{ button("line small", localized("check-close"), act(dispatch, CheckAction::Close)) }</p>
         </section>
     }
 }
 
 /// Renders the standard check, followed by the goal, bounds and result of a custom search.
-fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
-    let checker = &state.checker;
+fn search(dispatch: &Dispatch, checker: &Checker, session: &Session) -> Html {
+    let setup = session.history.world().setup();
     let begin = |is_from_now| act(dispatch, CheckAction::Begin { is_from_now });
-    let has_task = state.experiment().is_some();
-    let has_opening = state.experiment().is_some_and(Experiment::has_opening);
+    let has_task = checker.experiment_in(session).is_some();
+    let has_opening = checker.experiment_in(session).is_some_and(Experiment::has_opening);
     let from_start = if has_opening { "check-from-opening" } else { "check-from-start" };
     html! {
         <>
             if !has_task {
-                { preset(dispatch, state, setup) }
+                { preset(dispatch, checker, session) }
                 <h3>{ localized("check-custom") }</h3>
             }
             { leaf("p", "quiet", localized("check-lead")) }
@@ -78,7 +75,7 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
             if checker.is_searching() && !checker.is_preset() { <SlowCheckNotice /> }
             // The live region is always present, so that screen readers announce the verdict when it arrives.
             <div class="verdict" role="status">
-                if !checker.is_preset() { { status(dispatch, state) } }
+                if !checker.is_preset() { { status(dispatch, checker, session) } }
             </div>
             <details open={true}>
                 <summary>{ localized("check-bounds") }</summary>
@@ -91,8 +88,8 @@ fn search(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
     }
 }
 
-fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
-    let checker = &state.checker;
+fn preset(dispatch: &Dispatch, checker: &Checker, session: &Session) -> Html {
+    let setup = session.history.world().setup();
     html! {
         <div class="preset">
             <h3>{ localized("preset-title") }</h3>
@@ -109,23 +106,23 @@ fn preset(dispatch: &Dispatch, state: &AppState, setup: &Setup) -> Html {
                 }
             </p>
             if checker.is_searching() && checker.is_preset() { <SlowCheckNotice /> }
-            <div class="preset-verdict" role="status">if checker.is_preset() { { status(dispatch, state) } }</div>
+            <div class="preset-verdict" role="status">if checker.is_preset() { { status(dispatch, checker, session) } }</div>
         </div>
     }
 }
 
-fn status(dispatch: &Dispatch, state: &AppState) -> Html {
-    match state.finding() {
-        Some(finding) => verdict(dispatch, state, &finding),
-        None if state.checker.is_searching() => leaf("p", "", localized("verdict-searching")),
+fn status(dispatch: &Dispatch, checker: &Checker, session: &Session) -> Html {
+    match checker.finding_in(session) {
+        Some(finding) => verdict(dispatch, checker, session, &finding),
+        None if checker.is_searching() => leaf("p", "", localized("verdict-searching")),
         None => nothing(),
     }
 }
 
 /// Renders the experiment that the sandbox was opened for.
-fn experiment(state: &AppState) -> Html {
+fn experiment(checker: &Checker, session: &Session) -> Html {
     html! {
-        if let Some(experiment) = state.experiment() {
+        if let Some(experiment) = checker.experiment_in(session) {
             <div class="task">
                 <p><b>{ localized(&experiment.name_key()) }</b></p>
                 <p>{ localized(&experiment.why_key()) }</p>
@@ -205,15 +202,15 @@ fn bound_field(dispatch: &Dispatch, bounds: &Bounds, key: &'static str, max: u32
     }
 }
 
-fn verdict(dispatch: &Dispatch, state: &AppState, finding: &FindingView) -> Html {
-    let is_stopped = state.checker.finding.as_ref().is_some_and(|finding| finding.limit().is_some());
-    let is_empty = state.checker.coverage().is_some_and(|coverage| !coverage.is_adequate());
-    let continuation = state.continue_search_requests().map(|actions| {
+fn verdict(dispatch: &Dispatch, checker: &Checker, session: &Session, finding: &FindingView) -> Html {
+    let is_stopped = checker.finding.as_ref().is_some_and(|finding| finding.limit().is_some());
+    let is_empty = checker.coverage().is_some_and(|coverage| !coverage.is_adequate());
+    let continuation = checker.continuation(session).map(|actions| {
         let dispatch = dispatch.clone();
         Callback::from(move |_| actions.iter().for_each(|action| dispatch.dispatch(action.clone())))
     });
     let is_wanted = matches!(
-        state.checker.finding.as_ref().map(|finding| &finding.state),
+        checker.finding.as_ref().map(|finding| &finding.state),
         Some(SearchState::Found(Goal::Chosen(_)))
     );
     let tone = match finding.is_found {

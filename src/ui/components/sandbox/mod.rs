@@ -22,7 +22,7 @@ use yew::prelude::*;
 pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let Page::Sandbox(sandbox) = &state.page else { return nothing() };
-    let setup = sandbox.session.history.world().setup();
+
     html! {
         <section class="panel sandbox" aria-label={localized_attr("region-lesson")}>
             if let Some(origin) = &sandbox.origin {
@@ -34,7 +34,7 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
                 </div>
             }
             if state.checker.is_open {
-                { check_panel(dispatch, state, setup) }
+                { check_panel(dispatch, &state.checker, &sandbox.session, &state.progress) }
             } else if let Some(start) = &sandbox.start {
                 { scenario_notes(dispatch, sandbox, start) }
             } else {
@@ -74,7 +74,7 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
             </div>
             // The clock is the scheduler of a timed run.
             if state.shown_time().is_none() { <ScheduleForm player={sandbox.session.player.clone()} /> }
-            { check_panel(dispatch, state, setup) }
+            { check_panel(dispatch, &state.checker, &sandbox.session, &state.progress) }
         </>
     }
 }

@@ -31,13 +31,14 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
 
 /// Renders a message that something has succeeded, or the reminder of an open question.
 pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
-    let is_reminder = state.notice().is_some() && state.notice() == state.skip_reminder().as_deref();
+    let is_reminder = state.has_point_at_stake()
+        && state.studied().is_some_and(|lesson| state.notice() == Some(&lesson.skip_reminder()));
     html! {
         <div class={classes!("update", "notice", is_reminder.then_some("reminder"))} role="status">
             if let Some(text) = state.notice() {
                 <div>
                     { leaf("p", "", text) }
-                    { state.notice_offer().map(|offer| lectures::offer(dispatch, offer)) }
+                    { state.lectures().offer_beside(text).map(|offer| lectures::offer(dispatch, offer)) }
                     if is_reminder {
                         { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
                     }

@@ -1,37 +1,64 @@
 //! The stage's clock, and the panel with its settings.
 
-use crate::app::{ClockAction, MeasurementAction, Page, Playback};
+use crate::app::{ClockAction, MeasurementAction, Playback};
 use crate::scene::{FRAME_MS, Flow, Micros};
 use crate::text::{milliseconds, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
-use crate::ui::components::common::words::{button, flag, localized, localized_attr, nothing};
-use crate::ui::store::{Store, send, use_dispatch};
+use crate::ui::components::common::words::{button, flag, localized, localized_attr};
+use crate::ui::store::{OpenRun, Store, send, use_dispatch};
 use gloo_timers::callback::Interval;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ClockProps {
-    pub state: Store,
+    run: OpenRun,
+    is_open: bool,
+    host: Host,
+    is_presented: bool,
     /// The time that is passing on the stage, which lags behind the state.
     pub flow: Option<Flow>,
 }
 
-#[component]
-pub fn Clock(ClockProps { state, flow }: &ClockProps) -> Html {
-    let dispatch = &use_dispatch();
-    let time = use_running_time(*flow);
-    let Some(world) = state.session().map(|session| session.history.world()) else { return nothing() };
-    if world.time().is_none() && !state.offers_time() {
-        return nothing();
+/// The place of a run decides which buttons its clock has.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Host {
+    Lesson,
+    Task,
+    Sandbox,
+    LectureSandbox,
+}
+
+impl ClockProps {
+    /// Returns `None` if the run has no clock and cannot get one.
+    pub fn of(state: &Store, flow: Option<Flow>) -> Option<Self> {
+        let run = OpenRun::of(state).filter(|_| state.shown_time().is_some() || state.offers_time())?;
+        let host = match state.page.shown_lesson() {
+            Some(_) if state.task().is_some() => Host::Task,
+            Some(_) => Host::Lesson,
+            None if state.player().is_some() => Host::LectureSandbox,
+            None => Host::Sandbox,
+        };
+        Some(ClockProps {
+            run,
+            is_open: state.is_clock_open(),
+            host,
+            is_presented: state.presentation().is_seen(),
+            flow,
+        })
     }
+}
+
+#[component]
+pub fn Clock(props: &ClockProps) -> Html {
+    let ClockProps { ref run, is_open, host, is_presented, flow } = *props;
+    let dispatch = &use_dispatch();
+    let time = use_running_time(flow);
+    let world = run.session().history.world();
     let reading = time.map(|time| milliseconds(time.rounded_down().0));
     let name = reading.as_ref().map(|time| say("clock-label", &[("time", time.as_str().into())]));
-    let is_open = state.is_clock_open();
-    let is_sandbox = matches!(state.page, Page::Sandbox(_));
-    let is_playing = state.session().is_some_and(|session| session.is_playing);
-    let play = if is_playing { "transport-pause" } else { "command-play" };
+    let play = if run.session().is_playing { "transport-pause" } else { "command-play" };
     let on_change = {
         let dispatch = dispatch.clone();
         Callback::from(move |timing| dispatch.dispatch(ClockAction::Set(Rc::new(timing))))
@@ -43,8 +70,8 @@ pub fn Clock(ClockProps { state, flow }: &ClockProps) -> Html {
     html! {
         <div class="clock" data-on={flag(reading.is_some())}>
             // A task has no Play, so this is how its time passes.
-            if state.task().is_some() { { wait } }
-            else if reading.is_some() && state.presentation().is_seen() {
+            if host == Host::Task { { wait } }
+            else if reading.is_some() && is_presented {
                 { button("plain small clock-play", localized(play), send(dispatch, Playback::Play)) }
             }
             <button type="button" class="plain small clock-face" aria-label={name} aria-expanded={flag(is_open)}
@@ -54,9 +81,9 @@ pub fn Clock(ClockProps { state, flow }: &ClockProps) -> Html {
             if let Some(timing) = world.timing().filter(|_| is_open) {
                 <section class="clock-panel" aria-label={localized_attr("clock-panel")}>
                     <TimingForm setup={Rc::clone(world.setup())} timing={Rc::clone(timing)} {on_change} />
-                    if is_sandbox {
+                    if matches!(host, Host::Sandbox | Host::LectureSandbox) {
                         <p class="actions">
-                            if state.player().is_none() {
+                            if host == Host::Sandbox {
                                 { button("solid small", localized("measure-run"), send(dispatch, MeasurementAction::Open)) }
                             }
                             { button("line small", localized("clock-turn-off"), send(dispatch, ClockAction::TurnOff)) }

@@ -1,11 +1,11 @@
 //! The network panel: the stage with its controls, or the same state as tables.
 
 use super::chips::{choice_chip, status_chips};
-use super::clock::Clock;
+use super::clock::{Clock, ClockProps};
 use super::layouts::{Layouts, has_actions};
 use super::menu::{StageMenu, act_on_stage};
 use super::phases::phases;
-use super::rounds::RoundBar;
+use super::rounds::{RoundBar, RoundBarProps};
 use super::table::{table_region, table_switch};
 use super::token::Movement;
 use super::{Buttons, Scene, contents, rect_style};
@@ -72,10 +72,10 @@ fn StageView() -> Html {
             { table_switch(&dispatch, false) }
             <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} />
             <div class="stage-bar">
-                if has_actions {
-                    <RoundBar state={actual.clone()} shown={state.clone()} />
+                if let Some(bar) = has_actions.then(|| RoundBarProps::of(&actual, state)).flatten() {
+                    <RoundBar ..bar />
                 }
-                <Clock state={actual} {flow} />
+                if let Some(clock) = ClockProps::of(&actual, flow) { <Clock ..clock /> }
             </div>
             // A slide has them in its heading.
             if !state.presentation().is_seen() { { phases(state) } }

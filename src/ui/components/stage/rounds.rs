@@ -12,43 +12,62 @@ use crate::sim::{Event, MsgId};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, Store, send, slot_attribute, use_dispatch, use_language};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct RoundBarProps {
-    pub state: Store,
-    /// The state on the stage, which lags behind while messages travel.
-    pub shown: Store,
+    rows: Vec<RoundRow>,
+    style: String,
+    is_unused: bool,
+    is_secondary: bool,
+    can_finish: bool,
+}
+
+impl RoundBarProps {
+    /// `shown` is the state on the stage, which lags behind while messages travel.
+    pub fn of(state: &Store, shown: &Store) -> Option<Self> {
+        let view = state.view()?;
+        let mut rows = state.round_rows();
+        if shown != state {
+            // The buttons already act on the next round, but the bar does not name it before it has been sent.
+            for (row, travelling) in rows.iter_mut().zip(shown.round_rows()) {
+                row.label = travelling.label;
+                row.next_label = travelling.next_label;
+            }
+        }
+        let is_unused =
+            view.step.is_none() && view.world.in_flight().is_empty() || !state.is_driven_by_hand();
+
+        let short_forms = ShortForms::new(&view);
+        let short = |name: &str| short_forms.name(name, SHORT_LENGTH);
+        let widths =
+            view.setup().nodes().map(|node| Font::EM_BOLD.width(&short(&view.notation().node(node))));
+        let style = format!("--name:{:.2}em", widths.fold(0.0, f32::max));
+        for row in &mut rows {
+            row.owner = short(&row.owner);
+            row.chips.iter_mut().for_each(|(name, _)| *name = short(name));
+        }
+        Some(RoundBarProps {
+            rows,
+            style,
+            is_unused,
+            is_secondary: state.is_off_script(),
+            can_finish: state.task().is_none(),
+        })
+    }
 }
 
 #[component]
-pub fn RoundBar(RoundBarProps { state, shown }: &RoundBarProps) -> Html {
+pub fn RoundBar(RoundBarProps { rows, style, is_unused, is_secondary, can_finish }: &RoundBarProps) -> Html {
+    use_language();
     let dispatch = &use_dispatch();
-    let Some(view) = state.view() else { return nothing() };
-    let mut rows = state.round_rows();
-    if shown != state {
-        // The buttons already act on the next round, but the bar does not name it before it has been sent.
-        for (row, travelling) in rows.iter_mut().zip(shown.round_rows()) {
-            row.label = travelling.label;
-            row.next_label = travelling.next_label;
-        }
-    }
-    let is_unused = view.step.is_none() && view.world.in_flight().is_empty();
-    let finish = state.task().is_none().then(|| Simulation::Finish(None).into());
-    let short_forms = ShortForms::new(&view);
-    let short = |name: &str| short_forms.name(name, SHORT_LENGTH);
-    let widths = view.setup().nodes().map(|node| Font::EM_BOLD.width(&short(&view.notation().node(node))));
-    let style = format!("--name:{:.2}em", widths.fold(0.0, f32::max));
-    for row in &mut rows {
-        row.owner = short(&row.owner);
-        row.chips.iter_mut().for_each(|(name, _)| *name = short(name));
-    }
+    let finish = can_finish.then(|| Simulation::Finish(None).into());
     html! {
-        <div class="rounds" role="group" aria-label={localized_attr("round-list")} {style}
-            data-unused={flag(is_unused || !state.is_driven_by_hand())} data-secondary={flag(state.is_off_script())}>
-            <div>for (index, row) in rows.into_iter().enumerate() { <Row {index} {row} /> }</div>
+        <div class="rounds" role="group" aria-label={localized_attr("round-list")} style={style.clone()}
+            data-unused={flag(*is_unused)} data-secondary={flag(*is_secondary)}>
+            <div>for (index, row) in rows.iter().cloned().enumerate() { <Row {index} {row} /> }</div>
             { steady_button(dispatch, "round-finish", say("command-finish", &[]), icon("decide"), finish) }
         </div>
     }

@@ -1,8 +1,8 @@
 //! The lectures of the site's course, ours and the user's own.
 
 use super::{action, link, unavailable};
-use crate::app::AppState;
-use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, READY_LECTURES};
+use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, Lectures, READY_LECTURES};
+use crate::lesson::Catalogue;
 use crate::lesson::lecture::Lecture;
 use crate::text::say;
 use crate::ui::components::common::words::{leaf, localized};
@@ -10,13 +10,12 @@ use crate::ui::components::shell::share::open_file;
 use crate::ui::store::Dispatch;
 use yew::prelude::*;
 
-pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
+pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> Html {
     let named = |names: &[&str]| names.iter().map(|name| LectureKey::Named((*name).to_owned())).collect();
-    let own =
-        state.lectures().saved.list().into_iter().map(|lecture| LectureKey::Saved(lecture.id)).collect();
+    let own = lectures.saved.list().into_iter().map(|lecture| LectureKey::Saved(lecture.id)).collect();
     let group = |title, keys: Vec<LectureKey>| {
         let tiles: Result<Html, _> =
-            keys.iter().map(|key| Ok(tile(dispatch, key, &state.lecture_source(key)?))).collect();
+            keys.iter().map(|key| Ok(tile(dispatch, key, &lectures.source(key, catalogue)?))).collect();
         let content = tiles
             .map_or_else(|reason| unavailable(dispatch, &reason), |tiles| leaf("ul", "tiles wide", tiles));
         html! { if !keys.is_empty() { <section>{ leaf("h2", "", localized(title)) }{ content }</section> } }
@@ -31,7 +30,7 @@ pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
                     <input type="file" class="visually-hidden" accept=".md,text/markdown" onchange={open_file(dispatch.clone())} />
                 </label>
             </p>
-            { group("lectures-course", named(&state.catalogue().course_lectures())) }
+            { group("lectures-course", named(&catalogue.course_lectures())) }
             { group("lectures-own", own) }
             { group("lectures-ready", named(&READY_LECTURES)) }
         </>

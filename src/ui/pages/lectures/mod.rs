@@ -20,8 +20,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn page(dispatch: &Dispatch, state: &Store, route: &LectureRoute) -> Html {
-    let content = match route.key().map(|key| state.lecture_source(key)) {
-        None => list::page(dispatch, state),
+    let content = match route.key().map(|key| state.lectures().source(key, state.catalogue())) {
+        None => list::page(dispatch, state.lectures(), state.catalogue()),
         Some(Ok(_)) => return html! { <outline::Outline key={route.to_string()} state={state.clone()} /> },
         Some(Err(reason)) => {
             let way_out = link("button line", &LectureRoute::List, "lecture-all");

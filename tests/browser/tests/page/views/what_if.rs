@@ -40,6 +40,27 @@ async fn heading_removes_one_of_two_changes() -> Result<()> {
 }
 
 #[tokio::test]
+async fn back_button_closes_the_list_and_never_reopens_an_answer() -> Result<()> {
+    first_visit("#/glossary", async |page| {
+        page.goto_route("#/sandbox").await?;
+        page.keys(&["1", "Shift+d", "Shift+w"]).await?;
+        wait_for_text(page, ".what-if h1", "What if").await?;
+        page.client.back().await?;
+        wait_for_text(page, ".place", "4 / 4").await?;
+        for _ in 0..2 {
+            page.keys(&["Shift+w"]).await?;
+            page.click("button", "Resize the cluster or a quorum").await?;
+            page.click("button", "acceptors (now 3): 5").await?;
+            page.keys(&["Escape"]).await?;
+            wait_for_text(page, ".place", "4 / 4").await?;
+        }
+        page.client.back().await?;
+        wait_for_text(page, "main h1", "Glossary").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn back_button_returns_to_the_original_run() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.keys(&["1", "Shift+d", "Shift+w"]).await?;

@@ -3,11 +3,11 @@
 //! Those enums are closed, so an element without a variant is lowered to a link with a reserved scheme. Lessons cannot
 //! write these links, and a program that does not know them still gets the text.
 //!
-//! The page's state exposes the released `Lesson`, so the page lifts the tree back from it. Storing the tree
-//! too would keep every lesson twice.
+//! Released programs match every type from `AppState` down to `Inline` in full, so none has room for the tree. A stored
+//! lesson therefore has this form, and its readers convert it back. No other module knows about the links.
 
-use super::prose::{self, Alignment, Cell, MathStyle, Rank, TextStyle};
-use super::{Block, Inline};
+use crate::lesson::prose::{self, Alignment, Cell, MathStyle, Rank, TextStyle, convert};
+use crate::lesson::{Block, Inline};
 
 const SCHEME: &str = "markup:";
 
@@ -66,6 +66,25 @@ impl Markup {
 }
 
 impl Inline {
+    /// Returns the text of inline content without formatting.
+    pub fn plain(content: &[Inline]) -> String {
+        let bare = |inline: &Inline| match inline {
+            Inline::Text(text) | Inline::Code(text) => text.clone(),
+            Inline::Link { text, .. }
+                if inline.markup().is_some_and(|(markup, _)| {
+                    use Markup::{Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript};
+                    ![Major, Math, Minor, Picture, Plain, Struck, Subscript, Superscript].contains(&markup)
+                }) =>
+            {
+                Inline::plain(text) + " "
+            }
+            Inline::Emphasis(content) | Inline::Strong(content) | Inline::Link { text: content, .. } => {
+                Inline::plain(content)
+            }
+        };
+        content.iter().map(bare).collect()
+    }
+
     /// The kind and content of this element, if it is one of the [`Markup`] kinds.
     pub fn markup(&self) -> Option<(Markup, &[Inline])> {
         let Inline::Link { to, text } = self else { return None };
@@ -74,8 +93,19 @@ impl Inline {
 }
 
 impl Block {
+    /// Returns the block's text without formatting. A fold gives only its summary.
+    pub fn plain(&self) -> String {
+        let joined = |blocks: &[Block]| blocks.iter().map(Block::plain).collect::<Vec<_>>().join(" ");
+        match self {
+            Block::Paragraph(content) => Inline::plain(content),
+            Block::List(_, items) => items.iter().map(|item| joined(item)).collect::<Vec<_>>().join(" · "),
+            Block::Quote(content) => self.summary().map_or_else(|| joined(content), Inline::plain),
+            Block::Code(text) => text.clone(),
+        }
+    }
+
     /// The summary, if this block is a fold.
-    pub(super) fn summary(&self) -> Option<&[Inline]> {
+    fn summary(&self) -> Option<&[Inline]> {
         let Block::Quote(blocks) = self else { return None };
         let Block::Paragraph(first) = blocks.first()? else { return None };
         first.first()?.markup().filter(|(kind, _)| *kind == Markup::Summary).map(|(_, content)| content)
@@ -85,15 +115,10 @@ impl Block {
 /// Converts a formula to `MathML`. Returns `None` if it is invalid, too long or defines macros. The result is untrusted
 /// XML.
 pub fn mathml(tex: &str, markup: Markup) -> Option<String> {
-    super::math::typeset(
+    crate::lesson::math::typeset(
         tex,
         if markup == Markup::DisplayMath { MathStyle::Display } else { MathStyle::Inline },
     )
-}
-
-/// Converts each element of a list.
-pub(crate) fn convert<'a, A, B: From<&'a A>>(items: &'a [A]) -> Vec<B> {
-    items.iter().map(B::from).collect()
 }
 
 impl From<&prose::Block> for Block {
@@ -225,29 +250,6 @@ impl From<&Inline> for prose::Inline {
             Inline::Strong(content) => Self::Strong(convert(content)),
             Inline::Code(text) => Self::Code(text.clone()),
             Inline::Link { to, text } => Self::Link { to: to.clone(), text: convert(text) },
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lesson::parsing::markdown::{Findings, Piece, parse};
-    use crate::lesson::source::Span;
-    use crate::lesson::{Catalogue, Syllabus};
-
-    #[test]
-    fn lowering_loses_nothing() {
-        let source = "# ~~a~~\n#### b<sub>1</sub>\n\n<details>c</details>\n\n### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
-                      2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
-        let addresses = [("y.png".to_owned(), String::new())].into();
-        let catalogue = Catalogue::new(Syllabus { addresses, ..Default::default() });
-        let pieces =
-            parse(Span::within(source, 0..source.len()), catalogue, &mut Findings::default()).expect("prose");
-        assert_eq!(pieces.len(), 10);
-        for piece in pieces {
-            let Piece::Prose(block) = piece else { panic!("expected prose") };
-            assert_eq!(prose::Block::from(&Block::from(&block)), block);
         }
     }
 }
