@@ -1,6 +1,6 @@
 //! The application logic: state, actions, the reducer and the command table. It depends on neither Yew nor the browser.
 //!
-//! Components send a [`Request`] to a single reducer, which updates the [`AppState`]. The toolbar, shortcuts, help
+//! Components send a [`Request`] to a single reducer, in `root`, which passes it to a feature. The toolbar, shortcuts, help
 //! dialog and presentation remote share one command table.
 
 mod alert;

@@ -1,5 +1,7 @@
 //! Moves between pages, and between a lesson and the sandbox.
 
+use super::lab::Lab;
+use super::what_if::WhatIf;
 use super::{
     Alert, AppState, CheckAction, Effect, Jump, LessonPage, Location, Navigation, Page, Problem, Sandbox,
     Section, Session,
@@ -29,7 +31,7 @@ impl AppState {
             }
             Navigation::Go(Location::Section(section)) => self.open_section(section),
             Navigation::Go(Location::Lab(stage)) => {
-                let effects = self.with_context(|all| &mut all.lab, |lab, context| lab.open(stage, context));
+                let effects = self.with_context(|lab: &mut Lab, context| lab.open(stage, context));
                 self.perform(effects);
             }
             Navigation::Go(Location::Route(route)) => self.go(&route),
@@ -37,10 +39,9 @@ impl AppState {
                 self.go(&route);
                 // The open page may have gone on from the link's run.
                 let Ok(page) = self.library().open(&route) else { return };
-                let effects = self.with_context(
-                    |all| &mut all.what_if,
-                    |what_if, context| what_if.open_answer(changes, &page, context),
-                );
+                let effects = self.with_context(|what_if: &mut WhatIf, context| {
+                    what_if.open_answer(changes, &page, context)
+                });
                 self.perform(effects);
             }
             Navigation::Explore => self.explore(),

@@ -84,7 +84,7 @@ pub struct AppState {
 }
 
 /// The fields that [`AppState`] cannot take, because released programs match it in full. Add new state here.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, derive_more::AsMut)]
 pub(super) struct Extension {
     /// The section that [`Page::Home`] shows.
     pub section: Section,
@@ -93,24 +93,30 @@ pub(super) struct Extension {
     pub layout: Layout,
     pub slides: Slides,
     pub editor: Editor,
+    #[as_mut]
     pub lab: Lab,
+    #[as_mut]
     pub lectures: Lectures,
     /// See [`AppState::notice`].
     pub notice: Option<String>,
     /// The steps that the last gesture took.
     pub advance: Option<Advance>,
     pub round_bar: RoundBar,
+    #[as_mut]
     pub what_if: WhatIf,
     /// The page beneath *What if…*.
     pub origin: Option<Rc<Origin>>,
     pub reconfiguration: Option<Rc<Reconfiguration>>,
+    #[as_mut]
     pub study: Study,
     /// The moment at which playback of a wrong answer's consequence ends.
     pub consequence_end: Option<MomentId>,
+    #[as_mut]
     pub classroom: Classroom,
     pub playhead: Option<Playhead>,
     /// Whether the panel of the stage's clock is open.
     pub is_clock_open: bool,
+    #[as_mut]
     pub measuring: Measuring,
 }
 

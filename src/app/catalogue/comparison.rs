@@ -126,6 +126,7 @@ impl ComparedScript {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::{AppState, Section};
     use crate::app::{Navigation, Progress};
     use crate::check::{judge, properties};
     use crate::protocol::{NodeId, NodeSet};

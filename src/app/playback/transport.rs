@@ -27,7 +27,7 @@ impl AppState {
                 session.seek(position);
             }),
             Playback::Undo if self.section().is_some() => {
-                self.with_context(|all| &mut all.lectures, Lectures::undo);
+                self.with_context(Lectures::undo);
             }
             Playback::Undo => self.undo_or_redo(Sandbox::undone, History::undo),
             Playback::Redo => self.undo_or_redo(Sandbox::redone, History::redo),
@@ -93,7 +93,7 @@ impl AppState {
         }
         if !is_tick {
             self.page.pause();
-            if let Some(effects) = self.with_library(|all| &mut all.study, Study::continue_review) {
+            if let Some(effects) = self.with_library(Study::continue_review) {
                 return self.perform(effects);
             }
             if self.open_adjacent_lesson(true) {

@@ -1,5 +1,6 @@
 //! Updates the state that follows from other state, once after every request.
 
+use crate::app::class::Classroom;
 use crate::app::course::Studied;
 use crate::app::lecture::Lectures;
 use crate::app::lesson::cache::Library;
@@ -52,7 +53,7 @@ impl AppState {
     /// These may replace the page, its run or its words.
     fn settle_page(&mut self) {
         self.end_stranded_what_if();
-        let effects = self.with_library(|all| &mut all.lectures, Lectures::follow);
+        let effects = self.with_library(Lectures::follow);
         self.perform(effects);
         let catalogue = self.catalogue();
         let is_sharing = self.dialog() == Some(DialogKind::Share);
@@ -87,17 +88,15 @@ impl AppState {
     fn publish_place(&mut self) {
         if self.player().is_some() {
             let (slide, _) = self.slide_and_count();
-            self.with_context(|all| &mut all.lectures, |lectures, context| lectures.bookmark(slide, context));
+            self.with_context(|lectures: &mut Lectures, context| lectures.bookmark(slide, context));
         }
         if self.class().is_some() && !self.is_in_what_if() {
             let slide = self.shown_slide();
-            let hands = self.with_context(
-                |all| &mut all.classroom,
-                |classroom, context| classroom.follow(&slide, context),
-            );
+            let hands =
+                self.with_context(|classroom: &mut Classroom, context| classroom.follow(&slide, context));
             self.perform(hands);
         }
-        self.with_context(|all| &mut all.measuring, Measuring::follow);
+        self.with_context(Measuring::follow);
         self.errands.forget_lost_requests(self.problem.as_ref());
     }
 

@@ -2,7 +2,8 @@
 
 use crate::app::class::Classroom;
 use crate::app::feature::Claim;
-use crate::app::lecture::LectureDialog;
+use crate::app::lecture::{LectureDialog, Lectures};
+use crate::app::what_if::WhatIf;
 use crate::app::{AppState, DialogKind, Effect, Request, ViewChange};
 
 #[doc(hidden)]
@@ -78,17 +79,15 @@ impl AppState {
             Mode::WhatIf => {
                 let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
                 let has_overlay = has_menu || self.guess.is_some() || self.is_clock_open();
-                self.with_context(
-                    |all| &mut all.what_if,
-                    |what_if, context| what_if.claim(request, has_overlay, context),
-                )
+                self.with_context(|what_if: &mut WhatIf, context| {
+                    what_if.claim(request, has_overlay, context)
+                })
             }
             Mode::LiveQuestion if Classroom::may_claim(request) => {
                 let slide = self.shown_slide();
-                self.with_context(
-                    |all| &mut all.classroom,
-                    |classroom, context| classroom.claim(request, &slide, context),
-                )
+                self.with_context(|classroom: &mut Classroom, context| {
+                    classroom.claim(request, &slide, context)
+                })
             }
             Mode::Task if source == Source::User => {
                 self.studied().map_or(Claim::NONE, |lesson| lesson.claim(request))
@@ -129,10 +128,7 @@ impl AppState {
         let effects = self
             .turn_slide(request)
             .or_else(|| {
-                self.with_context(
-                    |all| &mut all.lectures,
-                    |lectures, context| lectures.claim(request, source, context),
-                )
+                self.with_context(|lectures: &mut Lectures, context| lectures.claim(request, source, context))
             })
             .or_else(|| self.presentation().claim(request));
         effects.map_or(Claim::NONE, Claim::Take)

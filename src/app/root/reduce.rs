@@ -6,9 +6,11 @@ use crate::app::course::{Scoring, Study};
 use crate::app::feature::Claim;
 use crate::app::homework::HandIn;
 use crate::app::lab::import_code;
-use crate::app::lecture::LectureAction;
+use crate::app::lecture::{LectureAction, Lectures};
 use crate::app::lesson::cache::Library;
+use crate::app::measurement::Measuring;
 use crate::app::state::Extension;
+use crate::app::what_if::WhatIf;
 use crate::app::{
     Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, Problem, Quiz, Request, TimeChange,
     Transfer, ViewChange,
@@ -90,18 +92,13 @@ impl AppState {
             }
             Request::Course(action) => {
                 let lab = Rc::clone(self.lab().record());
-                self.with_library(
-                    |all| &mut all.study,
-                    |study, context, library| study.update(action, &lab, context, library),
-                )
+                self.with_library(|study: &mut Study, context, library| {
+                    study.update(action, &lab, context, library)
+                })
             }
             Request::Lab(action) => self.kept.extension.lab.update(action, &mut self.page, catalogue),
-            Request::Lecture(action) => self
-                .with_context(|all| &mut all.lectures, |lectures, context| lectures.update(action, context)),
-            Request::Measurement(action) => self.with_context(
-                |all| &mut all.measuring,
-                |measuring, context| measuring.update(action, context),
-            ),
+            Request::Lecture(action) => self.send(Lectures::update, action),
+            Request::Measurement(action) => self.send(Measuring::update, action),
             Request::Presentation(action) => self.presentation_mut().update(action),
             Request::Task(action) => {
                 return self.with_lesson(|study, page, scoring| study.update_task(action, page, scoring));
@@ -114,9 +111,7 @@ impl AppState {
             }
             Request::Tools(action) => self.errands.update(action, self.page.session()),
             Request::Transfer(transfer) => self.transfer(transfer),
-            Request::WhatIf(action) => {
-                self.with_context(|all| &mut all.what_if, |what_if, context| what_if.update(action, context))
-            }
+            Request::WhatIf(action) => self.send(WhatIf::update, action),
             // The root itself owns the page, its run and its layout.
             Request::Navigation(navigation) => return self.navigate(navigation),
             Request::Playback(playback) => return self.control_playback(playback),
@@ -134,27 +129,44 @@ impl AppState {
         self.perform(effects);
     }
 
+    fn send<F: Default, A>(
+        &mut self,
+        update: fn(&mut F, A, Context<'_>) -> Vec<Effect>,
+        action: A,
+    ) -> Vec<Effect>
+    where
+        Extension: AsMut<F>,
+    {
+        self.with_context(|feature, context| update(feature, action, context))
+    }
+
     /// Lets a feature read the screen while it changes itself. Rust needs it to be out of the state for that time.
     pub(in crate::app) fn with_context<F: Default, R>(
         &mut self,
-        select: fn(&mut Extension) -> &mut F,
+
         update: impl FnOnce(&mut F, Context<'_>) -> R,
-    ) -> R {
-        let mut feature = std::mem::take(select(self.extension_mut()));
+    ) -> R
+    where
+        Extension: AsMut<F>,
+    {
+        let mut feature = std::mem::take(self.extension_mut().as_mut());
         let result = update(&mut feature, self.context());
-        *select(self.extension_mut()) = feature;
+        *self.extension_mut().as_mut() = feature;
         result
     }
 
     /// Like [`Self::with_context`], for a feature that also loads lessons.
     pub(in crate::app) fn with_library<F: Default, R>(
         &mut self,
-        select: fn(&mut Extension) -> &mut F,
+
         update: impl FnOnce(&mut F, Context<'_>, &mut Library<'_>) -> R,
-    ) -> R {
+    ) -> R
+    where
+        Extension: AsMut<F>,
+    {
         let mut cache = std::mem::take(&mut self.shelf);
         let mut library = Library::new(self.catalogue(), &mut cache);
-        let result = self.with_context(select, |feature, context| update(feature, context, &mut library));
+        let result = self.with_context(|feature, context| update(feature, context, &mut library));
         self.shelf = cache;
         result
     }
