@@ -44,8 +44,13 @@ impl Player {
         format!("{SLUG_PREFIX}{edition}.{}", self.place.item)
     }
 
+    /// The item's page as it was last shown. A detour does not change it.
+    pub(in crate::app) fn kept_page(&self) -> Option<&Page> {
+        self.pages[self.place.item].as_deref()
+    }
+
     fn page(&self) -> Page {
-        let kept = self.pages[self.place.item].as_deref().cloned();
+        let kept = self.kept_page().cloned();
         match &self.item().venue {
             Venue::Section(_) => Page::Home,
             Venue::Sandbox(sandbox) => kept.unwrap_or_else(|| Page::Sandbox((**sandbox).clone())),

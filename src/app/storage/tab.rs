@@ -1,6 +1,6 @@
 //! Per-tab state that survives a reload, besides the run: hand counts, the active challenge and the open custom lesson.
 
-use crate::app::lecture::LectureRoute;
+use crate::app::lecture::{LectureRoute, Lectures};
 use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox, Section, Session};
 use crate::scene::Target;
 use crate::share::{OWN, OwnPlace, Route, parse_route, write_route};
@@ -98,8 +98,8 @@ impl AppState {
     }
 
     fn lecture_place(&self) -> Option<LecturePlace> {
-        let is_live = self.shown_lecture().is_some() && self.page.has_changes();
-        let session = self.session().filter(|session| is_live && !session.is_playing);
+        let live = self.player()?.kept_page().filter(|page| page.has_changes());
+        let session = live.and_then(Page::session).filter(|session| !session.is_playing);
         Some(LecturePlace {
             slide: self.player()?.route().to_string(),
             run: session.and_then(|session| session.link().ok()),
@@ -122,6 +122,7 @@ impl AppState {
             && let (Ok(session), Page::Sandbox(sandbox)) = (Session::of_run(&run), &mut self.page)
         {
             sandbox.session = session;
+            self.with_context(|lectures: &mut Lectures, context| lectures.bookmark(0, context));
         }
     }
 

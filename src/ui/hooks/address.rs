@@ -67,7 +67,7 @@ fn listen(
             match ended {
                 Detour::Open(_) => dispatch.dispatch(WhatIfAction::Leave),
                 Detour::Closing(_) => render.force_update(),
-                Detour::None => {}
+                Detour::None | Detour::Closed => {}
             }
         }
     };
@@ -100,6 +100,8 @@ enum Detour {
     Open(Place),
     /// The browser is on its way back to this place, and no entry may be written until it is there.
     Closing(Place),
+    /// Its entry is the next one. A page cannot remove that, so Forward turns round there.
+    Closed,
 }
 
 struct AddressBar {
@@ -110,9 +112,10 @@ struct AddressBar {
     is_stale: bool,
     /// Whether the URL has changed since the last render, so that the browser has made the entry.
     has_arrived: bool,
-    /// Whether the next `hashchange` only reports the end of a detour.
-    skips_change: bool,
+
     detour: Detour,
+    /// Marks the entry of the latest detour.
+    detour_id: f64,
 }
 
 impl AddressBar {
@@ -124,8 +127,8 @@ impl AddressBar {
             known: url::hash(),
             is_stale: false,
             has_arrived: false,
-            skips_change: false,
             detour: Detour::None,
+            detour_id: 0.0,
         }
     }
 
@@ -142,7 +145,8 @@ impl AddressBar {
         if self.place.entry == HistoryEntry::WhatIf && !has_entry {
             url::show_hash(&left.address, false);
             let beneath = Place { address: url::hash(), ..left };
-            if url::push_hash(&self.place.address) {
+            self.detour_id = js_sys::Math::random();
+            if url::push_detour(&self.place.address, self.detour_id) {
                 self.detour = Detour::Open(beneath);
             }
         } else {
@@ -152,12 +156,14 @@ impl AddressBar {
                 &self.place.address,
                 !has_entry && !is_redirect && left.entry != HistoryEntry::WhatIf,
             );
-            if let Detour::Open(beneath) = std::mem::take(&mut self.detour)
-                && beneath.entry == self.place.entry
-                && url::go_back()
-            {
-                self.detour = Detour::Closing(beneath);
-            }
+            self.detour = match std::mem::take(&mut self.detour) {
+                Detour::Open(beneath) if beneath.entry == self.place.entry && url::go_back() => {
+                    Detour::Closing(beneath)
+                }
+                // The browser's Back has closed it.
+                Detour::Closed if left.entry == HistoryEntry::WhatIf => Detour::Closed,
+                _ => Detour::None,
+            };
         }
         self.known = url::hash();
     }
@@ -179,10 +185,14 @@ impl AddressBar {
         let detour = std::mem::take(&mut self.detour);
         match &detour {
             Detour::Open(beneath) | Detour::Closing(beneath) if beneath.address == url::hash() => {
-                self.skips_change = self.has_user_navigated();
+                self.detour = Detour::Closed;
                 self.known = url::hash();
                 self.place.address = url::hash();
                 detour
+            }
+            Detour::Closed if url::is_at_detour(self.detour_id) && url::go_back() => {
+                self.detour = Detour::Closing(Place { address: self.known.clone(), ..self.place.clone() });
+                Detour::None
             }
             _ => Detour::None,
         }
@@ -190,9 +200,11 @@ impl AddressBar {
 
     /// Notes a change of the URL. Returns whether the page must open it.
     fn arrive(&mut self) -> bool {
-        let is_arrival = !std::mem::take(&mut self.skips_change) || self.has_user_navigated();
-        self.known = url::hash();
-        self.has_arrived |= is_arrival;
+        let is_arrival = self.has_user_navigated() && !matches!(self.detour, Detour::Closing(_));
+        if is_arrival {
+            self.known = url::hash();
+            self.has_arrived = true;
+        }
         is_arrival
     }
 }

@@ -3,6 +3,7 @@
 use super::window;
 use crate::app::Section;
 use crate::share::{is_same_place, unwrapped};
+use wasm_bindgen::JsValue;
 
 /// Returns the URL fragment.
 pub fn hash() -> String {
@@ -15,25 +16,26 @@ pub fn show_hash(hash: &str, is_new_page: bool) {
         return;
     }
     let Ok(history) = window().history() else { return };
-    let state = wasm_bindgen::JsValue::NULL;
+
     // The page's links omit the language. Adding it to the URL that a link led to does not create a history entry.
     let is_new_page = is_new_page
         && !is_same_place(hash, &self::hash())
         && Section::parse(hash).is_none_or(|section| Some(section) != Section::parse(&self::hash()));
     // If the browser refuses, the URL is merely stale.
     let _ = if is_new_page {
-        history.push_state_with_url(&state, "", Some(hash))
+        history.push_state_with_url(&JsValue::NULL, "", Some(hash))
     } else {
-        history.replace_state_with_url(&state, "", Some(hash))
+        history.replace_state_with_url(&history.state().unwrap_or(JsValue::NULL), "", Some(hash))
     };
 }
 
-/// Adds a history entry, even if the URL stays the same. Returns whether the browser allowed it.
-pub fn push_hash(hash: &str) -> bool {
-    window()
-        .history()
-        .and_then(|history| history.push_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(hash)))
-        .is_ok()
+/// Adds a history entry for a detour, even if the URL stays the same. Returns whether the browser allowed it.
+pub fn push_detour(hash: &str, id: f64) -> bool {
+    window().history().and_then(|history| history.push_state_with_url(&id.into(), "", Some(hash))).is_ok()
+}
+
+pub fn is_at_detour(id: f64) -> bool {
+    window().history().and_then(|history| history.state()).is_ok_and(|state| state == id)
 }
 
 /// Starts to return to the previous history entry. Returns `false` in a frame, where that entry may be the host's.

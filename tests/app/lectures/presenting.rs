@@ -88,7 +88,9 @@ fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
     for key in ["1", "1", "PageDown", "PageUp"] {
         press(&mut state, key);
     }
-    for state in [reloaded(&state), state] {
+    let mut asking = state.clone();
+    asking.handle(paxoscope::app::WhatIfAction::Open);
+    for state in [reloaded(&asking), reloaded(&reloaded(&state)), state] {
         assert_eq!(state.session().expect("a run").history.position(), 2);
     }
 }

@@ -61,6 +61,21 @@ async fn back_button_closes_the_list_and_never_reopens_an_answer() -> Result<()>
 }
 
 #[tokio::test]
+async fn forward_button_after_a_closed_detour_keeps_the_step() -> Result<()> {
+    first_visit("#/lesson/duel/20", async |page| {
+        page.keys(&["Shift+w"]).await?;
+        page.wait_for(".what-if").await?;
+        page.keys(&["Escape", "ArrowRight"]).await?;
+        page.wait_until("location.hash.endsWith('/21')").await?;
+        page.evaluate("window.moves = 0, addEventListener('popstate', () => moves++), history.forward()")
+            .await?;
+        page.wait_until("moves == 2 && location.hash.endsWith('/21')").await?;
+        wait_for_text(page, ".place", "21 / ").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn back_button_returns_to_the_original_run() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.keys(&["1", "Shift+d", "Shift+w"]).await?;
