@@ -1,4 +1,4 @@
-//! The errors and warnings that [`Problem`] has no variant for. Released programs match it in full, so it cannot grow.
+//! The errors and warnings that `Problem` has no variant for. Released programs match it in full, so it cannot grow.
 
 use crate::check::BoundsError;
 use crate::protocol::saturating_u32;
@@ -7,7 +7,7 @@ use crate::share::{file_warning, itf_warning};
 use crate::text::say;
 use crate::tools::words_of_bounds;
 
-/// An error or a warning for the user. `compat` converts it to a [`Problem`].
+/// An error or a warning for the user. `compat` converts it to a `Problem`.
 pub(crate) enum Alert {
     /// This build has no interpreter.
     LabUnavailable,
