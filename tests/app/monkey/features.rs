@@ -2,6 +2,7 @@
 
 use super::{Monkey, key_press};
 use crate::common::source::repository;
+use crate::common::student::{Student, act};
 use paxoscope::app::lecture::{Clip, LectureAction, LectureDialog, LectureEdit, NewItem};
 use paxoscope::app::{
     AuthorAction, CheckAction, ClassAction, ClassVisit, ClockAction, CourseAction, EditorAction,
@@ -46,7 +47,7 @@ const KEYS: [&str; 16] = [
 ];
 
 impl Monkey {
-    /// Every other seed is a lecturer with a class, and the rest are students.
+    /// Every other seed is a lecturer with a class, and the rest are students who have points to lose.
     pub(super) fn visiting(seed: u64) -> Self {
         paxoscope::text::speak("en");
         let mut monkey = Monkey::new(seed);
@@ -54,6 +55,12 @@ impl Monkey {
             let mut visit = ClassVisit::default();
             visit.key = Some("key".to_owned());
             monkey.state.handle(ClassAction::Start(visit));
+        } else {
+            let lesson = monkey.pick(LESSONS).expect("a lesson");
+            monkey.state.handle(Navigation::Arrive(format!("#/lesson/{lesson}")));
+            while super::modes::points(&monkey.state) == 0 {
+                act(&mut monkey.state, Student::Diligent);
+            }
         }
         monkey
     }

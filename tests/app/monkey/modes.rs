@@ -121,7 +121,7 @@ fn votes(state: &AppState) -> u64 {
         .sum()
 }
 
-fn points(state: &AppState) -> usize {
+pub(super) fn points(state: &AppState) -> usize {
     let path = paxoscope::app::learning_path(&state.progress);
     path.iter().map(|lesson| lesson.score(state.scores()).passed as usize).sum::<usize>()
         + state.progress.solved.iter().count()
@@ -129,18 +129,17 @@ fn points(state: &AppState) -> usize {
 
 #[test]
 fn no_request_loses_a_vote_or_a_point() {
-    let mut gains = [0; 2];
+    let mut most_votes = 0;
     check(|before, _, state| {
-        gains[0] += votes(state).saturating_sub(votes(before));
-        if before.scores() != state.scores() || before.progress.solved != state.progress.solved {
-            let Some(gain) = points(state).checked_sub(points(before)) else {
-                return Some("a point".to_owned());
-            };
-            gains[1] += gain as u64;
+        most_votes = most_votes.max(votes(before));
+        let has_changed =
+            before.scores() != state.scores() || before.progress.solved != state.progress.solved;
+        if has_changed && points(state) < points(before) {
+            return Some("a point".to_owned());
         }
         (votes(state) < votes(before)).then(|| "a vote".to_owned())
     });
-    assert!(gains.iter().all(|&gain| gain > 0), "{gains:?}");
+    assert!(most_votes > 0);
 }
 
 /// Whether the open history has a run among its branches.
