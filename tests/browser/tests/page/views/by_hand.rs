@@ -172,9 +172,9 @@ async fn figure_8_takes_twenty_nine_clicks() -> Result<()> {
     const OVERWRITE: &str = "server S₁; Crash; S₅: Restart; S₅: Start election; S₅: Start election; S₅: Deliver all; S₅: Deliver all; Run to the end";
     first_visit("?present#/sandbox?protocol=raft&servers=5", async |page| {
         tell(page, UNTIL_MAJORITY, 21).await?;
-        assert_eq!(logs(page).await?, ["1 a", "1 a", "1 a", "", "2 b", ""]);
+        assert_eq!(logs(page).await?, ["t1 a", "t1 a", "t1 a", "", "t2 b", ""]);
         tell(page, OVERWRITE, 8).await?;
-        assert_eq!(logs(page).await?, ["1 a", "2 b", "2 b", "2 b", "2 b", ""]);
+        assert_eq!(logs(page).await?, ["t1 a", "t2 b", "t2 b", "t2 b", "t2 b", ""]);
         Ok(())
     })
     .await
