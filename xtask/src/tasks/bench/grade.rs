@@ -8,15 +8,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-const STUDENTS: usize = 200;
-
 pub fn measure(workspace: &Workspace, program: &Path) -> Result<()> {
     let mut programs: Vec<PathBuf> =
         workspace.root.join("tests/cases/lab").read_dir()?.flatten().map(|entry| entry.path()).collect();
     programs.retain(|path| path.extension().is_some_and(|extension| extension == "rhai"));
     programs.sort();
     let folder = tempfile::tempdir()?;
-    for (number, path) in (0..STUDENTS).zip(programs.iter().cycle()) {
+    for (number, path) in programs.iter().enumerate() {
         // The comment keeps the command from reusing a verdict.
         let code = format!("// Student {number}\n{}", std::fs::read_to_string(path)?);
         let file = json!({
@@ -29,6 +27,6 @@ pub fn measure(workspace: &Workspace, program: &Path) -> Result<()> {
     let output = Command::new(program).arg("grade").arg(folder.path()).output()?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let passes = String::from_utf8_lossy(&output.stdout).matches(" 1/6").count();
-    println!("{STUDENTS} submissions, of which {passes} pass: {:.0?}", start.elapsed());
+    println!("{} submissions, of which {passes} pass: {:.0?}", programs.len(), start.elapsed());
     Ok(())
 }
