@@ -30,6 +30,8 @@ function rules(environment, optional, missingFunctions) {
   return {
     "plugin/browser-compat": [true, { browserslist: browserslist(undefined, { env: environment }), allow }],
     "function-disallowed-list": ["light-dark", "round", "mod", "rem", "pow", "sqrt", "abs", "sign", "anchor", "linear", ...missingFunctions],
+    // WebKit misses a hover in a selector that also has :has().
+    "selector-disallowed-list": [[/:hover.*:has\(|:has\(.*:hover/], { splitList: true }],
     "unit-disallowed-list": ["lh", "rlh", "cap"],
     "max-nesting-depth": [0, { ignoreAtRules: ["layer", "media", "container", "supports"] }],
   };

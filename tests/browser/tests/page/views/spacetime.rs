@@ -182,12 +182,13 @@ async fn diagram_follows_a_long_run_until_the_user_scrolls() -> Result<()> {
         // Only the visible part is drawn. All 400 steps would have more than 300 messages.
         let drawn = page.evaluate(&format!("{LINES}.length")).await?;
         ensure!(drawn.as_u64().is_some_and(|drawn| (3..120).contains(&drawn)), "{drawn} messages are drawn");
-        page.evaluate("document.querySelector('.time-window').scrollLeft = 300").await?;
+        // This is a whole number of steps, to which a late render would round the position.
+        page.evaluate("document.querySelector('.time-window').scrollLeft = 312").await?;
         page.wait_until("document.querySelector('.time-tools [aria-pressed]').ariaPressed === 'false'")
             .await?;
         page.key("ArrowRight").await?;
         ensure!(
-            page.holds(&format!("Math.abs({LEFT} - 300) < 2")).await?,
+            page.holds(&format!("Math.abs({LEFT} - 312) < 2")).await?,
             "the diagram should stay where the user scrolled it"
         );
         page.click_in("Space–time", "button", "Follow").await?;

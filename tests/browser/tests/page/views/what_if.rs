@@ -42,7 +42,9 @@ async fn heading_removes_one_of_two_changes() -> Result<()> {
 #[tokio::test]
 async fn back_button_closes_the_list_and_never_reopens_an_answer() -> Result<()> {
     first_visit("#/glossary", async |page| {
-        page.goto_route("#/sandbox").await?;
+        // WebKit's Back skips the entries that a script adds without a click.
+        page.click("link", "Sandbox").await?;
+        page.wait_for(".card").await?;
         page.keys(&["1", "Shift+d", "Shift+w"]).await?;
         wait_for_text(page, ".what-if h1", "What if").await?;
         page.client.back().await?;
