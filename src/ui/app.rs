@@ -19,6 +19,7 @@ use super::hooks::focus::{use_focus_rescue, use_heading_focus};
 use super::hooks::keys::use_keys;
 use super::hooks::lectures::{stored_lectures, use_lecture_files, use_lecture_pictures, use_saved_lectures};
 use super::hooks::motion::{Motion, use_motion};
+use super::hooks::persistence::use_persistence;
 use super::hooks::playback::{use_clock, use_rapid_steps};
 use super::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
 use super::hooks::saving::{
@@ -95,6 +96,7 @@ fn Shell(props: &ShellProps) -> Html {
         }
     });
     let storage_warning = use_records(state, &dispatch);
+    let expiry_warning = use_persistence(state, &dispatch);
     let lecture_warning = use_saved_lectures(state, &dispatch);
     let lecture_pictures = use_lecture_pictures(state);
     use_tab_state(&store);
@@ -111,7 +113,7 @@ fn Shell(props: &ShellProps) -> Html {
                 if !shows_presentation(state) && !state.is_asking_what_if() {
                     <Banner ..BannerProps::of(state) />
                 }
-                { problem_bar(&dispatch, state.problem.as_ref()) }
+                <div class="bars">{ problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }</div>
                 { storage_warning }{ lecture_warning }
                 { notice(&dispatch, state) }
                 { busy_note(state) }

@@ -138,7 +138,7 @@ fn node_of_button(button: &Element) -> Option<Target> {
 fn held_by(event: &Event) -> Held {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(element) = element else { return Held::Nothing };
-    if dom::is_within(event, ".way-back, .panel, .narration, .guess, .hall-question") {
+    if dom::is_within(event, ".way-back, .panel, .narration, .guess, .hall-question, .expiry-warning") {
         return Held::Before(STEP);
     }
     if dom::is_within(event, ".network .pill")

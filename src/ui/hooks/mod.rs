@@ -12,7 +12,7 @@ pub mod playback;
 pub mod pointer;
 pub mod remote;
 pub mod reveal;
-mod persistence;
+pub mod persistence;
 pub mod saving;
 pub mod size;
 pub mod tools;

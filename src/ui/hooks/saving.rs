@@ -1,6 +1,5 @@
 //! Saves runs, drafts and progress, and imports files that are dropped on the page.
 
-use super::persistence::use_persistence;
 use crate::app::Alert;
 use crate::app::{
     AppState, AuthorAction, CourseAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer,
@@ -152,43 +151,33 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
         });
         move || drop(listener)
     });
-    // Firefox asks the user, so wait until there is something to lose. Its prompt would also end a full-screen presentation.
-    let has_work = !state.author.kept.is_empty()
-        || !state.lectures().saved.list().is_empty()
-        || state.lab().record().has_code()
-        || **state.scores() != Scores::default()
-        || has_results(&state.progress);
-    let expiry_warning = use_persistence(has_work && !state.presentation().is_on, dispatch);
     let dismiss = is_dismissed.setter();
     let dismiss = Callback::from(move |_| dismiss.set(true));
     html! {
-        if *drafts {
-            <div class="update unsaved" role="alert">
-                <div>
-                    <p>{ localized("draft-not-stored") }</p>
-                    { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
-                </div>
+    if *drafts {
+        <div class="update unsaved" role="alert">
+            <div>
+                <p>{ localized("draft-not-stored") }</p>
+                { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
             </div>
-        } else if is_code_refused && state.lab_stage().is_some() && !*is_dismissed {
-            <div class="update unsaved" role="alert">
-                <div>
-                    <p>{ localized("lab-not-stored") }</p>
-                    { button("solid small", localized("lab-download"), send(dispatch, LabAction::Download)) }
-                    { button("line small", localized("command-close"), dismiss) }
-                </div>
+        </div>
+    } else if is_code_refused && state.lab_stage().is_some() && !*is_dismissed {
+        <div class="update unsaved" role="alert">
+            <div>
+                <p>{ localized("lab-not-stored") }</p>
+                { button("solid small", localized("lab-download"), send(dispatch, LabAction::Download)) }
+                { button("line small", localized("command-close"), dismiss) }
             </div>
-        } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
-            <div class="update unsaved" role="alert">
-                <div>
-                    <p>{ localized("progress-not-stored") }</p>
-                    { button("solid small", localized("backup-export"), export_backup(dispatch)) }
-                    { button("line small", localized("command-close"), dismiss) }
-                </div>
+        </div>
+    } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
+        <div class="update unsaved" role="alert">
+            <div>
+                <p>{ localized("progress-not-stored") }</p>
+                { button("solid small", localized("backup-export"), export_backup(dispatch)) }
+                { button("line small", localized("command-close"), dismiss) }
             </div>
-        } else {
-            { expiry_warning }
-        }
-    }
+        </div>
+    }    }
 }
 
 /// Stores the work in the lab, and follows other tabs so as not to overwrite their edits. Returns whether the browser
@@ -230,7 +219,7 @@ pub fn on_change(slot: &'static storage::Slot, react: impl Fn() + 'static) -> Ev
     })
 }
 
-fn has_results(progress: &Progress) -> bool {
+pub fn has_results(progress: &Progress) -> bool {
     progress.lessons.values().any(|reached| reached.is_done) || !progress.solved.is_empty()
 }
 

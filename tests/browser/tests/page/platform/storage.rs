@@ -62,6 +62,9 @@ async fn unsaved_progress_is_reported_and_a_backup_restores_it() -> Result<()> {
 async fn safaris_refusal_to_keep_work_is_reported_once_in_chromium() -> Result<()> {
     const SAFARI: &str = "Object.defineProperty(navigator, 'userAgent', { value: 'AppleWebKit/605 Safari/605' });
         navigator.storage.persist = async () => { setTimeout(() => window.hasAsked = true, 200); return false; }";
+    const COVERS_NOTHING: &str = "['.banner', '.expiry-warning', 'main']
+        .map(part => document.querySelector(part).getBoundingClientRect())
+        .every((box, index, boxes) => index === 0 || box.top >= boxes[index - 1].bottom)";
     const IS_QUIET: &str = "!document.body.innerText.includes('may erase')";
     first_visit("#/lesson/one-proposer/0", async |page| {
         page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": SAFARI })).await?;
@@ -70,9 +73,12 @@ async fn safaris_refusal_to_keep_work_is_reported_once_in_chromium() -> Result<(
         page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;
         page.key("End").await?;
         wait_for_text(page, "may erase").await?;
+        ensure!(page.holds(COVERS_NOTHING).await?, "the warning should have a row of its own");
         page.click("button", "Export a backup").await?;
         let (_, backup) = saved(page, 1).await?;
         ensure!(backup.contains("one-proposer"));
+        page.wait_until(IS_QUIET).await?;
+        page.wait_for(".next-step:focus").await?;
         page.reload().await?;
         page.wait_until("window.hasAsked").await?;
         ensure!(page.holds(IS_QUIET).await?, "the warning came twice");
