@@ -35,7 +35,7 @@ pub struct Source {
     pub uploader: Option<Uploader>,
 }
 
-/// Receives each file as it is read. Only one is in memory at a time, however large the archive.
+/// Receives each file as it is read, so that an archive need not fit into memory.
 type Visit<'a> = &'a mut dyn FnMut(Source, Result<HandIn>);
 
 /// Reads every file once, except for the `others` that belong to the command, which may lie in the same folder.
@@ -68,7 +68,7 @@ pub fn read(inputs: &[PathBuf], others: &[&Path], visit: Visit<'_>) {
 
 fn walk(input: &Path) -> impl Iterator<Item = walkdir::Result<walkdir::DirEntry>> {
     let entries = WalkDir::new(input).follow_links(true).sort_by_file_name().into_iter();
-    entries.filter_entry(|entry| entry.depth() == 0 || !is_clutter(&entry.file_name().to_string_lossy()))
+    entries.filter_entry(|entry| entry.depth() == 0 || !is_system_file(&entry.file_name().to_string_lossy()))
 }
 
 /// Counts the files without reading them. An archive within an archive counts as one.
@@ -86,8 +86,8 @@ pub fn has_extension(path: impl AsRef<Path>, extension: &str) -> bool {
     path.as_ref().extension().is_some_and(|actual| actual.eq_ignore_ascii_case(extension))
 }
 
-/// Whether a file or folder is one that an operating system adds.
-fn is_clutter(name: &str) -> bool {
+/// Whether a file or folder is one that an operating system adds. An editor's backup is not: it may be a student's only file.
+fn is_system_file(name: &str) -> bool {
     name.starts_with("._") || [".DS_Store", ".git", "__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
 }
 
@@ -112,7 +112,7 @@ fn open<R: Read + Seek>(file: R) -> Result<ZipArchive<R>> {
 fn file_path(archive: &ZipArchive<impl Read + Seek>, index: usize) -> Option<String> {
     let path = archive.name_for_index(index).and_then(Result::ok);
     let path = path.map_or_else(|| format!("file {}", index + 1), |path| path.replace('\\', "/"));
-    (!path.ends_with('/') && !path.split('/').any(is_clutter)).then_some(path)
+    (!path.ends_with('/') && !path.split('/').any(is_system_file)).then_some(path)
 }
 
 fn count_files(archive: &ZipArchive<impl Read + Seek>) -> usize {

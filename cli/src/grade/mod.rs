@@ -19,12 +19,17 @@ use anstream::eprintln;
 use anyhow::{Result, anyhow, ensure};
 use gradebook::Gradebook;
 use indicatif::{ProgressBar, ProgressStyle};
+use inputs::Source;
 use lab::{Programs, Verdicts};
-use paxoscope::app::homework::AnswerKey;
+use paxoscope::app::homework::{AnswerKey, HandIn};
+use rayon::prelude::*;
 use report::printable;
 use roster::Row;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+
+/// The number of files that are in memory together, so that their tests can be generated on all cores.
+const BATCH_SIZE: usize = 16;
 
 /// The marks of a class.
 struct Results {
@@ -102,12 +107,32 @@ fn mark_files(
     let style = ProgressStyle::with_template("Marking files {wide_bar} {pos}/{len}, about {eta} left")?;
     let bar = ProgressBar::new(inputs::estimate_count(inputs) as u64).with_style(style);
     let mut rows = Vec::new();
+    let mut mark = |batch: Vec<(Source, Result<HandIn>)>| {
+        generate_tests(key, batch.iter().flat_map(|(_, file)| file));
+        for (source, file) in batch {
+            rows.push(Row::new(key, source, file, programs));
+            bar.inc(1);
+        }
+    };
+    let mut batch = Vec::new();
     inputs::read(inputs, own_files, &mut |source, file| {
-        rows.push(Row::new(key, source, file, programs));
-        bar.inc(1);
+        batch.push((source, file));
+        if batch.len() == BATCH_SIZE {
+            mark(std::mem::take(&mut batch));
+        }
     });
+    mark(batch);
     bar.finish_and_clear();
     rows.into_iter().collect()
+}
+
+fn generate_tests<'a>(key: &AnswerKey, files: impl Iterator<Item = &'a HandIn>) {
+    let of_course = files.filter(|file| file.course.as_deref() == key.course());
+    let seeds: Vec<u32> = of_course.flat_map(|file| key.test_seeds(file)).collect();
+    let tests = key.tests();
+    seeds.into_par_iter().with_max_len(1).for_each(|seed| {
+        tests.get_or_generate(seed);
+    });
 }
 
 /// Prints the warnings and problems last, where they are seen.

@@ -2,15 +2,15 @@
 
 use super::matching::{self, Basis, Match};
 use super::responses::{Answer, Fingerprint, ItemId, Response, Responses, Wording};
-use super::{HandIn, earlier_tasks};
+use super::{HandIn, TestKeys, earlier_tasks};
+use crate::app::PlayedLesson;
 use crate::app::course::exam::exam_lessons;
 use crate::app::lesson::task::Graded;
-use crate::app::{PlayedLesson, exam};
 use crate::lesson::task::Ending;
 use crate::lesson::{Catalogue, Entry, LessonError, Syllabus, Task};
 use crate::share::read_event;
 use crate::sim::{Restrictions, World};
-use std::cell::{OnceCell, RefCell};
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 /// A longer run is not replayed.
@@ -21,8 +21,7 @@ const MOVES_MAX: usize = 5_000;
 pub struct AnswerKey {
     catalogue: Catalogue,
     lessons: Vec<KeyLesson>,
-    /// The right answers of each final test that has been marked, by its seed. Generating a test is slow.
-    tests: RefCell<BTreeMap<u32, Vec<usize>>>,
+    tests: TestKeys,
 }
 
 /// A lesson that has questions or tasks.
@@ -120,14 +119,14 @@ impl AnswerKey {
         for entry in catalogue.homework() {
             lessons.extend(KeyLesson::play(catalogue, entry).map_err(|error| (entry.slug, error))?);
         }
-        Ok(AnswerKey { catalogue, lessons, tests: RefCell::default() })
+        Ok(AnswerKey { catalogue, lessons, tests: TestKeys::default() })
     }
 
     /// The key for a course's own lessons. A preview may have one with an error, which is left out.
     pub(in crate::app) fn of_own_lessons(catalogue: Catalogue) -> Self {
         let own = catalogue.homework().filter(|entry| entry.is_own() && entry.graded_count() > 0);
         let lessons = own.filter_map(|entry| KeyLesson::play(catalogue, entry).ok()?).collect();
-        AnswerKey { catalogue, lessons, tests: RefCell::default() }
+        AnswerKey { catalogue, lessons, tests: TestKeys::default() }
     }
 
     /// The course's title, if the key is for a course folder.
@@ -148,23 +147,29 @@ impl AnswerKey {
         exam_lessons()
     }
 
+    /// The keys of the final tests, which other threads can generate before the files are marked.
+    #[doc(hidden)]
+    pub fn tests(&self) -> &TestKeys {
+        &self.tests
+    }
+
+    /// The seeds of the tests that count in a file.
+    #[doc(hidden)]
+    pub fn test_seeds(&self, file: &HandIn) -> impl Iterator<Item = u32> {
+        let counts =
+            |seed: &u32| !self.catalogue.has_personal_test() || file.student.test_seed() == Some(*seed);
+        file.tests.keys().copied().filter(counts)
+    }
+
     fn mark_test(&self, seed: u32, answers: &BTreeMap<usize, usize>) -> Vec<Option<bool>> {
-        let mut tests = self.tests.borrow_mut();
-        let key =
-            tests.entry(seed).or_insert_with(|| exam(seed).iter().map(|problem| problem.correct).collect());
+        let key = self.tests.get_or_generate(seed);
         key.iter().enumerate().map(|(index, correct)| Some(answers.get(&index)? == correct)).collect()
     }
 
     /// Marks a file's answers.
     #[doc(hidden)]
     pub fn mark(&self, file: &HandIn) -> Marks {
-        let counts =
-            |seed: u32| !self.catalogue.has_personal_test() || file.student.test_seed() == Some(seed);
-        let tests = file
-            .tests
-            .iter()
-            .filter(|(seed, _)| counts(**seed))
-            .map(|(&seed, answers)| self.mark_test(seed, answers));
+        let tests = self.test_seeds(file).map(|seed| self.mark_test(seed, &file.tests[&seed]));
         Marks {
             test: tests.max_by_key(|marks| marks.iter().filter(|mark| **mark == Some(true)).count()),
             tests_taken: file.tests.len(),

@@ -9,10 +9,12 @@ mod marking;
 mod matching;
 pub(super) mod responses;
 mod student;
+mod test_keys;
 
 pub use file::{HandIn, HandInError, LabCode};
 pub use marking::{AnswerKey, Caveat, ItemMark, KeyItem, KeyLesson, Marks, Unmatched};
 pub use student::Student;
+pub use test_keys::TestKeys;
 
 use super::course::path::{PATH, RAFT_PATH};
 use super::{Download, Effect, LabRecord, Scores};
