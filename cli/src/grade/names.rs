@@ -26,6 +26,11 @@ impl Name {
         Name { exact, letters: loose.concat(), loose }
     }
 
+    /// Whether at least two words have more than an initial.
+    pub fn has_two_words(&self) -> bool {
+        self.loose.iter().filter(|word| word.len() > 1).count() >= 2
+    }
+
     /// Whether two names are the same, apart from case and punctuation. Li Yang is not Yang Li.
     pub fn equals(&self, other: &Name) -> bool {
         !self.exact.is_empty() && self.exact == other.exact

@@ -155,7 +155,7 @@ fn similar_name_is_only_a_suggestion() {
         let Outcome { code, output, copy } =
             grade(COURSE, &[[path, "Li Yang", "2"]], MOODLE, &["--maximum=16"]);
         assert_eq!((code, &*copy), (1, MOODLE), "{output}");
-        assert!(output.contains("if it is Yang Li (row 2)"), "{output}");
+        assert!(output.contains("if it is Yang Li (row 2 of the copy)"), "{output}");
     }
     let both = format!("{MOODLE}Li,Yang,8,l@example.org,-\n");
     let upload = ["Li Yang_12_assignsubmission_file/a.json", "Li Yang", "7"];
@@ -213,10 +213,25 @@ fn sheet_saved_by_excel_is_written_as_utf8_with_commas() {
     let semicolons = format!("sep=;\r\n{};;;\r\n", sheet.replace(',', ";"));
     let (ansi, ..) = encoding_rs::WINDOWS_1252.encode(&semicolons);
     let tabs: Vec<u8> = sheet.replace(',', "\t").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for saved in [&*ansi, &tabs] {
-        let Outcome { code, copy, .. } =
+    for (saved, is_guessed) in [(&*ansi, true), (&tabs, false)] {
+        let Outcome { code, copy, output } =
             grade_with(&[("course.toml", COURSE)], &[["a.json", "Zoë Šik", "1"]], saved, &[]);
         assert_eq!((code, copy), (0, sheet.replace("A,", "A,3")));
+        assert_eq!(output.contains("read as Windows-1252"), is_guessed, "{output}");
+    }
+}
+
+#[test]
+fn name_with_lost_letters_does_not_hide_a_mistyped_number() {
+    for (listed, typed, expected_code, is_filled) in [
+        ("Nowak, ?ukasz", "Łukasz Nowak", 0, true),
+        ("Nowak, ?ukasz", "Paweł Nowak", 1, false),
+        ("Nowak, ??", "Paweł Nowak", 1, false),
+        ("?, ?", "李洋", 1, false),
+    ] {
+        let sheet = format!("Student,ID,SIS User ID,Section\n\"{listed}\",11,1001,A\n");
+        let Outcome { code, copy, output } = grade(COURSE, &[["a.json", typed, "1001"]], &sheet, &[]);
+        assert_eq!((code, copy.contains("A,15")), (expected_code, is_filled), "{output}");
     }
 }
 

@@ -1,5 +1,7 @@
 //! A CSV file. It is read as a spreadsheet may have saved it, and written as both importers expect it.
 
+use crate::grade::work::shortened;
+use anstream::eprintln;
 use anyhow::{Context, Result, ensure};
 use encoding_rs::WINDOWS_1252;
 use paxoscope::share::decode_text;
@@ -24,7 +26,7 @@ impl CsvFile {
             file.display()
         );
         let bytes = crate::files::read_bytes(file)?;
-        let text = decode(&bytes).with_context(|| format!("cannot read {}", file.display()))?;
+        let text = decode(file, &bytes).with_context(|| format!("cannot read {}", file.display()))?;
         let text = without_separator_hint(text.trim_start_matches(BYTE_ORDER_MARK));
         let reader = |separator| {
             csv::ReaderBuilder::new()
@@ -40,13 +42,13 @@ impl CsvFile {
         let mut rows: Vec<Vec<String>> = rows.collect::<Result<_>>()?;
         rows.retain(|row| row.iter().any(|cell| !cell.trim().is_empty()));
         let width = rows.first().with_context(|| format!("{} is empty", file.display()))?.len();
-        for (index, row) in rows.iter_mut().enumerate() {
+        for row in &mut rows {
             let fits = row.iter().skip(width).all(String::is_empty);
             ensure!(
                 fits,
-                "{}: row {} has more cells than the first, which must have the columns' titles",
+                "{}: the row that starts with {:?} has more cells than the first, which must have the columns' titles",
                 file.display(),
-                index + 1
+                shortened(&row[0])
             );
             row.resize(width, String::new());
         }
@@ -80,10 +82,16 @@ impl CsvFile {
 }
 
 /// Excel's plain "CSV" is in the system's code page, which is Windows-1252 in western languages.
-fn decode(bytes: &[u8]) -> Result<String> {
+fn decode(file: &Path, bytes: &[u8]) -> Result<String> {
     let is_unicode = bytes.contains(&0) || bytes.starts_with(BYTE_ORDER_MARK.as_bytes());
     match decode_text(bytes) {
-        Err(_) if !is_unicode => Ok(WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned()),
+        Err(_) if !is_unicode => {
+            eprintln!(
+                "warning: {} was read as Windows-1252. If names look wrong, save it as \"CSV UTF-8\".",
+                file.display()
+            );
+            Ok(WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned())
+        }
         decoded => Ok(decoded?),
     }
 }

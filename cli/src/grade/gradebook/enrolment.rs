@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// A student of the sheet, prepared for comparison.
 struct Candidate<'a> {
     enrolled: &'a Enrolled,
-    /// `None` if grading is anonymous, or if Excel has replaced letters by question marks.
+    /// `None` if grading is anonymous, or if Excel has left too little of the name. It saves the letters that its code page
+    /// lacks as question marks.
     name: Option<Name>,
     numbers: Vec<String>,
 }
@@ -82,12 +83,17 @@ impl<'a> Candidate<'a> {
     fn new(enrolled: &'a Enrolled) -> Self {
         // A number may also be the first part of an email address.
         let forms = enrolled.numbers.iter().flat_map(|cell| [cell, cell.split('@').next().unwrap_or(cell)]);
+        let name = Name::new(&enrolled.name);
+        let is_lost = enrolled.name.contains('?') && !name.has_two_words();
         Candidate {
             enrolled,
-            name: (!enrolled.name.is_empty() && !enrolled.name.contains('?'))
-                .then(|| Name::new(&enrolled.name)),
+            name: (!enrolled.name.is_empty() && !is_lost).then_some(name),
             numbers: forms.map(normal_number).filter(|number| !number.is_empty()).collect(),
         }
+    }
+
+    fn has_lost_name(&self) -> bool {
+        self.name.is_none() && !self.enrolled.name.is_empty()
     }
 
     fn could_be_called(&self, name: &Name) -> bool {
@@ -114,7 +120,7 @@ impl<'a> Candidate<'a> {
     }
 
     fn label(&self) -> String {
-        format!("{} (row {})", self.enrolled.name, self.enrolled.row + 1)
+        format!("{} (row {} of the copy)", self.enrolled.name, self.enrolled.row + 1)
     }
 
     fn has_number_of(&self, row: &Row) -> bool {
@@ -143,6 +149,14 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
     let is_listed_by_id = candidates.iter().any(|candidate| candidate.could_have_id_of(row));
     let name = uploader_name.as_ref().unwrap_or(&row.typed_name);
     let namesakes = having(candidates, |candidate| candidate.is_called(name));
+    if namesakes.is_empty()
+        && let Some(owner) = candidates.iter().find(|other| other.has_lost_name() && other.has_number_of(row))
+    {
+        return Err(format!(
+            "the number is that of {}, whose name is unreadable; use a fresh export",
+            owner.label()
+        ));
+    }
     let by_number = |name: &Name| {
         // A similar name will do only if nobody has the very name.
         let fits = if namesakes.is_empty() { Candidate::could_be_called } else { Candidate::is_called };
@@ -152,7 +166,7 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
     if let Some([found]) = uploader_name.as_ref().map(by_number).as_deref() {
         return Ok((found, Evidence::UploaderNameAndNumber));
     }
-    let is_number_taken = candidates.iter().any(|candidate| candidate.has_number_of(row));
+    let number_owner = candidates.iter().find(|candidate| candidate.has_number_of(row));
     match (&namesakes[..], &by_number(&row.typed_name)[..]) {
         ([found], _) if uploader_name.is_some() && !is_listed_by_id => Ok((found, Evidence::UploaderName)),
         // A file's name may only look like Canvas's.
@@ -171,9 +185,12 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
         _ if is_listed_by_id => {
             Err("no student has the uploader's id; the sheet may be another assignment's".to_owned())
         }
-        ([found], _) if !is_number_taken => Ok((found, Evidence::TypedName)),
+        ([found], _) if number_owner.is_none() => Ok((found, Evidence::TypedName)),
         ([_, _, ..], _) => Err("several students have this name".to_owned()),
-        _ if is_number_taken => Err("the name and the number belong to different students".to_owned()),
+        _ if let Some(owner) = number_owner => Err(format!(
+            "the name and the number belong to different students; the sheet gives the number to {}",
+            owner.label()
+        )),
         _ => Err(format!("no student has this name or number{}", suggestion(candidates, name))),
     }
 }

@@ -228,8 +228,7 @@ fn moodle_gradebook(sheet: &mut CsvFile, [first, last]: [usize; 2], title: Optio
         points_row: None,
         obstacle: None,
         has_decimal_comma: false,
-        advice: "Import it in Moodle under Grades > Import > CSV file. Map the email address and this one column, whose grade \
-                 item must have that maximum.",
+        advice: "Import it in Moodle under Grades > Import > CSV file. Map the email address and this one column.",
     })
 }
 
