@@ -113,7 +113,8 @@ impl Generator {
             end += name.len();
             let is_revealed = || self.has_subfolders && self.sites.iter().any(|site| site.reveals(path, end));
             let is_hidden = name.starts_with(['_', '#', '.']) && !is_revealed();
-            is_hidden.then(|| format!("the name {} starts with {}", name.trim_end_matches('/'), &name[..1]))
+            is_hidden
+                .then(|| format!("the name {} starts with \"{}\"", name.trim_end_matches('/'), &name[..1]))
         })
     }
 
