@@ -154,30 +154,31 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
     let dismiss = is_dismissed.setter();
     let dismiss = Callback::from(move |_| dismiss.set(true));
     html! {
-    if *drafts {
-        <div class="update unsaved" role="alert">
-            <div>
-                <p>{ localized("draft-not-stored") }</p>
-                { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
+        if *drafts {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ localized("draft-not-stored") }</p>
+                    { button("solid small", localized("draft-download"), send(dispatch, AuthorAction::Save)) }
+                </div>
             </div>
-        </div>
-    } else if is_code_refused && state.lab_stage().is_some() && !*is_dismissed {
-        <div class="update unsaved" role="alert">
-            <div>
-                <p>{ localized("lab-not-stored") }</p>
-                { button("solid small", localized("lab-download"), send(dispatch, LabAction::Download)) }
-                { button("line small", localized("command-close"), dismiss) }
+        } else if is_code_refused && state.lab_stage().is_some() && !*is_dismissed {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ localized("lab-not-stored") }</p>
+                    { button("solid small", localized("lab-download"), send(dispatch, LabAction::Download)) }
+                    { button("line small", localized("command-close"), dismiss) }
+                </div>
             </div>
-        </div>
-    } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
-        <div class="update unsaved" role="alert">
-            <div>
-                <p>{ localized("progress-not-stored") }</p>
-                { button("solid small", localized("backup-export"), export_backup(dispatch)) }
-                { button("line small", localized("command-close"), dismiss) }
+        } else if (*progress || *scores) && !*is_dismissed && !url::is_framed() {
+            <div class="update unsaved" role="alert">
+                <div>
+                    <p>{ localized("progress-not-stored") }</p>
+                    { button("solid small", localized("backup-export"), export_backup(dispatch)) }
+                    { button("line small", localized("command-close"), dismiss) }
+                </div>
             </div>
-        </div>
-    }    }
+        }
+    }
 }
 
 /// Stores the work in the lab, and follows other tabs so as not to overwrite their edits. Returns whether the browser
