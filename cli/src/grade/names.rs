@@ -10,6 +10,61 @@ pub struct Name {
     loose: Vec<String>,
     /// `loose` as one word.
     letters: String,
+    /// `exact`, reduced to ASCII.
+    words: Vec<Spelling>,
+    /// `words` as one word, since "Xiao Ming" is also written "Xiaoming".
+    joined: Spelling,
+}
+
+/// How well two names agree, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Fit {
+    /// Each has a word that the other lacks.
+    Different,
+    /// One has words left out, shortened or reordered.
+    Partial,
+    /// Only accents, spaces or lost letters differ.
+    Respelled,
+    Equal,
+}
+
+/// Excel saves this in place of each letter that its code page lacks.
+pub const LOST_LETTER: &str = "?";
+
+/// Lower-case ASCII text that may have lost letters.
+#[derive(Clone, Debug, Default)]
+struct Spelling {
+    plain: String,
+    without_umlauts: String,
+}
+
+impl Spelling {
+    fn new(plain: &str) -> Self {
+        Spelling { plain: plain.to_owned(), without_umlauts: without_umlauts(plain) }
+    }
+
+    fn matches(&self, other: &Spelling) -> bool {
+        let is_lost = |letter| LOST_LETTER.as_bytes() == [letter];
+        let mut pairs = self.plain.bytes().zip(other.plain.bytes());
+        let is_as_long = self.plain.len() == other.plain.len();
+        self.without_umlauts == other.without_umlauts
+            || (is_as_long && pairs.all(|(own, theirs)| own == theirs || is_lost(own) || is_lost(theirs)))
+    }
+
+    /// "A" and "Alex" are short for "Alexander". Two letters are a name of their own: An is not Anh.
+    fn is_short_for(&self, other: &Spelling) -> bool {
+        self.plain.len() != 2 && other.plain.starts_with(&self.plain)
+    }
+}
+
+/// "Müller" is often typed as "Mueller".
+fn without_umlauts(ascii: &str) -> String {
+    ascii.replace("ae", "a").replace("oe", "o").replace("ue", "u")
+}
+
+/// Reduces a word to ASCII and keeps its lost letters. Syllables of Chinese come out separated by hyphens.
+fn transliterate(word: &str) -> String {
+    word.split(LOST_LETTER).map(slug::slugify).collect::<Vec<_>>().join(LOST_LETTER)
 }
 
 impl Name {
@@ -18,12 +73,15 @@ impl Name {
         let (family, given) = lower.split_once(',').unwrap_or((&lower, ""));
         let words = [given, family].into_iter().flat_map(|part| part.split([' ', '-', '_']));
         // Moodle removes these from file names.
-        let exact =
+        let exact: Vec<String> =
             words.map(|word| word.replace(['\'', '’', '.'], "")).filter(|word| !word.is_empty()).collect();
-        // "Müller" is often typed as "Mueller".
-        let ascii = slug::slugify(&lower).replace("ae", "a").replace("oe", "o").replace("ue", "u");
+        let ascii = without_umlauts(&slug::slugify(&lower));
         let loose: Vec<String> = ascii.split_terminator('-').map(str::to_owned).collect();
-        Name { exact, letters: loose.concat(), loose }
+        let transliterated: Vec<String> = exact.iter().map(|word| transliterate(word)).collect();
+        let parts: Vec<&str> = transliterated.iter().flat_map(|word| word.split_terminator('-')).collect();
+        let joined = Spelling::new(&parts.concat());
+        let words = parts.into_iter().map(Spelling::new).collect();
+        Name { exact, letters: loose.concat(), loose, words, joined }
     }
 
     /// Whether at least two words have more than an initial.
@@ -34,6 +92,29 @@ impl Name {
     /// Whether two names are the same, apart from case and punctuation. Li Yang is not Yang Li.
     pub fn equals(&self, other: &Name) -> bool {
         !self.exact.is_empty() && self.exact == other.exact
+    }
+
+    pub fn fit(&self, other: &Name) -> Fit {
+        if self.equals(other) {
+            Fit::Equal
+        } else if self.words.is_empty() || other.words.is_empty() {
+            Fit::Different
+        } else if self.joined.matches(&other.joined) {
+            Fit::Respelled
+        } else if self.has_all_words_of(other) || other.has_all_words_of(self) {
+            Fit::Partial
+        } else {
+            Fit::Different
+        }
+    }
+
+    fn has_all_words_of(&self, other: &Name) -> bool {
+        let mut unused: Vec<&Spelling> = self.words.iter().collect();
+        other.words.iter().all(|word| {
+            let whole = unused.iter().position(|own| own.matches(word));
+            let shortened = || unused.iter().position(|own| own.is_short_for(word) || word.is_short_for(own));
+            whole.or_else(shortened).map(|index| unused.remove(index)).is_some()
+        })
     }
 
     /// Whether two names could be one person's. One may lack a middle name or be shortened, but a shared surname is not enough.
@@ -71,6 +152,23 @@ mod tests {
         let others =
             [("Li Yang", "Yang Li"), ("李洋", "李阳"), ("Lê An", "Lệ An"), ("Jia Nan", "Jian An"), ("", "")];
         assert_eq!(others.map(equal), [false; 5]);
+    }
+
+    #[test]
+    fn fit_ranks_spellings_above_short_forms() {
+        for (listed, typed, expected) in [
+            ("Müller, Zoë", "zoë müller", Fit::Equal),
+            ("Müller, Zoë", "Zoe Mueller", Fit::Respelled),
+            ("Nguy?n Th? Hu?", "Nguyễn Thị Huệ", Fit::Respelled),
+            ("Wang, Xiao Ming", "Xiaoming Wang", Fit::Respelled),
+            ("Alexander J. Ng", "Ng Alex", Fit::Partial),
+            ("Li Li", "Li Na", Fit::Different),
+            ("Jan van Dijk", "Eva van Dijk", Fit::Different),
+            ("Ada Ng", "", Fit::Different),
+        ] {
+            let [a, b] = [listed, typed].map(Name::new);
+            assert_eq!([a.fit(&b), b.fit(&a)], [expected; 2], "{listed}, {typed}");
+        }
     }
 
     #[test]

@@ -236,6 +236,34 @@ fn name_with_lost_letters_does_not_hide_a_mistyped_number() {
 }
 
 #[test]
+fn number_needs_a_name_that_fits_its_owner_best() {
+    let mut wrong = Vec::new();
+    for (owner, classmate, typed, is_filled) in [
+        ("Nguy?n V?n An", "Nguy?n V?n Bình", "Nguyễn Văn An", true),
+        ("Nguy?n V?n An", "Nguy?n V?n Bình", "Nguyễn Văn Bình", false),
+        ("Nguy?n V?n An", "Nguy?n V?n An", "Nguyễn Văn An", false),
+        ("Nguyễn Văn An", "Nguyễn Văn Bình", "Nguyen Van An", true),
+        ("Nguyễn Văn An", "Nguyễn Văn Bình", "Nguyen Van Binh", false),
+        ("Nguyễn Văn An", "Bob Ng", "Nguyễn Văn Anh", false),
+        ("Ana García López", "Bob Ng", "Eva García López", false),
+        ("Ana García López", "Bob Ng", "Ana Garcia", true),
+        ("Ana García López", "Ana García", "Ana Garcia", false),
+        ("Ada Ng", "Bob Ng", "A. Ng", true),
+        ("Ada Ng", "Amy Ng", "A. Ng", false),
+        ("Ada Ng", "Ada Ng", "Ada Ng", true),
+    ] {
+        let sheet = format!("Student,ID,SIS User ID,Section\n{owner},11,1001,A\n{classmate},12,1002,B\n");
+        for path in ["a.json", &format!("{typed}_5_assignsubmission_file/a.json")] {
+            let Outcome { code, copy, .. } = grade(COURSE, &[[path, typed, "1001"]], &sheet, &[]);
+            if (code == 0, copy.contains("A,15")) != (is_filled, is_filled) {
+                wrong.push(format!("{typed} in {path}, with {owner} and {classmate}: exit code {code}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
 fn unwritable_copy_is_kept_elsewhere() {
     let files = [("course.toml", COURSE), ("sheet-graded.csv/in-the-way", "")];
     let Outcome { code, output, .. } = grade_with(&files, CANVAS_UPLOADS, CANVAS.as_bytes(), HOMEWORK);

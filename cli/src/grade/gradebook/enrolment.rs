@@ -2,7 +2,7 @@
 //! student has typed.
 
 use super::layout::Enrolled;
-use crate::grade::names::{Name, normal_number};
+use crate::grade::names::{Fit, LOST_LETTER, Name, normal_number};
 use crate::grade::roster::Row;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -10,8 +10,7 @@ use std::collections::BTreeMap;
 /// A student of the sheet, prepared for comparison.
 struct Candidate<'a> {
     enrolled: &'a Enrolled,
-    /// `None` if grading is anonymous, or if Excel has left too little of the name. It saves the letters that its code page
-    /// lacks as question marks.
+    /// `None` if grading is anonymous, or if Excel has left too little of the name.
     name: Option<Name>,
     numbers: Vec<String>,
 }
@@ -84,7 +83,7 @@ impl<'a> Candidate<'a> {
         // A number may also be the first part of an email address.
         let forms = enrolled.numbers.iter().flat_map(|cell| [cell, cell.split('@').next().unwrap_or(cell)]);
         let name = Name::new(&enrolled.name);
-        let is_lost = enrolled.name.contains('?') && !name.has_two_words();
+        let is_lost = enrolled.name.contains(LOST_LETTER) && !name.has_two_words();
         Candidate {
             enrolled,
             name: (!enrolled.name.is_empty() && !is_lost).then_some(name),
@@ -102,6 +101,10 @@ impl<'a> Candidate<'a> {
 
     fn is_called(&self, name: &Name) -> bool {
         self.name.as_ref().is_some_and(|own| own.equals(name))
+    }
+
+    fn fit(&self, name: &Name) -> Option<Fit> {
+        self.name.as_ref().map(|own| own.fit(name))
     }
 
     fn has_id_of(&self, row: &Row) -> bool {
@@ -164,6 +167,7 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
         owners.filter(|candidate| fits(candidate, name)).collect::<Vec<_>>()
     };
     if let Some([found]) = uploader_name.as_ref().map(by_number).as_deref() {
+        check_best_fit(candidates, found, row)?;
         return Ok((found, Evidence::UploaderNameAndNumber));
     }
     let number_owner = candidates.iter().find(|candidate| candidate.has_number_of(row));
@@ -171,6 +175,7 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
         ([found], _) if uploader_name.is_some() && !is_listed_by_id => Ok((found, Evidence::UploaderName)),
         // A file's name may only look like Canvas's.
         (_, [found]) if uploader_name.is_none() || namesakes.is_empty() => {
+            check_best_fit(candidates, found, row)?;
             Ok((found, Evidence::TypedNameAndNumber))
         }
         _ if is_listed_by_id
@@ -193,6 +198,24 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
         )),
         _ => Err(format!("no student has this name or number{}", suggestion(candidates, name))),
     }
+}
+
+/// Guards against a mistyped number: the name must fit the number's owner better than it fits any classmate.
+fn check_best_fit(candidates: &[Candidate<'_>], owner: &Candidate<'_>, row: &Row) -> Result<(), String> {
+    let fits_anybody =
+        |name: &Name| candidates.iter().any(|student| student.fit(name) > Some(Fit::Different));
+    let uploader_name = row.uploader_name().filter(|name| owner.is_called(name) || fits_anybody(name));
+    let name = uploader_name.as_ref().unwrap_or(&row.typed_name);
+    let objection = match owner.fit(name) {
+        None | Some(Fit::Equal) => return Ok(()),
+        Some(Fit::Different) => "differs".to_owned(),
+        fit @ Some(Fit::Partial | Fit::Respelled) => {
+            let mut classmates = candidates.iter().filter(|other| other.enrolled.row != owner.enrolled.row);
+            let Some(rival) = classmates.find(|other| other.fit(name) >= fit) else { return Ok(()) };
+            format!("also fits {}", rival.label())
+        }
+    };
+    Err(format!("the number is that of {}, but the name {objection}; enter the total by hand", owner.label()))
 }
 
 fn suggestion(candidates: &[Candidate<'_>], name: &Name) -> String {
