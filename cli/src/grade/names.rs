@@ -19,9 +19,10 @@ pub struct Name {
 /// How well two names agree, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fit {
-    /// Each has a word that the other lacks.
     Different,
-    /// One has words left out, shortened or reordered.
+    /// Middle names are added or spelled out.
+    Extended,
+    /// Words are left out, reordered or reduced to initials.
     Partial,
     /// Only accents, spaces or lost letters differ.
     Respelled,
@@ -51,9 +52,9 @@ impl Spelling {
             || (is_as_long && pairs.all(|(own, theirs)| own == theirs || is_lost(own) || is_lost(theirs)))
     }
 
-    /// "A" and "Alex" are short for "Alexander". Two letters are a name of their own: An is not Anh.
-    fn is_short_for(&self, other: &Spelling) -> bool {
-        self.plain.len() != 2 && other.plain.starts_with(&self.plain)
+    /// A longer prefix may be a name of its own: Jing is not Jingyi.
+    fn is_initial_of(&self, other: &Spelling) -> bool {
+        self.plain.len() == 1 && other.plain.starts_with(&self.plain)
     }
 }
 
@@ -94,26 +95,39 @@ impl Name {
         !self.exact.is_empty() && self.exact == other.exact
     }
 
-    pub fn fit(&self, other: &Name) -> Fit {
-        if self.equals(other) {
+    /// How well a typed name agrees with this one from a sheet. The order matters: a student may leave out any
+    /// word, but add only middle names.
+    pub fn fit(&self, typed: &Name) -> Fit {
+        if self.equals(typed) {
             Fit::Equal
-        } else if self.words.is_empty() || other.words.is_empty() {
+        } else if self.words.is_empty() || typed.words.is_empty() {
             Fit::Different
-        } else if self.joined.matches(&other.joined) {
+        } else if self.joined.matches(&typed.joined) || self.letters == typed.letters {
             Fit::Respelled
-        } else if self.has_all_words_of(other) || other.has_all_words_of(self) {
+        } else if self.has_all(&typed.words) {
             Fit::Partial
+        } else if let [first, _, .., last] = &typed.words[..]
+            && self.has_all([first, last])
+            && typed.has_all(&self.words)
+        {
+            Fit::Extended
         } else {
             Fit::Different
         }
     }
 
-    fn has_all_words_of(&self, other: &Name) -> bool {
+    /// Whether each typed word begins a word of this name, as "Ben" does "Benjamin".
+    pub fn shortens_to(&self, typed: &Name) -> bool {
+        typed.words.iter().all(|word| self.words.iter().any(|own| own.plain.starts_with(&word.plain)))
+    }
+
+    /// Whether each of the words stands for a different word of this name.
+    fn has_all<'a>(&self, words: impl IntoIterator<Item = &'a Spelling>) -> bool {
         let mut unused: Vec<&Spelling> = self.words.iter().collect();
-        other.words.iter().all(|word| {
+        words.into_iter().all(|word| {
             let whole = unused.iter().position(|own| own.matches(word));
-            let shortened = || unused.iter().position(|own| own.is_short_for(word) || word.is_short_for(own));
-            whole.or_else(shortened).map(|index| unused.remove(index)).is_some()
+            let by_initial = || unused.iter().position(|own| word.is_initial_of(own));
+            whole.or_else(by_initial).map(|index| unused.remove(index)).is_some()
         })
     }
 
@@ -161,13 +175,19 @@ mod tests {
             ("Müller, Zoë", "Zoe Mueller", Fit::Respelled),
             ("Nguy?n Th? Hu?", "Nguyễn Thị Huệ", Fit::Respelled),
             ("Wang, Xiao Ming", "Xiaoming Wang", Fit::Respelled),
-            ("Alexander J. Ng", "Ng Alex", Fit::Partial),
-            ("Li Li", "Li Na", Fit::Different),
+            ("Alexander J. Ng", "Ng A.", Fit::Partial),
+            ("Jingyi Chen", "Jing Chen", Fit::Different),
+            ("Kim, Min-jun", "Kim Minjun", Fit::Respelled),
+            ("Ana R. Costa", "Ana Rita Costa", Fit::Extended),
+            ("Ana Rita Costa", "Ana Sofia Costa", Fit::Different),
+            ("Daniel Rossi", "Daniela Rossi", Fit::Different),
+            ("Ahmed Hassan", "Omar Ahmed Hassan", Fit::Different),
+            ("李明", "李明华", Fit::Different),
+            ("Li Na", "Li Li", Fit::Different),
             ("Jan van Dijk", "Eva van Dijk", Fit::Different),
             ("Ada Ng", "", Fit::Different),
         ] {
-            let [a, b] = [listed, typed].map(Name::new);
-            assert_eq!([a.fit(&b), b.fit(&a)], [expected; 2], "{listed}, {typed}");
+            assert_eq!(Name::new(listed).fit(&Name::new(typed)), expected, "{listed}, {typed}");
         }
     }
 

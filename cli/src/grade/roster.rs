@@ -5,7 +5,7 @@
 
 use super::inputs::Source;
 use super::lab::{Programs, Verdicts};
-use super::names::{Name, normal_number};
+use super::names::{Fit, Name, normal_number};
 use super::uploader::Uploader;
 use super::work::{Work, shortened};
 use anyhow::Result;
@@ -85,10 +85,11 @@ impl Row {
 
     fn is_same_person(&self, other: &Row) -> bool {
         let has_same_number = self.typed_number == other.typed_number;
-        let has_same_name = || self.typed_name.resembles(&other.typed_name);
+        let has_similar_name = || self.typed_name.resembles(&other.typed_name);
+        let has_same_name = || self.typed_name.fit(&other.typed_name) >= Fit::Respelled;
         match (&self.uploader, &other.uploader) {
             // A classmate's file among a student's uploads does not replace their own.
-            (Some(own), Some(theirs)) => own == theirs && (has_same_number || has_same_name()),
+            (Some(own), Some(theirs)) => own == theirs && (has_same_number || has_similar_name()),
             _ => has_same_number && has_same_name() && !self.names_another() && !other.names_another(),
         }
     }

@@ -109,10 +109,7 @@ Di,Ng,1004,di@example.org,-,-,1800000000
             .replace("bob@example.org,-", "bob@example.org,15")
             .replace("cy3@example.org,-", "cy3@example.org,15")
     );
-    assert!(
-        output.contains("belong to different students") && output.contains("  Ada Ng\n  Di Ng\n"),
-        "{output}"
-    );
+    assert!(output.contains("but the name differs") && output.contains("  Ada Ng\n  Di Ng\n"), "{output}");
 }
 
 #[test]
@@ -232,6 +229,7 @@ fn name_with_lost_letters_does_not_hide_a_mistyped_number() {
         let sheet = format!("Student,ID,SIS User ID,Section\n\"{listed}\",11,1001,A\n");
         let Outcome { code, copy, output } = grade(COURSE, &[["a.json", typed, "1001"]], &sheet, &[]);
         assert_eq!((code, copy.contains("A,15")), (expected_code, is_filled), "{output}");
+        assert_eq!(output.contains(&format!("unchanged:\n  {listed} (row 3")), !is_filled, "{output}");
     }
 }
 
@@ -248,6 +246,7 @@ fn number_needs_a_name_that_fits_its_owner_best() {
         ("Ana García López", "Bob Ng", "Eva García López", false),
         ("Ana García López", "Bob Ng", "Ana Garcia", true),
         ("Ana García López", "Ana García", "Ana Garcia", false),
+        ("David Ben Cohen", "Benjamin Cohen", "Ben Cohen", false),
         ("Ada Ng", "Bob Ng", "A. Ng", true),
         ("Ada Ng", "Amy Ng", "A. Ng", false),
         ("Ada Ng", "Ada Ng", "Ada Ng", true),
@@ -261,6 +260,20 @@ fn number_needs_a_name_that_fits_its_owner_best() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn newer_file_of_a_similar_name_does_not_replace_the_owners() {
+    let sheet = "Student,ID,SIS User ID,Section\nJingyi Chen,11,1001,A\nBob Ng,12,1002,A\n";
+    for (path, name, remark) in [
+        ("b.json", "J. Chen", "own.json; not in the gradebook: that student's row has the total"),
+        ("b.json", "Bob Ng", "different students: Bob Ng (row 4 of the copy) and Jingyi Chen"),
+        ("Jingyi Mei Chen_5_assignsubmission_file/b.json", "Jingyi Mei Chen", "but the name differs"),
+    ] {
+        let uploads = [["own.json", "Jingyi Chen", "1001"], [path, name, "1001"]];
+        let Outcome { code, output, copy } = grade(COURSE, &uploads, sheet, &[]);
+        assert!(code == 1 && output.contains(remark) && copy.contains("1001,A,15"), "{output}");
+    }
 }
 
 #[test]

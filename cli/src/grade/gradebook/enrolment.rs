@@ -51,7 +51,7 @@ pub fn assign(students: &[Enrolled], rows: &mut [Row]) -> BTreeMap<usize, usize>
         (
             !row.counts(),
             row.names_another(),
-            found.as_ref().ok().map(|(_, evidence)| *evidence),
+            found.as_ref().ok().map(|(student, evidence)| (*evidence, Reverse(student.fit(&row.typed_name)))),
             Reverse(time),
         )
     });
@@ -123,7 +123,7 @@ impl<'a> Candidate<'a> {
     }
 
     fn label(&self) -> String {
-        format!("{} (row {} of the copy)", self.enrolled.name, self.enrolled.row + 1)
+        self.enrolled.label()
     }
 
     fn has_number_of(&self, row: &Row) -> bool {
@@ -192,10 +192,12 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
         }
         ([found], _) if number_owner.is_none() => Ok((found, Evidence::TypedName)),
         ([_, _, ..], _) => Err("several students have this name".to_owned()),
-        _ if let Some(owner) = number_owner => Err(format!(
-            "the name and the number belong to different students; the sheet gives the number to {}",
+        ([namesake], _) if let Some(owner) = number_owner => Err(format!(
+            "the name and the number belong to different students: {} and {}",
+            namesake.label(),
             owner.label()
         )),
+        _ if let Some(owner) = number_owner => Err(mismatch(owner, "differs")),
         _ => Err(format!("no student has this name or number{}", suggestion(candidates, name))),
     }
 }
@@ -209,13 +211,23 @@ fn check_best_fit(candidates: &[Candidate<'_>], owner: &Candidate<'_>, row: &Row
     let objection = match owner.fit(name) {
         None | Some(Fit::Equal) => return Ok(()),
         Some(Fit::Different) => "differs".to_owned(),
-        fit @ Some(Fit::Partial | Fit::Respelled) => {
+        // One system has written both names, so it would not add a word to only one.
+        Some(Fit::Extended) if uploader_name.is_some() => "differs".to_owned(),
+        Some(fit @ (Fit::Extended | Fit::Partial | Fit::Respelled)) => {
+            let fits_too =
+                |other: &Name| other.fit(name) >= fit || (fit < Fit::Respelled && other.shortens_to(name));
             let mut classmates = candidates.iter().filter(|other| other.enrolled.row != owner.enrolled.row);
-            let Some(rival) = classmates.find(|other| other.fit(name) >= fit) else { return Ok(()) };
+            let Some(rival) = classmates.find(|other| other.name.as_ref().is_some_and(fits_too)) else {
+                return Ok(());
+            };
             format!("also fits {}", rival.label())
         }
     };
-    Err(format!("the number is that of {}, but the name {objection}; enter the total by hand", owner.label()))
+    Err(mismatch(owner, &objection))
+}
+
+fn mismatch(owner: &Candidate<'_>, objection: &str) -> String {
+    format!("the number is that of {}, but the name {objection}; enter the total by hand", owner.label())
 }
 
 fn suggestion(candidates: &[Candidate<'_>], name: &Name) -> String {

@@ -40,6 +40,12 @@ pub struct Enrolled {
     pub obstacle: Option<&'static str>,
 }
 
+impl Enrolled {
+    pub fn label(&self) -> String {
+        format!("{} (row {} of the copy)", self.name, self.row + 1)
+    }
+}
+
 pub struct Layout {
     pub students: Vec<Enrolled>,
     /// The column for the totals.

@@ -4,6 +4,7 @@ mod enrolment;
 mod layout;
 mod csv_file;
 
+use super::names::LOST_LETTER;
 use super::report::{points, printable};
 use super::roster::Row;
 use super::{Results, output};
@@ -103,9 +104,11 @@ impl Gradebook {
         let assigned = files.values().filter(|&&index| results.rows[index].counts()).count();
         let mut tally = Tally { left_over: counted - assigned, ..Tally::default() };
         for student in &self.layout.students {
-            let label =
-                if student.name.is_empty() { &self.sheet.rows[student.row][0] } else { &student.name }
-                    .clone();
+            let label = match &*student.name {
+                "" => self.sheet.rows[student.row][0].clone(),
+                name if name.contains(LOST_LETTER) => student.label(),
+                name => name.to_owned(),
+            };
             let grade = &mut self.sheet.rows[student.row][column];
             let Some(&index) = files.get(&student.row) else {
                 if student.has_submitted {
