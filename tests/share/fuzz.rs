@@ -300,9 +300,10 @@ fn opens(run: &Run) -> bool {
 }
 
 /// Tries `cases` inputs and returns the number accepted.
-fn run(cases: u32) -> u32 {
+fn run(cases: u32, seed: u64) -> u32 {
     let accepted = Cell::new(0);
-    let config = Cases { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Cases::with_cases(cases) };
+    let config =
+        Cases { failure_persistence: None, rng_seed: RngSeed::Fixed(seed), ..Cases::with_cases(cases) };
     let result = TestRunner::new(config).run(&inputs(), |input| {
         accepted.set(accepted.get() + u32::from(read(&input)));
         Ok(())
@@ -315,7 +316,7 @@ fn run(cases: u32) -> u32 {
 
 #[test]
 fn mutated_inputs_do_not_panic() {
-    let accepted = run(10_000);
+    let accepted = run(10_000, 1);
     assert!(
         (500..9_500).contains(&accepted),
         "{accepted} of 10,000 were accepted: the mutations are too weak or too strong"
@@ -325,9 +326,8 @@ fn mutated_inputs_do_not_panic() {
 #[test]
 #[ignore = "a million inputs take minutes"]
 fn million_mutated_inputs_do_not_panic() {
-    // Each runner has its own seed.
     let accepted: u32 = thread::scope(|scope| {
-        let runners = [(); 4].map(|()| scope.spawn(|| run(300_000)));
+        let runners = [1, 2, 3, 4].map(|seed| scope.spawn(move || run(300_000, seed)));
         runners.into_iter().map(|runner| runner.join().expect("no runner panics")).sum()
     });
     println!("{accepted} of 1,200,000 inputs were accepted");
