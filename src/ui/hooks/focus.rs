@@ -96,6 +96,10 @@ pub fn use_heading_focus(place: Option<String>, is_touring: bool) {
         if is_touring || before.is_none_or(|before| before == *place) {
             return;
         }
+        // The editor has selected a mistake. On the heading, the typed correction would act as shortcuts.
+        if dom::focused().is_some_and(|element| element.local_name() == "source-editor") {
+            return;
+        }
         let term = dom::all(".glossary [data-lit=true] th").into_iter().next();
         let heading = term.or_else(|| dom::all("main h1").into_iter().next());
         if let Some(heading) = heading.and_then(|heading| heading.dyn_into::<HtmlElement>().ok()) {

@@ -17,6 +17,9 @@ pub const DESKTOP: Viewport = Viewport { width: 1440, height: 900 };
 /// A phone in portrait orientation.
 pub const PHONE: Viewport = Viewport { width: 390, height: 844 };
 
+/// Makes Yew interrupt its rendering at every chance, as it does on a slow machine.
+pub const SLOW_RENDERING: &str = "let now = Date.now(); window.Date.now = () => now += 20;";
+
 /// How long a test may take in `WebKit`, whose driver sometimes never answers a command.
 const WEBKIT_DEADLINE: Duration = Duration::from_mins(10);
 

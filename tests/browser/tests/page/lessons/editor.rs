@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 
 use super::author::{TEA, wait_for_own_lesson};
 use crate::sharing::share::drop_file;
-use crate::support::{Visit, first_visit};
+use crate::support::{SLOW_RENDERING, Visit, first_visit};
 
 const EDITOR: &str = "document.querySelector('source-editor')";
 
@@ -71,6 +71,22 @@ async fn dropped_mistake_is_selected_and_an_insertion_can_be_undone() -> Result<
         page.key("Control+z").await?;
         page.wait_until(&format!("!document.querySelector('.quiz') && !{EDITOR}.value.includes('```ask')"))
             .await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn dropped_mistake_keeps_the_focus_if_the_editor_is_already_loaded() -> Result<()> {
+    const LOAD_EDITOR: &str = "void document.head.append(
+        Object.assign(document.createElement('script'), { type: 'module', src: 'editor.js' }))";
+    first_visit("#/", async |page| {
+        page.evaluate(LOAD_EDITOR).await?;
+        page.wait_until("customElements.get('source-editor') !== undefined").await?;
+        page.client.execute(SLOW_RENDERING, Vec::new()).await?;
+        drop_file(page, "tea.md", TEA.replace("A prepares", "A prepars")).await?;
+        wait_for_line(page, "error-line", "A prepars 1").await?;
+        type_text(page, "A prepares 1").await?;
+        wait_for_message(page, "without errors").await
     })
     .await
 }

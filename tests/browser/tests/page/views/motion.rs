@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 
-use crate::support::{Visit, first_visit, visit};
+use crate::support::{SLOW_RENDERING, Visit, first_visit, visit};
 
 /// Records each change of the phase, with the number of acceptors that have promised, of promises in the ballot table, and of
 /// tokens that are animated. Yew may render a phase in several turns, so each number is the highest during the phase.
@@ -24,9 +24,6 @@ const WATCH_PHASES: &str = "window.phases = [];
 pub(super) const FREEZE: &str = "const sheet = new CSSStyleSheet();
     sheet.replaceSync('.motion-clock { animation-play-state: paused !important; }');
     document.adoptedStyleSheets = [sheet];";
-
-/// Makes Yew interrupt its rendering at every chance, as it does on a slow machine.
-const SLOW_RENDERING: &str = "let now = Date.now(); window.Date.now = () => now += 20;";
 
 /// Sends a prepare, and lets enough time pass that the next step does not count as rapid.
 async fn prepare(page: &Visit) -> Result<()> {
