@@ -63,6 +63,7 @@ impl Browser {
             "--disable-sync",
         ];
         let timeouts = json!({ "pageLoad": 30_000, "script": 30_000 });
+        let downloads = profile.path().to_string_lossy();
         match self {
             Self::Chromium => {
                 let profile = format!("--user-data-dir={}", profile.path().join("profile").display());
@@ -73,7 +74,7 @@ impl Browser {
                 let mut capabilities = json!({
                     "timeouts": timeouts,
                     "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
-                    "goog:chromeOptions": { "args": arguments },
+                    "goog:chromeOptions": { "args": arguments, "prefs": { "download.default_directory": downloads } },
                 });
                 if let Some(shell) = env::var_os("PAXOSCOPE_HEADLESS_SHELL") {
                     capabilities["browserName"] = "chrome-headless-shell".into();
@@ -82,6 +83,7 @@ impl Browser {
                 capabilities
             }
             Self::Firefox => {
+                const CUSTOM_FOLDER: u8 = 2;
                 let mut options = json!({
                     "args": ["-headless"],
                     "prefs": {
@@ -92,6 +94,8 @@ impl Browser {
                         // Forward the page's console to the driver's output.
                         "devtools.console.stdout.content": true,
                         "devtools.console.stdout.chrome": false,
+                        "browser.download.folderList": CUSTOM_FOLDER,
+                        "browser.download.dir": downloads,
                     },
                 });
                 if let Some(binary) = env::var_os("PAXOSCOPE_FIREFOX") {
