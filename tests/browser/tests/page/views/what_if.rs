@@ -69,8 +69,10 @@ async fn forward_button_after_a_closed_detour_keeps_the_step() -> Result<()> {
         page.wait_for(".what-if").await?;
         page.keys(&["Escape", "ArrowRight"]).await?;
         page.wait_until("location.hash.endsWith('/21')").await?;
-        page.evaluate("window.moves = 0, addEventListener('popstate', () => moves++), history.forward()")
-            .await?;
+        page.evaluate(
+            "window.moves = 0, addEventListener('popstate', () => window.moves++), history.forward()",
+        )
+        .await?;
         page.wait_until("moves == 2 && location.hash.endsWith('/21')").await?;
         wait_for_text(page, ".place", "21 / ").await
     })
