@@ -151,6 +151,13 @@ impl Session {
         Ok(())
     }
 
+    /// Grants the open page persistent storage. `WebKit` refuses it, and the page's one warning about that moves the layout.
+    pub async fn grant_storage(&self) -> Result<()> {
+        const GRANT: &str =
+            "void Object.defineProperty(navigator, 'storage', { value: { persist: async () => true } })";
+        self.evaluate(GRANT).await.map(drop)
+    }
+
     /// Navigates the open page to another route, such as `#/lessons`.
     pub async fn goto_route(&self, route: &str) -> Result<()> {
         self.client.execute("location.hash = arguments[0]", vec![json!(route)]).await?;

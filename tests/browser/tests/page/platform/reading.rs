@@ -9,7 +9,7 @@ use std::fs;
 use std::path::PathBuf;
 use tempfile::TempDir;
 
-use crate::support::DESKTOP;
+use crate::support::{DESKTOP, PHONE};
 
 /// A site with two notes, whose module starts only when the test calls `release()` in the page.
 struct HeldSite {
@@ -109,6 +109,7 @@ async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
     let site = HeldSite::start().await?;
     let session = &site.session;
     site.open("/#/lesson/note", ".article").await?;
+    session.grant_storage().await?;
     session.wait_for("summary").await?.click().await?;
     session.evaluate("void document.querySelector('#deep').scrollIntoView()").await?;
     session.wait_until("location.hash === '#/lesson/note/1'").await?;
@@ -120,6 +121,24 @@ async fn note_keeps_its_place_and_its_open_fold() -> Result<()> {
     }
     session.press("Home").await?;
     session.wait_until("scrollY === 0").await
+}
+
+#[tokio::test]
+async fn storage_warning_does_not_cover_a_linked_heading_in_chromium() -> Result<()> {
+    const SAFARI: &str = "void Object.defineProperty(navigator, 'userAgent', { value: 'AppleWebKit/605' })";
+    const IS_CLEAR: &str = "document.querySelector('main #deep').getBoundingClientRect().top
+        >= document.querySelector('.expiry-warning').getBoundingClientRect().bottom";
+    let site = HeldSite::start().await?;
+    let session = &site.session;
+    site.open("/#/lesson/note/1", ".article").await?;
+    session.evaluate(SAFARI).await?;
+    site.release(".expiry-warning").await?;
+    for viewport in [DESKTOP, PHONE] {
+        session.resize(viewport).await?;
+        session.evaluate("void document.querySelector('main #deep').scrollIntoView()").await?;
+        session.wait_until(IS_CLEAR).await?;
+    }
+    Ok(())
 }
 
 #[tokio::test]

@@ -130,6 +130,7 @@ async fn lecture_is_built_and_given_to_two_phones_in_chromium() -> Result<()> {
 #[tokio::test]
 async fn keyboard_reorders_and_removes_and_a_reload_keeps_it() -> Result<()> {
     first_visit("#/", async |page| {
+        page.grant_storage().await?;
         drop_file(page, "week.md", WEEK).await?;
         press(page, ".item-rows li:nth-child(2) button").await?;
         page.keys(&["Alt+ArrowDown", "Alt+ArrowDown", "ArrowUp", "Delete"]).await?;

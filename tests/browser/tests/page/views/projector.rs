@@ -30,6 +30,7 @@ async fn stage_sizes(page: &Visit, presses: usize) -> Result<Vec<String>> {
 #[tokio::test]
 async fn stage_keeps_its_size_through_questions() -> Result<()> {
     first_visit("#/lesson/course-adoption/17", async |page| {
+        page.grant_storage().await?;
         page.resize(LAPTOP).await?;
         assert_eq!(stage_sizes(page, 6).await?.len(), 1, "in the default layout");
         page.resize(PROJECTOR).await?;
