@@ -20,6 +20,9 @@ const ARGUMENTS: &[&str] = &[
     "--enable-features=NetworkServiceInProcess2",
     // A tab keeps its compositor when it loads another page.
     "--disable-features=RenderDocument",
+    // Never write the module to the code cache. V8 would serialize it once for every page that has ever loaded it,
+    // and the next page would wait for that, late in a run for longer than the driver's timeout.
+    "--js-flags=--wasm-caching-threshold=2147483647",
 ];
 
 /// Whether to keep the module in this browser. `--full` uses the regular Chromium, with its usual processes.
