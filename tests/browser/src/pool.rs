@@ -26,7 +26,7 @@ pub(crate) struct Loan {
 }
 
 impl Loan {
-    /// Wraps a newly started driver, which by default does not return to the pool.
+    /// Wraps a driver, which by default does not return to the pool.
     pub(crate) fn new(browser: Browser, driver: Driver) -> Self {
         Self { browser, driver: Some(driver), is_shared: false }
     }
@@ -36,7 +36,7 @@ impl Loan {
         let mut free = free();
         let at = free.iter().position(|(other, _)| *other == browser)?;
         let (browser, driver) = free.swap_remove(at);
-        Some(Self { browser, driver: Some(driver), is_shared: true })
+        Some(Self::new(browser, driver))
     }
 }
 

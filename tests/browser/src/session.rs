@@ -35,20 +35,20 @@ impl Session {
     /// Returns a clean session in the browser named by `PAXOSCOPE_BROWSER`, reusing an idle browser if there is one.
     /// Storage is isolated, because every [`PageServer`](crate::PageServer) has its own origin.
     pub async fn start() -> Result<Self> {
-        let browser = Browser::from_environment()?;
+        let mut session = Self::reuse_or_start(Browser::from_environment()?).await?;
+        // Only the Unix watchdog script can kill a pooled browser when this process exits.
+        session.driver.is_shared = cfg!(unix);
+        Ok(session)
+    }
+
+    /// A pooled browser that cannot be reset is closed.
+    async fn reuse_or_start(browser: Browser) -> Result<Self> {
         while let Some(loan) = Loan::take(browser) {
             if let Ok(session) = Self::reuse(browser, loan).await {
                 return Ok(session);
             }
         }
-        let mut session = if warm::is_wanted(browser) {
-            Self::start_warm().await?
-        } else {
-            Self::start_in(browser).await?
-        };
-        // Only the Unix watchdog script can kill a pooled browser when this process exits.
-        session.driver.is_shared = cfg!(unix);
-        Ok(session)
+        if warm::is_wanted(browser) { Self::start_warm().await } else { Self::start_in(browser).await }
     }
 
     /// Starts a new browser that is never shared with another session.
@@ -126,7 +126,7 @@ impl Session {
             self.client.goto("about:blank").await?;
         }
         self.client.goto(url).await.with_context(|| format!("cannot load {url}"))?;
-        self.wait_until("document.querySelector('main')").await?;
+        self.wait_until("document.querySelector('main')").await.context("the page does not start")?;
         self.settle().await
     }
 

@@ -2,6 +2,8 @@
 
 pub mod measure;
 
+use std::time::Duration;
+
 #[cfg(unix)]
 use anyhow::Context;
 use anyhow::Result;
@@ -102,6 +104,17 @@ async fn window_has_the_size_and_scheme_requested() -> Result<()> {
 }
 
 #[tokio::test]
+async fn pool_replaces_a_browser_that_has_quit_in_chromium() -> Result<()> {
+    const DEADLINE: Duration = Duration::from_secs(90);
+    let broken = Session::start().await?;
+    broken.client.clone().close().await?;
+    drop(broken);
+    let session = tokio::time::timeout(DEADLINE, Session::start()).await??;
+    assert_eq!(session.evaluate("location.href").await?, "about:blank");
+    Ok(())
+}
+
+#[tokio::test]
 async fn accessibility_faults_are_detected() -> Result<()> {
     let (_server, session) = open_home().await?;
     session.client.execute("document.body.append(document.createElement('button'))", Vec::new()).await?;
@@ -140,7 +153,7 @@ async fn no_browser_outlives_a_test_that_panics() -> Result<()> {
         if !is_running() {
             return Ok(());
         }
-        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+        tokio::time::sleep(Duration::from_millis(100)).await;
     }
     panic!("process {process} is still running");
 }
