@@ -110,6 +110,7 @@ Di,Ng,1004,di@example.org,-,-,1800000000
             .replace("cy3@example.org,-", "cy3@example.org,15")
     );
     assert!(output.contains("but the name differs") && output.contains("  Ada Ng\n  Di Ng\n"), "{output}");
+    assert!(output.contains("Handed in nothing that could be matched (2)"), "{output}");
 }
 
 #[test]

@@ -143,7 +143,10 @@ impl Gradebook {
     fn summary(&self, tally: &Tally, copy: &Path, most: f64) -> Result<String> {
         let &Tally { filled, replaced, ref absent, ref unusable, left_over } = tally;
         let mut summary = String::new();
-        for (heading, names) in [("Handed in nothing", absent), ("Handed in no usable file", unusable)] {
+        // A file that is left over may belong to one of these students.
+        let absence =
+            if left_over > 0 { "Handed in nothing that could be matched" } else { "Handed in nothing" };
+        for (heading, names) in [(absence, absent), ("Handed in no usable file", unusable)] {
             if !names.is_empty() {
                 writeln!(summary, "\n{heading} ({}); their cells are unchanged:", names.len())?;
                 names.iter().try_for_each(|name| writeln!(summary, "  {}", printable(name)))?;
