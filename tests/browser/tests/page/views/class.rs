@@ -49,6 +49,12 @@ pub async fn choose(phone: &Session, option: usize) -> Result<()> {
     shows(phone, "#status", "change it").await
 }
 
+/// Waits until the lecturer's page has these counts for its first vote. A changed answer does not show on the screen.
+async fn wait_for_stored_votes(screen: &Session, [yes, no]: [u16; 2]) -> Result<()> {
+    const ROUND: &str = "JSON.parse(localStorage.getItem('paxoscope.class.2@/'))?.questions[0]?.rounds[0]";
+    screen.wait_until(&format!("{ROUND}?.phones.join() === '{yes},{no}'")).await
+}
+
 #[tokio::test]
 async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result<()> {
     let (server, screen, phone) = (relay(&[])?, Session::start().await?, Session::start().await?);
@@ -65,7 +71,9 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
         screen.goto_route("#/lesson/tea/0").await?;
         shows(&phone, "#question", "Is <b>one</b> of three").await?;
         choose(&phone, 2).await?;
+        wait_for_stored_votes(&screen, [0, 1]).await?;
         choose(&phone, 1).await?;
+        wait_for_stored_votes(&screen, [1, 0]).await?;
         shows(&screen, ".class-count", "1 of 1").await?;
         let is_secret = format!("!document.querySelector('.vote-share') && !(location.href + document.body.innerHTML).includes('{key}')");
         ensure!(screen.evaluate(&is_secret).await? == true);
