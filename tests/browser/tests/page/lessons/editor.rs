@@ -92,6 +92,18 @@ async fn dropped_mistake_keeps_the_focus_if_the_editor_is_already_loaded() -> Re
 }
 
 #[tokio::test]
+async fn dropped_mistake_is_reported_during_a_presentation_and_the_slide_stays() -> Result<()> {
+    first_visit("?present#/lesson/duel/2", async |page| {
+        let step = page.status().await?;
+        drop_file(page, "tea.md", TEA.replace("A prepares", "A prepars")).await?;
+        page.wait_for_alert("prepars").await?;
+        assert_eq!(page.status().await?, step);
+        page.wait_for_hash("#/lesson/duel/2").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn editor_takes_half_the_window_and_keeps_a_new_width() -> Result<()> {
     let has_width = |percent| {
         format!(
