@@ -166,6 +166,8 @@ struct Entries<'a> {
     start: Span<'a>,
     /// The key and value of each entry with their positions, by key.
     values: Map<&'a str, (Span<'a>, Span<'a>)>,
+    /// The unknown keys that resemble a known one, by that known key.
+    misspellings: Map<&'static str, Span<'a>>,
 }
 
 impl<'a> Entries<'a> {
@@ -178,7 +180,7 @@ impl<'a> Entries<'a> {
                 return Err(key.quoting_error("lesson-key-twice"));
             }
         }
-        Ok(Entries { start, values })
+        Ok(Entries { start, values, misspellings: Map::default() })
     }
 
     fn get(&self, key: &str) -> Option<Span<'a>> {
@@ -186,7 +188,8 @@ impl<'a> Entries<'a> {
     }
 
     fn require(&self, key: &str) -> Result<Span<'a>, LessonError> {
-        self.get(key).ok_or_else(|| self.start.error("lesson-key-missing", &[("key", key.into())]))
+        let place = self.misspellings.get(key).unwrap_or(&self.start);
+        self.get(key).ok_or_else(|| place.error("lesson-key-missing", &[("key", key.into())]))
     }
 
     /// Parses a value that must be one of `options`. The first option is the default.
@@ -295,8 +298,13 @@ impl<'a> Entries<'a> {
         for key in unknown {
             let candidates = known.iter().copied().chain(TimingKey::all().map(TimingKey::name));
             warnings.push(match suggestion(key.text, candidates, Tolerance::Loose) {
-                Some(nearest) => key
-                    .error("lesson-misspelt-key", &[("text", key.text.into()), ("nearest", nearest.into())]),
+                Some(nearest) => {
+                    self.misspellings.insert(nearest, key);
+                    key.error(
+                        "lesson-misspelt-key",
+                        &[("text", key.text.into()), ("nearest", nearest.into())],
+                    )
+                }
                 None => key.quoting_error("lesson-unknown-key"),
             });
             self.values.remove(key.text);
