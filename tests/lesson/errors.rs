@@ -43,6 +43,7 @@ fn invalid_front_matter_is_reported_with_position_and_cause() {
     let head = |lines: &str| format!("---\ntitle: T\nsummary: S\n{lines}\n---\n## P\n");
     check(&head("proposers: A\naceptors: a"), "5:1", "Missing front-matter key \"acceptors\"");
     check(&head("proposer: A\nacceptors: a"), "4:1", "Missing front-matter key \"proposers\"");
+    check("---\ntitle: T\nprotcol: raft\n---\n```run\nheal\n```\n", "3:1", "Missing front-matter key");
     check(&head("proposers: A\nlerners: L"), "1:1", "Missing front-matter key \"acceptors\"");
     let with = |line: &str| head(&format!("{line}\nproposers: A\nacceptors: a"));
     check(&with("protocol: zab"), "4:11", "not one of: synod");

@@ -188,7 +188,9 @@ impl<'a> Entries<'a> {
     }
 
     fn require(&self, key: &str) -> Result<Span<'a>, LessonError> {
-        let place = self.misspellings.get(key).unwrap_or(&self.start);
+        // Only the default protocol has required keys, so a misspelt `protocol` may also be the cause.
+        let misspelling = self.misspellings.get(key).or_else(|| self.misspellings.get("protocol"));
+        let place = misspelling.unwrap_or(&self.start);
         self.get(key).ok_or_else(|| place.error("lesson-key-missing", &[("key", key.into())]))
     }
 
