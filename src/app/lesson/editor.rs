@@ -7,6 +7,7 @@ use crate::app::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedL
 use crate::lesson::editing::stop_lines;
 use crate::lesson::{LessonError, could_be_repaired, warnings};
 use crate::share::{OWN, OwnPlace, Route};
+use crate::text::say;
 use crate::tools::drafts;
 use std::rc::Rc;
 
@@ -153,8 +154,6 @@ impl AppState {
 
     /// Opens a lesson from a file, or from a link at its `stop`. A file with an error becomes a draft, and opens in the editor.
     pub(crate) fn import_lesson(&mut self, source: &str, stop: Option<usize>) {
-        // A presentation hides the editor, so the class would see the lesson without its faulty lines.
-        let can_edit = stop.is_none() && !self.presentation().is_on;
         match self.load_custom_lesson(source) {
             Ok(course) => {
                 self.author.source = source.into();
@@ -162,7 +161,12 @@ impl AppState {
                 self.extension_mut().editor.begin_file();
                 self.show_custom_lesson(course, stop);
             }
-            Err(_) if can_edit && could_be_repaired(source) => self.resume_draft(source, Some(0)),
+            // A presentation hides the editor, so the class would see the lesson without its faulty lines.
+            Err(error) if self.presentation().is_on => {
+                let heading = say("problem-faulty-lesson", &[]);
+                self.alert(Alert::Lesson(format!("{heading}\n{}", describe(&error, source))));
+            }
+            Err(_) if stop.is_none() && could_be_repaired(source) => self.resume_draft(source, Some(0)),
             Err(error) => self.alert(Alert::Lesson(describe(&error, source))),
         }
     }

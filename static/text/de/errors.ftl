@@ -33,6 +33,7 @@ problem-no-such-lesson = Es gibt keine Lektion „{ $slug }“.
 problem-no-such-start = Es gibt kein Szenario „{ $slug }“.
 problem-no-such-stop = Die Lektion hat keinen Schritt { $stop }: Der letzte ist { $last }.
 problem-nothing-to-guess = Es gibt nichts vorherzusagen: Im nächsten Schritt trifft kein Knoten eine Entscheidung.
+problem-faulty-lesson = Die Lektion enthält einen Fehler und wurde nicht geöffnet.
 problem-no-duel = Ein Duell braucht zwei Proposer, die laufen und einen Wert vorzuschlagen haben.
 problem-protocol = Es gibt hier kein Protokoll „{ $name }“. Die Sandbox nennt alle, die es gibt, unter „Protokoll“.
 problem-setting = Es gibt keine Einstellung „{ $name }“.

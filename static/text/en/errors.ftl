@@ -33,6 +33,7 @@ problem-no-such-lesson = There is no lesson “{ $slug }”.
 problem-no-such-start = There is no scenario “{ $slug }”.
 problem-no-such-stop = The lesson has no step { $stop }: the last one is { $last }.
 problem-nothing-to-guess = There is nothing to predict: no node makes a decision in the next step.
+problem-faulty-lesson = The lesson has an error, so it was not opened.
 problem-no-duel = A duel needs two proposers that are up and have a value to propose.
 problem-protocol = There is no protocol “{ $name }”. The sandbox lists the available ones under “Protocol”.
 problem-setting = There is no setting “{ $name }”.
