@@ -18,11 +18,12 @@ const fn window(width: f32, height: f32, form: Form) -> Window {
 }
 
 pub const SLIDE: Window = window(1280.0, 440.0, Form::Full);
+const PHONE: Window = window(390.0, 320.0, Form::Full);
 const WINDOWS: [Window; 7] = [
     SLIDE,
     window(1920.0, 800.0, Form::WithButtons),
     window(504.0, 480.0, Form::Full),
-    window(390.0, 320.0, Form::Full),
+    PHONE,
     window(780.0, 220.0, Form::Full),
     window(1366.0, 130.0, Form::Strip),
     Window { first: Some(9), focus: Some(9), ..SLIDE },
@@ -339,4 +340,37 @@ fn proposer_learns_from_its_votes() {
 fn message_without_content_is_named_once() {
     let state = at("#/lesson/three-phase-partition/11");
     assert_eq!(places(&drawn(&state.session().expect("a run").history, SLIDE), "pre-commit").len(), 1);
+}
+
+#[test]
+fn narrow_lane_end_shortens_its_label_and_keeps_its_value() {
+    let state = at("#/lesson/duel/40");
+    let history = &state.session().expect("a run").history;
+    let lanes = Lanes::default();
+    let story = Story::new(history, state.session().expect("a run").terms, &lanes);
+    for (window, text) in [(SLIDE, "highest proposed (11,B)"), (PHONE, "prop. (11,B)")] {
+        let board = Board::new(&story, window);
+        assert_eq!(places(&board, text).len(), 3, "{:?}", board.texts);
+    }
+}
+
+#[test]
+fn late_reply_is_marked_only_if_it_is_ignored() {
+    let start = "A prepares 1; deliver every prepare; deliver promise X -> A";
+    let outdated = "A prepares 3; deliver promise Y -> A";
+    let twice = "duplicate promise Y -> A; deliver promise Y -> A; deliver copy promise Y -> A";
+    for (setting, script, reason) in [
+        ("", "deliver promise Y -> A; A sends accept; deliver promise Z -> A", Some("not needed")),
+        ("", outdated, Some("outdated")),
+        ("", twice, Some("duplicate")),
+        ("", "deliver every promise", None),
+        ("", "cut B - X; deliver promise Y -> A", None),
+        ("counting: stale", outdated, None),
+        ("counting: messages", twice, None),
+    ] {
+        let board = drawn(&played(&format!("{DUEL}\n{setting}"), &format!("{start}; {script}")), SLIDE);
+        let spoken = board.handles.iter().find_map(|handle| handle.name.split_once(", ignored: "));
+        assert_eq!(spoken.map(|(_, reason)| reason), reason, "{setting} {script}");
+        assert_eq!(places(&board, "ignored").len(), reason.iter().len(), "{setting} {script}");
+    }
 }

@@ -75,6 +75,13 @@ impl<'a> Turn<'a> {
         }
     }
 
+    /// Returns why the node ignored a surplus message, unless another of its roles acted on it.
+    pub fn reason_for_ignoring(&self) -> Option<String> {
+        let tag = refusal(&self.view.notation(), self.step)?;
+        let did_nothing_else = self.step.rules.len() == 1 && self.step.sent.is_empty();
+        (tag.severity == Severity::Harmless && did_nothing_else).then_some(tag.text)
+    }
+
     fn sent(&self, kind: MessageKind) -> Option<&'a Packet> {
         let mut packets = self.step.sent.iter().chain(&self.step.lost);
         packets.find(|packet| packet.message.kind() == kind).map(AsRef::as_ref)

@@ -5,6 +5,7 @@ use super::lanes::Rows;
 use super::wording::Wording;
 use crate::protocol::{NodeId, Role};
 use crate::scene::stage::card::content;
+use crate::scene::stage::fit::short_label;
 use crate::scene::typesetting::Font;
 use crate::scene::{Line, View, bounded};
 use crate::text::say;
@@ -44,7 +45,7 @@ impl Ends {
             _ => 2,
         };
         let fitted = |line: &String| {
-            let forms = [12, 8, 5].map(|length| wording.short_forms.within(line, length));
+            let forms = forms(wording, line);
             let [.., shortest] = forms.clone();
             Font::STAGE.fitting(forms, room).unwrap_or_else(|| Font::STAGE.truncated(&shortest, room))
         };
@@ -75,9 +76,14 @@ impl Ends {
     }
 }
 
+/// A text with ever shorter names and values.
+fn forms(wording: &Wording<'_>, text: &str) -> [String; 3] {
+    [12, 8, 5].map(|length| wording.short_forms.within(text, length))
+}
+
 /// A server's last line is its log. The first lines of its card then share one.
 fn state(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> Vec<String> {
-    let lines = card_lines(&wording.view, node, count);
+    let lines = card_lines(wording, node, count, room);
     match (log(wording, node, room.min(LOG_WIDTH_MAX)), lines.first()) {
         (Some(log), Some(first)) if count > 1 => {
             let both = Font::STAGE.fitting([lines.join(", ")], room.min(LOG_WIDTH_MAX));
@@ -108,7 +114,8 @@ fn log(wording: &Wording<'_>, node: NodeId, room: f32) -> Option<String> {
 }
 
 /// Picks lines from a node's card. Those that say something come first.
-fn card_lines(view: &View<'_>, node: NodeId, count: usize) -> Vec<String> {
+fn card_lines(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> Vec<String> {
+    let view = &wording.view;
     let (headline, lines) = content(&View { before: None, ..*view }, node);
     let headline = if view.world.is_down(node) { say("card-down", &[]) } else { headline };
     let mut lines: Vec<&Line> = lines.iter().collect();
@@ -124,15 +131,34 @@ fn card_lines(view: &View<'_>, node: NodeId, count: usize) -> Vec<String> {
     }
     [headline]
         .into_iter()
-        .chain(lines.into_iter().map(written))
+        .chain(lines.into_iter().map(|line| with_fitting_label(wording, line, room)))
         .filter(|line| !line.is_empty())
         .take(count)
         .collect()
 }
 
-fn written(line: &Line) -> String {
+/// The value matters most, so a line without room shortens its label first.
+fn with_fitting_label(wording: &Wording<'_>, line: &Line, room: f32) -> String {
+    let width = |text: &str| {
+        let [.., shortest] = forms(wording, text);
+        Font::STAGE.width(&shortest)
+    };
+    let whole = written(&line.label, line);
+    if width(&whole) <= room {
+        return whole;
+    }
+    // A student's own field names may differ in any letter, so they keep as many as fit.
+    let label = if wording.view.setup().script().is_some() { line.label.clone() } else { short_label(line) };
+    let label_room = room - width(&written("", line)) - Font::STAGE.width(" ");
+    if label_room < 0.0 {
+        return written(&label, line);
+    }
+    written(&Font::STAGE.truncated(&label, label_room), line)
+}
+
+fn written(label: &str, line: &Line) -> String {
     let value = line.value.as_ref().map(|pill| pill.text.clone());
     let words =
-        [Some(line.label.clone()), Some(line.text.clone()), value, line.dots.map(crate::scene::Dots::tally)];
+        [Some(label.to_owned()), Some(line.text.clone()), value, line.dots.map(crate::scene::Dots::tally)];
     words.into_iter().flatten().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }

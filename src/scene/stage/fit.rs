@@ -140,7 +140,7 @@ fn with_tally(mut line: Line, brevity: Brevity) -> Line {
 }
 
 /// Reduces a label to its last word, or to the start of that: "highest accepted" becomes "acc.".
-fn short_label(Line { label, text, .. }: &Line) -> String {
+pub(crate) fn short_label(Line { label, text, .. }: &Line) -> String {
     // Such a label names a slot or a command.
     if label.ends_with(':') {
         return label.to_owned();

@@ -232,6 +232,7 @@ board-replies = Antworten
 board-reports = { $node } meldet { $vote }
 board-in-flight = { $message }, unterwegs
 board-arrived = { $message }, angekommen
+board-ignored = { $message }, ignoriert: { $reason }
 board-lost = { $message }, verloren
 board-enlarge = Vergrößern
 board-shrink = Bühne zeigen

@@ -232,6 +232,7 @@ board-replies = replies
 board-reports = { $node } reports { $vote }
 board-in-flight = { $message }, in flight
 board-arrived = { $message }, arrived
+board-ignored = { $message }, ignored: { $reason }
 board-lost = { $message }, lost
 board-enlarge = Enlarge
 board-shrink = Show the stage

@@ -3,12 +3,13 @@
 use super::Pen;
 use super::canvas::point;
 use crate::scene::board::columns::{Extent, SHORT_RUN};
-use crate::scene::board::plot::{Arrow, Fate, Leg, Stop};
+use crate::scene::board::deeds::Turn;
+use crate::scene::board::plot::{Arrow, Fate, Leg, Stop, Topic};
 use crate::scene::board::time_axis::time_at;
-use crate::scene::board::{BoardInk, Form, Pick, Subject};
+use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::drawing::distance;
 use crate::scene::narration::message_spoken;
-use crate::scene::typesetting::{Placer, count};
+use crate::scene::typesetting::{Font, Placer, count};
 use crate::scene::{Point, Rect};
 use crate::text::say;
 
@@ -16,6 +17,15 @@ use crate::text::say;
 const TIP: f32 = 13.0;
 /// The least size of a handle.
 const GRIP: f32 = 18.0;
+
+/// A point at which one or more messages arrive.
+#[derive(Clone, Copy)]
+pub(super) struct Arrowhead {
+    point: Point,
+    step: usize,
+    /// Whether all of them are ignored.
+    is_ignored: bool,
+}
 
 impl Pen<'_> {
     pub(super) fn arrows(&mut self) {
@@ -48,6 +58,38 @@ impl Pen<'_> {
         }
         for (arrow, tip) in open_ends {
             self.open_end(&arrow, tip);
+        }
+    }
+
+    /// Returns why a late reply was ignored. A round's own replies converge and share its summary, so none stands out.
+    fn reason_for_ignoring(&self, arrow: &Arrow<'_>) -> Option<String> {
+        let plot = &self.layout.plot;
+        let Fate::Arrived { stop } = arrow.fate else { return None };
+        let stop = &plot.stops[stop];
+        let is_late = matches!(plot.columns[stop.place.column].topic, Topic::Late(_));
+        if arrow.leg != Leg::Return || !is_late {
+            return None;
+        }
+        Turn::of(self.layout.story.at(stop.step))?.reason_for_ignoring()
+    }
+
+    fn tone(&self, arrow: &Arrow<'_>) -> Tone {
+        match self.reason_for_ignoring(arrow) {
+            Some(_) => Tone::Muted,
+            None => self.layout.wording.tone(arrow.packet),
+        }
+    }
+
+    /// Labels the replies that were ignored. On a time axis, the word could be taken for a neighbour's.
+    pub(super) fn ignored_replies(&mut self) {
+        if self.layout.axis.is_some() {
+            return;
+        }
+        let word = say("refusal-ignored", &[]);
+        let heads = std::mem::take(&mut self.arrowheads);
+        for head in heads.values().filter(|head| head.is_ignored) {
+            self.begin(head.step);
+            self.canvas.note(Rect::around(head.point, 2.0, 2.0), &word, Font::STAGE, Tone::Muted);
         }
     }
 
@@ -119,7 +161,7 @@ impl Pen<'_> {
         let Some(((left, right), extent)) = layout.edges(stop).zip(layout.extent(stop.place.column)) else {
             return;
         };
-        let tone = layout.wording.tone(arrow.packet);
+        let tone = self.tone(arrow);
         let is_missed = matches!(arrow.fate, Fate::Missed { .. });
         let mut end = point(f32::midpoint(left, right), y);
         let mut grip = Rect::around(end, (right - left).max(GRIP), layout.rows.box_height());
@@ -131,6 +173,9 @@ impl Pen<'_> {
             if !is_missed {
                 self.canvas.arrowhead(last_bend, end, if arrow.leg == Leg::Arrive { 7.5 } else { 6.0 }, tone);
             }
+            let is_ignored = self.reason_for_ignoring(arrow).is_some();
+            let head = Arrowhead { point: end, step: stop.step, is_ignored };
+            self.arrowheads.get_or_insert((stop.place, stop.node), head).is_ignored &= is_ignored;
             // Replies that converge are told apart near their senders.
             if arrow.leg == Leg::Return && layout.plot.home_column(arrow) == Some(stop.place.column) {
                 grip = Rect::around(
@@ -189,7 +234,7 @@ impl Pen<'_> {
 
     fn shaft(&mut self, arrow: &Arrow<'_>, points: &[Point]) {
         let wording = &self.layout.wording;
-        let tone = wording.tone(arrow.packet);
+        let tone = self.tone(arrow);
         let ink = match arrow.fate {
             Fate::InFlight
                 if wording.view.world.packet(arrow.packet.id).is_some_and(|packet| packet.is_held) =>
@@ -214,7 +259,11 @@ impl Pen<'_> {
             Fate::Arrived { .. } => "board-arrived",
             Fate::Lost { .. } | Fate::Missed { .. } => "board-lost",
         };
-        let name = say(key, &[("message", message_spoken(&view.notation(), arrow.packet).into())]);
+        let message = ("message", message_spoken(&view.notation(), arrow.packet).into());
+        let name = match self.reason_for_ignoring(arrow) {
+            Some(reason) => say("board-ignored", &[message, ("reason", reason.into())]),
+            None => say(key, &[message]),
+        };
         if self.layout.ruler.form != Form::Strip {
             self.canvas.title(&name);
         }

@@ -9,8 +9,10 @@ mod lanes;
 
 use super::Board;
 use super::layout::Layout;
-use crate::protocol::Map;
+use super::plot::Place;
+use crate::protocol::{Map, NodeId};
 use crate::scene::Rect;
+use arrows::Arrowhead;
 use canvas::Canvas;
 
 struct Pen<'a> {
@@ -18,10 +20,16 @@ struct Pen<'a> {
     canvas: Canvas,
     /// The box of each stop that has one.
     boxes: Map<usize, Rect>,
+    arrowheads: Map<(Place, NodeId), Arrowhead>,
 }
 
 pub(super) fn board(layout: &Layout<'_>) -> Board {
-    let mut pen = Pen { layout, canvas: Canvas::new(layout.size(), layout.unit), boxes: Map::default() };
+    let mut pen = Pen {
+        layout,
+        canvas: Canvas::new(layout.size(), layout.unit),
+        boxes: Map::default(),
+        arrowheads: Map::default(),
+    };
     pen.lanes();
     pen.headings();
     // In a timed run it is the arrows that have fixed places.
@@ -34,6 +42,7 @@ pub(super) fn board(layout: &Layout<'_>) -> Board {
     }
     pen.quorums();
     pen.reasons();
+    pen.ignored_replies();
     pen.canvas.finish()
 }
 
