@@ -1,7 +1,9 @@
-//! On a phone the regions are stacked, so the page scrolls to whichever one the lesson or the lab is about.
+//! On a phone the regions are stacked, so the page scrolls to whichever one the user needs next.
 
-use crate::app::{AppState, Focus, VerdictsView};
+use crate::app::{AppState, Focus, Request, VerdictsView};
 use crate::ui::platform::{dom, window};
+use crate::ui::store::{Dispatch, send};
+use gloo_timers::callback::Timeout;
 use web_sys::ScrollLogicalPosition;
 use yew::prelude::*;
 
@@ -10,6 +12,22 @@ const STACKED: &str = "(max-width: 899.98px)";
 
 fn is_stacked() -> bool {
     window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Handles a button that opens a panel below the stage. A panel that opens by itself leaves the stage in view.
+pub fn send_and_reveal(
+    dispatch: &Dispatch,
+    request: impl Into<Request>,
+    panel: &'static str,
+) -> Callback<MouseEvent> {
+    let send = send(dispatch, request);
+    Callback::from(move |event| {
+        send.emit(event);
+        if is_stacked() {
+            // The panel exists only after the next render.
+            Timeout::new(0, move || dom::reveal(panel)).forget();
+        }
+    })
 }
 
 /// Scrolls to the lab's verdicts and the stage above them when a check begins, and when it finds a failure.

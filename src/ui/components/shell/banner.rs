@@ -11,6 +11,7 @@ use crate::text::say;
 use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
+use crate::ui::hooks::reveal::send_and_reveal;
 use crate::ui::pages::lectures::slide_controls;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use crate::ui::titles::{page_key, site_name, trail};
@@ -108,7 +109,8 @@ fn setup_buttons(dispatch: &Dispatch, props: &BannerProps) -> Html {
     html! {
         <p class="trail trail-setup">
             <button type="button" class="tab" aria-expanded={flag(props.is_setup_open)} title={localized_attr("nav-setup")}
-                aria-label={format!("{name}: {}", say("nav-setup", &[]))} onclick={send(dispatch, LayoutChange::ToggleSetup)}>
+                aria-label={format!("{name}: {}", say("nav-setup", &[]))}
+                onclick={send_and_reveal(dispatch, LayoutChange::ToggleSetup, ".panel.sandbox")}>
                 { leaf("b", "", &name) }{ icon("down") }
             </button>
             if props.can_restart { { button("tab new-run", localized("nav-new-run"), send(dispatch, Simulation::NewRun)) } }

@@ -6,6 +6,7 @@ use crate::text::{milliseconds, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
 use crate::ui::components::common::words::{button, flag, localized, localized_attr};
+use crate::ui::hooks::reveal::send_and_reveal;
 use crate::ui::store::{OpenRun, Store, send, use_dispatch};
 use gloo_timers::callback::Interval;
 use std::rc::Rc;
@@ -75,7 +76,7 @@ pub fn Clock(props: &ClockProps) -> Html {
                 { button("plain small clock-play", localized(play), send(dispatch, Playback::Play)) }
             }
             <button type="button" class="plain small clock-face" aria-label={name} aria-expanded={flag(is_open)}
-                onclick={send(dispatch, ClockAction::TogglePanel)}>
+                onclick={send_and_reveal(dispatch, ClockAction::TogglePanel, ".clock-panel")}>
                 { icon("fire") }{ reading.unwrap_or_else(|| say("clock-off", &[])) }
             </button>
             if let Some(timing) = world.timing().filter(|_| is_open) {

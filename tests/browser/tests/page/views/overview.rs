@@ -145,3 +145,22 @@ async fn cards_show_all_their_text() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn phone_scrolls_to_the_settings_that_a_button_opens() -> Result<()> {
+    for (button, control) in
+        [(".trail-setup button", ".sandbox select"), (".clock-face", ".clock-panel .actions")]
+    {
+        first_visit("#/sandbox", async |page| {
+            page.resize(PHONE).await?;
+            press(page, button).await?;
+            page.wait_until(&format!(
+                "document.querySelector('{control}').getBoundingClientRect().bottom
+                    <= document.querySelector('.transport').getBoundingClientRect().top"
+            ))
+            .await
+        })
+        .await?;
+    }
+    Ok(())
+}
