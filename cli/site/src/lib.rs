@@ -28,7 +28,9 @@ use std::path::Path;
 #[doc(hidden)]
 pub use optimized_build::OptimizedBuild;
 #[cfg(feature = "publish")]
-pub use publish::{has_single_file, picture_name, published_course, stream_atomically, write_atomically};
+pub use publish::{
+    built_files, has_single_file, picture_name, published_course, stream_atomically, write_atomically,
+};
 
 /// The name of the page as a single file.
 pub const SINGLE_FILE: &str = "paxoscope.html";

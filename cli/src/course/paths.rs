@@ -2,11 +2,14 @@
 
 use super::diagnostic::{Diagnostic, Severity};
 use anyhow::{Context, Result, ensure};
+use paxoscope_site::built_files;
+use std::collections::BTreeSet;
 use std::path::Path;
 use unicode_normalization::UnicodeNormalization;
 use walkdir::{DirEntry, WalkDir};
 
-/// Lists the files in a folder, except those that belong to other tools. A link to a folder counts as a file.
+/// Lists the files in a folder, except those of other tools and of a site that `dist` has written there. A link to a folder
+/// counts as a file.
 pub fn list(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Vec<String>> {
     ensure!(folder.is_dir(), "{} is not a folder", folder.display());
     let is_ours = |entry: &DirEntry| {
@@ -14,6 +17,7 @@ pub fn list(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Vec<Stri
         entry.depth() == 0 || !(name.starts_with('.') || ["node_modules", "_site"].contains(&&*name))
     };
     let mut paths = Vec::new();
+    let mut built = BTreeSet::new();
     for entry in WalkDir::new(folder).sort_by_file_name().into_iter().filter_entry(is_ours) {
         let entry = match entry {
             Err(error) if error.depth() > 0 => {
@@ -25,8 +29,11 @@ pub fn list(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Vec<Stri
             }
             entry => entry.with_context(|| format!("cannot read {}", folder.display()))?,
         };
-        if entry.depth() > 0 && !entry.file_type().is_dir() {
-            paths.push(with_slashes(entry.path().strip_prefix(folder)?));
+        let path = with_slashes(entry.path().strip_prefix(folder)?);
+        if entry.file_type().is_dir() {
+            built.extend(built_files(entry.path()).iter().filter_map(|name| join(&path, name)));
+        } else if entry.depth() > 0 && !built.contains(&path) {
+            paths.push(path);
         }
     }
     Ok(paths)

@@ -5,6 +5,7 @@ use super::CourseFolder;
 use super::diagnostic::Diagnostic;
 use super::notes_tests::{assert_article, assert_starts, publish};
 use super::tests::{LESSON, SVG, diagnostics, folder};
+use paxoscope_site::Site;
 use std::fs;
 
 const SUBFOLDERS_SETTING: &str = "subfolders = true";
@@ -200,6 +201,49 @@ fn vault_decides_about_a_course_within_it() {
 }
 
 #[test]
+fn vault_settings_count_under_any_name_that_obsidian_allows() {
+    let exclusion = r#"{"userIgnoreFilters": ["course/exam"]}"#;
+    for settings in [".obsidian-desktop", ".config"] {
+        let vault = folder(&[
+            (".obsidian/app.json", "{}"),
+            (".obsidian.vimrc", ""),
+            (&format!("{settings}/app.json"), exclusion),
+            (&format!("{settings}/appearance.json"), "{}"),
+            ("course/exam.md", "SECRET"),
+            ("course/a.md", "A"),
+            SUBFOLDERS,
+        ]);
+        assert_eq!(read(vault.path()).syllabus.order, ["course-a"]);
+        assert_eq!(read(&vault.path().join("course")).syllabus.order, ["a"]);
+    }
+}
+
+#[test]
+fn single_note_that_is_a_template_is_withheld() {
+    let (course, _) = publish(&[
+        (".obsidian/daily-notes.json", r#"{"folder": "Meta", "template": "Meta/Daily"}"#),
+        (".obsidian/zk-prefixer.json", r#"{"template": "Card.md"}"#),
+        (".obsidian/note-composer.json", r#"{"template": ""}"#),
+        ("Card.md", "SECRET"),
+        ("Meta/Daily.md", "SECRET"),
+        ("Meta/Daily quiz.md", "Quiz"),
+    ]);
+    assert_eq!(course.order, ["meta-daily-quiz"]);
+}
+
+/// Permissions do not stop root, but a link to nothing or to itself does.
+#[cfg(unix)]
+#[test]
+fn vault_settings_that_are_out_of_reach_stop_the_build() {
+    for (link, target) in [(".obsidian-shared", "unplugged"), (".obsidian/plugins", "plugins")] {
+        let vault = folder(&[(".obsidian/app.json", "{}"), ("a.md", "A")]);
+        std::os::unix::fs::symlink(target, vault.path().join(link)).unwrap();
+        let error = format!("{:#}", CourseFolder::read(vault.path()).err().expect(link));
+        assert!(error.contains(link) && error.contains("nothing is published"), "{error}");
+    }
+}
+
+#[test]
 fn folders_that_obsidian_does_not_include_are_published_only_on_request() {
     let (course, _) = publish(&[
         (".obsidian/publish.json", r#"{"included": ["a"]}"#),
@@ -259,6 +303,18 @@ fn only_files_that_the_site_lacks_are_listed_as_new() {
     files.push(("b.md", "![](b.svg)"));
     let expected = "Published for the first time (2):\n  b.md: #/lesson/b\n  b.svg: a picture\n";
     assert_eq!(read(folder(&files).path()).additions(site.path()), expected);
+}
+
+#[test]
+fn site_within_the_course_folder_is_not_part_of_the_course() {
+    let course = folder(&[SUBFOLDERS, ("a.md", "A"), ("public/own.md", "Own")]);
+    let files = [("index.html", "<title></title>"), ("lectures/paxos.md", "# Paxos")];
+    let page: Site = files.into_iter().map(|(name, text)| (name, text.as_bytes())).collect();
+    let site = page.with_offline_cache().unwrap();
+    for name in ["dist", "public"] {
+        site.write(&course.path().join(name)).unwrap();
+    }
+    assert_eq!(read(course.path()).paths, ["a.md", "course.toml", "public/own.md"]);
 }
 
 /// Permissions do not stop root, but a path that is too long does.

@@ -16,6 +16,7 @@ use paxoscope::lesson::is_lecture;
 use paxoscope::lesson::pictures::{Pictures, unbundle};
 use paxoscope::lesson::{CourseFile, Manuscript};
 use paxoscope::share::decode_text;
+use std::io::ErrorKind;
 use std::path::Path;
 
 pub struct Selection<'a> {
@@ -143,10 +144,13 @@ impl<'a> Selection<'a> {
             )));
         }
         // Reading a pipe would never end.
-        if !self.folder.join(path).is_file() {
-            return Err(Reason::Doubtful("it is not a file, or is a link to nothing".to_owned()));
+        match self.folder.join(path).metadata() {
+            Ok(metadata) if metadata.is_file() => Ok(()),
+            Err(error) if error.kind() != ErrorKind::NotFound => {
+                Err(Reason::Doubtful(format!("it cannot be read: {error}")))
+            }
+            _ => Err(Reason::Doubtful("it is not a file, or is a link to nothing".to_owned())),
         }
-        Ok(())
     }
 
     fn check_front_matter(&self, file: &LessonFile, front_matter: &FrontMatter) -> Result<(), Reason> {

@@ -12,6 +12,12 @@ use std::path::{Component, Path, PathBuf};
 const ARTICLE_MARK: &str =
     r#"<meta http-equiv="Content-Security-Policy" content="default-src 'self'; script-src 'self' 'wasm"#;
 
+/// Lists the files that a build has written into a folder.
+#[doc(hidden)]
+pub fn built_files(folder: &Path) -> BTreeSet<String> {
+    EarlierBuild::read(folder).files
+}
+
 pub(super) struct EarlierBuild {
     folder: PathBuf,
     /// The files that the build's manifest lists, unless the user has since put another one in their place.

@@ -11,6 +11,7 @@ use flate2::{Compression, write::GzEncoder};
 use std::io::Write as _;
 
 pub use course::{picture_name, published_course};
+pub use earlier_build::built_files;
 pub use folder::{stream_atomically, write_atomically};
 pub use single_file::has_single_file;
 
