@@ -206,6 +206,41 @@ Participant 12,Bo Li,No submission,,20,Yes,-
 }
 
 #[test]
+fn moodle_import_needs_one_column_that_identifies_every_student() {
+    for (classmate, key) in [
+        ("8,b@example.org", Some("Email address")),
+        (",b@example.org", Some("Email address")),
+        ("8,", Some("ID number")),
+        ("8,Y@example.org", Some("ID number")),
+        ("7,", None),
+        (",", None),
+    ] {
+        let sheet = format!("{MOODLE}Bo,Ng,{classmate},-\n");
+        let Outcome { code, output, .. } =
+            grade(COURSE, &[["a.json", "Yang Li", "7"]], &sheet, &["--maximum=16"]);
+        let expected = key.map_or("the totals will not import".to_owned(), |key| format!("Map \"{key}\""));
+        assert!(code == i32::from(key.is_none()) && output.contains(&expected), "{classmate}: {output}");
+    }
+}
+
+#[test]
+fn draft_in_moodle_counts_and_gets_a_note() {
+    for (status, has_note) in [
+        ("Draft (not submitted)", true),
+        ("Entwurf (nicht abgegeben)", true),
+        ("Submitted for grading", false),
+    ] {
+        let sheet = format!(
+            "Identifier,Full name,Status,Grade,Maximum grade,Last modified (grade)\nParticipant 11,Ada Ng,{status},,16,-\n"
+        );
+        let upload = ["Ada Ng_11_assignsubmission_file/a.json", "Ada Ng", "1"];
+        let Outcome { code, output, copy } = grade(COURSE, &[upload], &sheet, &[]);
+        assert_eq!((code, copy), (0, sheet.replace(",,16", ",3,16")), "{output}");
+        assert_eq!(output.contains("as a draft"), has_note, "{output}");
+    }
+}
+
+#[test]
 fn sheet_saved_by_excel_is_written_as_utf8_with_commas() {
     let sheet = "Student,ID,Section,Paxoscope (4)\nPoints Possible,,,16\nZoë Šik,11,A,\n";
     let semicolons = format!("sep=;\r\n{};;;\r\n", sheet.replace(',', ";"));

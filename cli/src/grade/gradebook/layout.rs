@@ -7,6 +7,7 @@
 use super::csv_file::CsvFile;
 use crate::grade::uploader::System;
 use anyhow::{Context, Result, bail, ensure};
+use std::collections::BTreeSet;
 
 /// The title of a new column.
 const DEFAULT_TITLE: &str = "Paxoscope";
@@ -34,10 +35,17 @@ pub struct Enrolled {
     pub id: Option<(System, String)>,
     /// The cells that could hold the student number.
     pub numbers: Vec<String>,
-    /// Whether the sheet says that the student has handed something in.
-    pub has_submitted: bool,
+    /// What the sheet says that the student has handed in.
+    pub submission: Option<Submission>,
     /// Why the importer would skip the student's grade.
     pub obstacle: Option<&'static str>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Submission {
+    /// The student has uploaded a file, but has not submitted it.
+    Draft,
+    Submitted,
 }
 
 impl Enrolled {
@@ -57,7 +65,7 @@ pub struct Layout {
     pub obstacle: Option<&'static str>,
     pub has_decimal_comma: bool,
     /// What the lecturer must know to import the sheet.
-    pub advice: &'static str,
+    pub advice: String,
 }
 
 /// The points for full marks.
@@ -117,7 +125,7 @@ fn canvas(sheet: &mut CsvFile, id: usize, title: Option<&str>) -> Result<Layout>
         name: row[..id].join(", "),
         id: Some((System::Canvas, row[id].trim().to_owned())),
         numbers: row[id + 1..identity_end.max(id + 2) - 1].to_vec(),
-        has_submitted: false,
+        submission: None,
         obstacle: row[column]
             .trim()
             .eq_ignore_ascii_case("N/A")
@@ -146,7 +154,7 @@ fn canvas(sheet: &mut CsvFile, id: usize, title: Option<&str>) -> Result<Layout>
         points_row: Some(points_row),
         obstacle,
         has_decimal_comma: sheet.rows[points_row].iter().any(|cell| has_decimal_comma(cell)),
-        advice: "Import it in Canvas under Grades > Import.",
+        advice: "Import it in Canvas under Grades > Import.".to_owned(),
     })
 }
 
@@ -175,13 +183,20 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
     let says = |row: &[String], column: Option<usize>, starts: [&str; 2]| {
         column.is_some_and(|column| starts.iter().any(|start| row[column].trim().starts_with(start)))
     };
+    let submission = |row: &[String]| {
+        if says(row, status, ["Submitted", "Zur Bewertung abgegeben"]) {
+            Some(Submission::Submitted)
+        } else {
+            says(row, status, ["Draft", "Entwurf"]).then_some(Submission::Draft)
+        }
+    };
     let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
         row: index,
         name: name.map(|name| row[name].clone()).unwrap_or_default(),
         // The identifier is "Participant 123".
         id: Some((System::Moodle, row[0].chars().filter(char::is_ascii_digit).collect())),
         numbers: row[identity.clone()].to_vec(),
-        has_submitted: says(row, status, ["Submitted", "Zur Bewertung abgegeben"]),
+        submission: submission(row),
         obstacle: says(row, changeable, ["No", "Nein"])
             .then_some("Moodle says that the grade cannot be changed")
             .or(number(&row[0])
@@ -197,7 +212,7 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
             .then_some("Moodle needs the column \"Last modified (grade)\"; download a fresh worksheet"),
         has_decimal_comma: maximum.is_some_and(|cell| has_decimal_comma(cell)),
         advice: "Upload it in the assignment under \"Upload grading worksheet\". Allow updating records that have been \
-                 modified more recently, or Moodle may skip the students who already have a grade.",
+                 modified more recently, or Moodle may skip the students who already have a grade.".to_owned(),
     })
 }
 
@@ -213,28 +228,40 @@ fn moodle_gradebook(sheet: &mut CsvFile, [first, last]: [usize; 2], title: Optio
         .unwrap_or(titles.len());
     let identity_end = grades.first().copied().unwrap_or(end);
     let column = choose_or_add(sheet, &items, title, end, "-")?;
-    let key_titles =
-        [["Email address", "E-Mail-Adresse"], ["ID number", "ID-Nummer"], ["Username", "Anmeldename"]];
-    let keys: Vec<usize> = key_titles.iter().filter_map(|titles| sheet.find(titles)).collect();
+    let key = identifying_column(sheet);
     let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
         row: index,
         name: format!("{} {}", row[first], row[last]),
         id: None,
         numbers: row[..identity_end].to_vec(),
-        has_submitted: false,
-        obstacle: keys
-            .iter()
-            .all(|&key| row[key].trim().is_empty() || is_rounded(&row[key]))
-            .then_some("Moodle needs an intact email address, ID number or username in the row"),
+        submission: None,
+        obstacle: None,
     });
+    let key_title = key.map_or("Email address", |key| sheet.titles()[key].trim());
     Ok(Layout {
         students: students.collect(),
         column,
         maximum: Maximum::NotExported,
         points_row: None,
-        obstacle: None,
+        obstacle: key.is_none().then_some(
+            "Moodle needs an intact email address in every row, or else ID numbers or usernames; export a fresh sheet",
+        ),
         has_decimal_comma: false,
-        advice: "Import it in Moodle under Grades > Import > CSV file. Map the email address and this one column.",
+        advice: format!(
+            "Import it in Moodle under Grades > Import > CSV file. Map \"{key_title}\" and this one column."
+        ),
+    })
+}
+
+/// Finds a column by which Moodle can tell all students apart. Its import uses only one, and stops at the first row that fails.
+fn identifying_column(sheet: &CsvFile) -> Option<usize> {
+    const TITLES: [[&str; 2]; 3] =
+        [["Email address", "E-Mail-Adresse"], ["ID number", "ID-Nummer"], ["Username", "Anmeldename"]];
+    let students = &sheet.rows[1..];
+    TITLES.iter().filter_map(|titles| sheet.find(titles)).find(|&column| {
+        let cells = students.iter().map(|row| row[column].trim());
+        let intact = cells.filter(|cell| !cell.is_empty() && !is_rounded(cell));
+        intact.map(str::to_lowercase).collect::<BTreeSet<_>>().len() == students.len()
     })
 }
 

@@ -11,7 +11,7 @@ use super::{Results, output};
 use crate::course::Weights;
 use anyhow::{Context, Result, bail, ensure};
 use csv_file::CsvFile;
-use layout::{Layout, Maximum};
+use layout::{Layout, Maximum, Submission};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -111,7 +111,7 @@ impl Gradebook {
             };
             let grade = &mut self.sheet.rows[student.row][column];
             let Some(&index) = files.get(&student.row) else {
-                if student.has_submitted {
+                if student.submission == Some(Submission::Submitted) {
                     results.problems.push(format!(
                         "Moodle says that {label} has submitted, but no file was matched to them"
                     ));
@@ -120,6 +120,11 @@ impl Gradebook {
                 }
                 continue;
             };
+            if student.submission == Some(Submission::Draft) {
+                results.rows[index]
+                    .notes
+                    .push("Moodle lists it as a draft that was not submitted".to_owned());
+            }
             match results.share(&results.rows[index]) {
                 None => tally.unusable.push(label),
                 Some(_) if grade.trim().eq_ignore_ascii_case("EX") => {
