@@ -374,3 +374,13 @@ fn late_reply_is_marked_only_if_it_is_ignored() {
         assert_eq!(places(&board, "ignored").len(), reason.iter().len(), "{setting} {script}");
     }
 }
+
+#[test]
+fn latest_reply_is_drawn_even_if_its_round_has_lost_its_arrows() {
+    let rounds = [1, 3, 5, 7].map(|ballot| format!("A prepares {ballot}; deliver every prepare")).join("; ");
+    let history = played(DUEL, &format!("{rounds}; deliver promise 1 Y -> A; deliver promise 1 Z -> A"));
+    let ignored =
+        |board: Board| board.handles.iter().filter(|handle| handle.name.contains("ignored")).count();
+    assert_eq!(ignored(whole(&history)), 2);
+    assert_eq!(ignored(drawn(&history, window(560.0, 440.0, Form::Full))), 1);
+}

@@ -214,7 +214,8 @@ impl Pen<'_> {
             let y = from + axis.hidden_share(sent, arrived) * (end.y - from);
             return Some(vec![point(layout.ruler.left + SHORT_RUN, y), end]);
         }
-        if start.is_none() && arrow.leg == Leg::Return {
+        // A round without arrows hides its late replies too, except the one that the caption is about.
+        if start.is_none() && arrow.leg == Leg::Return && stop.step < layout.steps.to {
             return None;
         }
         // Neighbouring lines take different tracks.
@@ -226,6 +227,9 @@ impl Pen<'_> {
         let compact_home = layout.plot.home_column(arrow).and_then(|column| layout.extent(column));
         let departure = match (start, compact_home) {
             (Some(start), _) => vec![start, point(start.x + layout.ruler.run, y)],
+            (None, Some(home)) if arrow.leg == Leg::Return => {
+                vec![point(home.reply, from), point(home.reply + 5.0, y)]
+            }
             (None, Some(home)) => vec![point(home.start - 6.0, from), point(home.start - 1.0, y)],
             (None, None) => vec![point(layout.ruler.left, y)],
         };
