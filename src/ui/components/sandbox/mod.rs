@@ -3,14 +3,18 @@
 pub mod cluster;
 pub mod schedule;
 
+use super::common::icons::icon;
 use super::common::prose;
-use super::common::words::{button, folded_list, lang_attr, leaf, localized, localized_attr, nothing};
+use super::common::words::{
+    button, folded_list, icon_button, lang_attr, leaf, localized, localized_attr, nothing,
+};
 use super::panels::check::check_panel;
 use crate::app::{AppState, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::text::{Met, Terms, say};
 use crate::ui::platform::document::site_catalogue;
+use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
 use cluster::ClusterForm;
 use schedule::ScheduleForm;
@@ -22,9 +26,12 @@ use yew::prelude::*;
 pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let Page::Sandbox(sandbox) = &state.page else { return nothing() };
+    // Details keeps the panel open, and the checker has its own button.
+    let can_close = !state.layout().preferences.details && !state.checker.is_open;
 
     html! {
         <section class="panel sandbox" aria-label={localized_attr("region-lesson")}>
+            if can_close { { close_button(dispatch) } }
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
                     { leaf("p", "", say("sandbox-from", &[("title", origin.course.title_in(site_catalogue()).into())])) }
@@ -44,6 +51,17 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
                 { settings(dispatch, state, sandbox) }
             }
         </section>
+    }
+}
+
+/// On a phone, the button that opened the panel is out of view. Returning the focus to it also scrolls back to the stage.
+fn close_button(dispatch: &Dispatch) -> Html {
+    let close = send(dispatch, LayoutChange::ToggleSetup).reform(|event: MouseEvent| {
+        dom::focus_first(".trail-setup button");
+        event
+    });
+    html! {
+        <p class="setup-close">{ icon_button(localized_attr("command-close"), icon("close"), false, close) }</p>
     }
 }
 

@@ -164,3 +164,20 @@ async fn phone_scrolls_to_the_settings_that_a_button_opens() -> Result<()> {
     }
     Ok(())
 }
+
+#[tokio::test]
+async fn closing_the_settings_on_a_phone_returns_to_the_stage() -> Result<()> {
+    first_visit("#/sandbox", async |page| {
+        page.resize(PHONE).await?;
+        press(page, ".trail-setup button").await?;
+        page.wait_until("scrollY > 0").await?;
+        press(page, ".setup-close button").await?;
+        page.wait_until(
+            "!document.querySelector('.panel.sandbox')
+                && document.activeElement.matches('.trail-setup button')
+                && document.querySelector('.network').getBoundingClientRect().top >= 0",
+        )
+        .await
+    })
+    .await
+}
