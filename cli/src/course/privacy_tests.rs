@@ -125,6 +125,15 @@ fn configuration_that_cannot_be_read_stops_the_build() {
 }
 
 #[test]
+fn configuration_that_is_only_in_icloud_stops_the_build() {
+    for placeholder in [".obsidian/.app.json.icloud", "._config.yml.icloud"] {
+        let folder = folder(&[("a.md", "# A"), (placeholder, "")]);
+        let error = format!("{:#}", CourseFolder::read(folder.path()).err().expect(placeholder));
+        assert!(error.contains("only in iCloud"), "{error}");
+    }
+}
+
+#[test]
 fn configuration_of_an_unpublished_folder_is_not_read() {
     let (course, _) = publish(&[("_config.yml", ""), ("a.md", "# A"), ("vendor/theme/_config.yml", "[")]);
     assert_eq!(course.order, ["a"]);

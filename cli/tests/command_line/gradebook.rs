@@ -213,6 +213,7 @@ fn moodle_import_needs_one_column_that_identifies_every_student() {
         ("8,", Some("ID number")),
         ("8,Y@example.org", Some("ID number")),
         ("7,", None),
+        ("#N/A,", None),
         (",", None),
     ] {
         let sheet = format!("{MOODLE}Bo,Ng,{classmate},-\n");

@@ -9,6 +9,10 @@ use std::path::Path;
 /// Reads a table of settings in YAML, TOML or JSON. Returns `None` if there is no such file.
 pub fn read(file: &Path) -> Result<Option<Value>> {
     if file.symlink_metadata().is_err() {
+        // iCloud Drive leaves this in place of a file that it has offloaded.
+        let placeholder =
+            file.with_file_name(format!(".{}.icloud", file.file_name().unwrap_or_default().display()));
+        ensure!(!placeholder.exists(), "{} is only in iCloud; download it", file.display());
         return Ok(None);
     }
     let text = crate::files::read(file)?;

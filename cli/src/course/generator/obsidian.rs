@@ -8,6 +8,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+const USUAL_CONFIG_FOLDER: &str = ".obsidian";
 const APP: &str = "app.json";
 const PUBLISH: &str = "publish.json";
 /// The settings that name private folders, each with its file.
@@ -139,12 +140,15 @@ fn is_vault(folder: &Path) -> bool {
 fn config_folders(root: &Path) -> BTreeSet<String> {
     let is_config = |name: &String| {
         let folder = root.join(name);
-        let has_usual_name = name.starts_with(".obsidian") && !folder.is_file();
+        let has_usual_name = name.starts_with(USUAL_CONFIG_FOLDER) && !folder.is_file();
         let has_usual_files = || [APP, "appearance.json"].iter().all(|file| folder.join(file).is_file());
         has_usual_name || name.starts_with('.') && has_usual_files()
     };
     let entries = root.read_dir().into_iter().flatten().flatten();
-    entries.map(|entry| entry.file_name().display().to_string()).filter(is_config).collect()
+    let listed = entries.map(|entry| entry.file_name().display().to_string());
+    // A folder around the course may let us enter it, but not list it.
+    let usual = root.join(USUAL_CONFIG_FOLDER).is_dir().then(|| USUAL_CONFIG_FOLDER.to_owned());
+    listed.filter(is_config).chain(usual).collect()
 }
 
 /// Reads a setting that is a text or a list of texts.

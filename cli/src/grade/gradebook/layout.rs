@@ -237,18 +237,19 @@ fn moodle_gradebook(sheet: &mut CsvFile, [first, last]: [usize; 2], title: Optio
         submission: None,
         obstacle: None,
     });
-    let key_title = key.map_or("Email address", |key| sheet.titles()[key].trim());
+    let mapping = key.map(|key| format!(" Map \"{}\" and this one column.", sheet.titles()[key].trim()));
     Ok(Layout {
         students: students.collect(),
         column,
         maximum: Maximum::NotExported,
         points_row: None,
         obstacle: key.is_none().then_some(
-            "Moodle needs an intact email address in every row, or else ID numbers or usernames; export a fresh sheet",
+            "Moodle needs an intact column of email addresses, ID numbers or usernames; export a fresh sheet",
         ),
         has_decimal_comma: false,
         advice: format!(
-            "Import it in Moodle under Grades > Import > CSV file. Map \"{key_title}\" and this one column."
+            "Import it in Moodle under Grades > Import > CSV file.{}",
+            mapping.unwrap_or_default()
         ),
     })
 }
@@ -260,7 +261,7 @@ fn identifying_column(sheet: &CsvFile) -> Option<usize> {
     let students = &sheet.rows[1..];
     TITLES.iter().filter_map(|titles| sheet.find(titles)).find(|&column| {
         let cells = students.iter().map(|row| row[column].trim());
-        let intact = cells.filter(|cell| !cell.is_empty() && !is_rounded(cell));
+        let intact = cells.filter(|cell| !cell.is_empty() && !is_damaged(cell));
         intact.map(str::to_lowercase).collect::<BTreeSet<_>>().len() == students.len()
     })
 }
@@ -328,7 +329,8 @@ fn has_decimal_comma(cell: &str) -> bool {
     number(cell).is_some() && cell.rfind(',') > cell.rfind('.')
 }
 
-/// Whether Excel has shortened a long number, as in `2.02612E+11`.
-fn is_rounded(cell: &str) -> bool {
-    cell.contains("E+") && number(cell).is_some()
+/// Whether Excel has shortened a long number, as in `2.02612E+11`, or has written an error such as `#N/A`.
+fn is_damaged(cell: &str) -> bool {
+    let is_rounded = cell.contains("E+") && number(cell).is_some();
+    is_rounded || cell.starts_with('#')
 }
