@@ -97,8 +97,11 @@ async fn dropped_mistake_is_reported_during_a_presentation_and_the_slide_stays()
         let step = page.status().await?;
         drop_file(page, "tea.md", TEA.replace("A prepares", "A prepars")).await?;
         page.wait_for_alert("prepars").await?;
-        let alert = page.eval_text("document.querySelector('.problem p').innerText").await?;
+        // WebKit's `innerText` drops the line breaks that this style shows.
+        let alert = page.eval_text("document.querySelector('.problem p').textContent").await?;
         assert_eq!(alert.lines().next(), Some("The lesson has an error, so it was not opened."));
+        page.wait_until("getComputedStyle(document.querySelector('.problem p')).whiteSpace === 'pre-line'")
+            .await?;
         assert_eq!(page.status().await?, step);
         page.wait_for_hash("#/lesson/duel/2").await
     })
