@@ -10,6 +10,9 @@ use yew::prelude::*;
 /// The media query of the stacked layout in `overview.css`.
 const STACKED: &str = "(max-width: 899.98px)";
 
+const REVEAL_ATTEMPTS: u32 = 40;
+const REVEAL_INTERVAL_MS: u32 = 50;
+
 fn is_stacked() -> bool {
     window().match_media(STACKED).ok().flatten().is_some_and(|query| query.matches())
 }
@@ -24,10 +27,21 @@ pub fn send_and_reveal(
     Callback::from(move |event| {
         send.emit(event);
         if is_stacked() {
-            // The panel exists only after the next render.
-            Timeout::new(0, move || dom::reveal(panel)).forget();
+            reveal_once_rendered(panel, REVEAL_ATTEMPTS);
         }
     })
+}
+
+/// Waits for a panel, because Yew spreads a slow render over several tasks. None appears if the button has closed it.
+fn reveal_once_rendered(panel: &'static str, attempts: u32) {
+    let attempt = move || {
+        if dom::find(panel).is_some() {
+            dom::reveal(panel);
+        } else if attempts > 1 {
+            reveal_once_rendered(panel, attempts - 1);
+        }
+    };
+    Timeout::new(REVEAL_INTERVAL_MS, attempt).forget();
 }
 
 /// Scrolls to the lab's verdicts and the stage above them when a check begins, and when it finds a failure.
