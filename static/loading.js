@@ -80,6 +80,8 @@ async function showAddress() {
   const article = new DOMParser().parseFromString(html, "text/html").querySelector(".article");
   if (!article || !placeholder.isConnected || location.hash !== hash) return;
   show(article);
+  // After a reload, the browser would restore the live page's scroll position, and the address would follow it.
+  history.scrollRestoration = "manual";
   const passages = [...article.querySelectorAll("[data-stop]")];
   const reached = Math.max(...passages.map(stopOf).filter((it) => it <= Number(stop)));
   const heading = [...article.querySelectorAll("[id]")].find((it) => it.id === parameters().get("at"));
@@ -129,6 +131,7 @@ function findTopLink() {
 /** The live page sets its scroll position some frames after rendering, and then sends `initialscroll`. */
 function goLive() {
   live.abort();
+  history.scrollRestoration = "auto";
   const later = new AbortController();
   const restore = topLink ? findTopLink : handOver;
   addEventListener("initialscroll", restore, { once: true, signal: later.signal });

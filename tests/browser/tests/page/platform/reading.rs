@@ -16,7 +16,7 @@ struct HeldSite {
     server: PageServer,
     session: Session,
     module: PathBuf,
-    _folder: TempDir,
+    folder: TempDir,
 }
 
 impl HeldSite {
@@ -56,7 +56,7 @@ impl HeldSite {
         )?;
         let (server, session) = (PageServer::serve(folder.path()).await?, Session::start().await?);
         session.resize(DESKTOP).await?;
-        Ok(HeldSite { server, session, module, _folder: folder })
+        Ok(HeldSite { server, session, module, folder })
     }
 
     /// Opens an address and waits for an element of the placeholder.
@@ -101,6 +101,31 @@ async fn lesson_goes_live_at_the_part_that_is_being_read() -> Result<()> {
         .wait_until(&format!("document.querySelector('.transport input[type=range]')?.value === '{stop}'"))
         .await?;
     assert_eq!(session.console_errors().await?, Vec::<String>::new());
+    Ok(())
+}
+
+/// A browser restores the scroll position when the `load` event fires. On a slow network, the article is shown by then.
+#[tokio::test]
+async fn reload_keeps_the_step_when_the_article_arrives_before_the_load_event() -> Result<()> {
+    // A frame whose document is open delays the event.
+    const DELAY_LOAD: &str = "
+        const unfinished = document.documentElement.appendChild(document.createElement('iframe')).contentDocument.open();
+        unfinished.write('…');
+        addEventListener('scroll', () => unfinished.close(), { once: true });";
+    let site = HeldSite::start().await?;
+    let session = &site.session;
+    site.open("/#/lesson/duel/9", ".article").await?;
+    site.release(".card").await?;
+    session.wait_until("scrollY === 0").await?;
+
+    let script = site.folder.path().join("start.js");
+    fs::write(&script, [DELAY_LOAD, &fs::read_to_string(&script)?].concat())?;
+    session.evaluate("fetch('start.js', { cache: 'reload' }).then((response) => response.text())").await?;
+    session.reload_document().await?;
+    session.wait_for("[data-chosen] > .article").await?;
+    session.settle().await?;
+    site.release(".card").await?;
+    assert_eq!(session.evaluate("location.hash").await?, "#/lesson/duel/9");
     Ok(())
 }
 
