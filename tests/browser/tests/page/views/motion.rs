@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 
-use crate::support::{SLOW_RENDERING, Visit, first_visit, visit};
+use crate::support::{DESKTOP, PHONE, SLOW_RENDERING, Visit, first_visit, visit};
 
 /// Records each change of the phase, with the number of acceptors that have promised, of promises in the ballot table, and of
 /// tokens that are animated. Yew may render a phase in several turns, so each number is the highest during the phase.
@@ -170,6 +170,33 @@ async fn stage_keeps_its_height_when_presentation_toggles() -> Result<()> {
         }
         let lowest = page.evaluate("Math.min(...heights)").await?;
         ensure!(lowest.as_f64().is_some_and(|lowest| lowest > 200.0), "{lowest} px high");
+        Ok(())
+    })
+    .await
+}
+
+/// On a slow computer, Yew lets a frame through after the root's attribute has changed and before the page has.
+#[tokio::test]
+async fn stage_keeps_its_height_while_the_page_lags_behind_the_presentation_styles() -> Result<()> {
+    const HEIGHT_WITH_OTHER_STYLES: &str = "(() => {
+        const styles = document.documentElement.dataset;
+        const toggle = () => styles.hall ? delete styles.hall : styles.hall = 'on';
+        toggle();
+        const height = document.querySelector('.canvas').clientHeight;
+        toggle();
+        return height;
+    })()";
+    first_visit("#/lesson/two-proposers/12", async |page| {
+        page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+        for viewport in [DESKTOP, PHONE] {
+            page.resize(viewport).await?;
+            for (key, shown) in [("f", "main.hall .card"), ("Escape", "main.overview .card")] {
+                page.key(key).await?;
+                page.wait_for(shown).await?;
+                let height = page.evaluate(HEIGHT_WITH_OTHER_STYLES).await?;
+                ensure!(height.as_f64().is_some_and(|height| height > 200.0), "{shown}: {height} px high");
+            }
+        }
         Ok(())
     })
     .await
