@@ -1,6 +1,7 @@
 //! Timed runs on the stage, and the page with a thousand of them.
 
 use anyhow::Result;
+use paxoscope_browser::Viewport;
 
 use super::overview::{press, wait_for_text};
 use crate::support::first_visit;
@@ -17,6 +18,27 @@ async fn clock_turns_time_on_and_play_moves_it() -> Result<()> {
         page.wait_until("parseFloat(document.querySelector('.clock-face').textContent) > 0").await
     })
     .await
+}
+
+#[tokio::test]
+async fn presented_clock_panel_grows_with_the_screen_and_covers_no_node_in_chromium() -> Result<()> {
+    const FULL_HD: Viewport = Viewport { width: 1920, height: 1080 };
+    const IS_LEGIBLE: &str = "[...document.querySelectorAll('.clock-panel :is(label, button, select)')]
+        .every(control => parseFloat(getComputedStyle(control).fontSize) >= 19)";
+    const IS_CLEAR: &str = "[...document.querySelectorAll('.card')].every(card =>
+        card.getBoundingClientRect().right <= document.querySelector('.clock-panel').getBoundingClientRect().left)";
+    for protocol in ["synod", "raft"] {
+        first_visit(&format!("?present#/sandbox?protocol={protocol}"), async |page| {
+            page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
+            page.resize(FULL_HD).await?;
+            page.click_on_stage("Time").await?;
+            page.wait_for(".clock-panel label").await?;
+            page.wait_until(IS_LEGIBLE).await?;
+            page.wait_until(IS_CLEAR).await
+        })
+        .await?;
+    }
+    Ok(())
 }
 
 #[tokio::test]
