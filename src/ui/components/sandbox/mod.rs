@@ -54,10 +54,13 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// On a phone, the button that opened the panel is out of view. Returning the focus to it also scrolls back to the stage.
+/// On a phone, the button that opened the panel is out of view, so closing scrolls back to it and to the stage.
 fn close_button(dispatch: &Dispatch) -> Html {
+    const OPENER: &str = ".trail-setup button";
     let close = send(dispatch, LayoutChange::ToggleSetup).reform(|event: MouseEvent| {
-        dom::focus_first(".trail-setup button");
+        dom::focus_first(OPENER);
+        // In WebKit, the focus alone does not scroll the page when the panel then disappears.
+        dom::reveal(OPENER);
         event
     });
     html! {
