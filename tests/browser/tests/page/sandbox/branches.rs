@@ -122,8 +122,9 @@ async fn typed_name_applies_to_the_step_where_typing_began() -> Result<()> {
         page.transport("Play").await?;
         type_name("abc").await?;
         page.transport("Play").await?;
+        // The name becomes a flag once the run has moved on.
+        page.wait_until("document.querySelector('.run-flag')?.textContent.includes('abc')").await?;
         page.transport("Pause").await?;
-        ensure!(page.holds("document.querySelector('.run-flag')?.textContent.includes('abc')").await?);
         // A name still being typed on navigation applies to the old run.
         type_name("xyz").await?;
         page.goto_route("#/sandbox?protocol=pmmc").await?;
