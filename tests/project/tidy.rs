@@ -1,7 +1,7 @@
 //! Tidiness rules for the source tree. Clippy checks the length of functions.
 
 use crate::common::source::{File, code_and_literals, files, literals, repository};
-use pulldown_cmark::{Event, Parser, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 fn rust() -> Vec<File> {
     files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
@@ -66,6 +66,35 @@ fn links_in_the_manual_lead_to_files_and_headings() {
     }
     assert_none(&violations);
     assert!(!resolves("README.md", "ARCHITECTURE.md#no-such-heading"));
+}
+
+/// An interactive zsh, the shell of macOS, passes a pasted comment to the command as arguments.
+#[test]
+fn shell_blocks_have_no_comments() {
+    let mut violations = Vec::new();
+    for file in files(&["README.md", "ARCHITECTURE.md", "docs", "static", "cli"], &[".md"]) {
+        violations.extend(shell_comments(&file.text).into_iter().map(|line| format!("{}: {line}", file.path)));
+    }
+    assert_none(&violations);
+    assert_eq!(shell_comments("```sh\nls # all\nopen a#b\n```\n# Title"), ["ls # all"]);
+}
+
+fn shell_comments(markdown: &str) -> Vec<String> {
+    let mut comments = Vec::new();
+    let mut is_shell = false;
+    for event in Parser::new(markdown) {
+        match event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) => {
+                is_shell = ["sh", "bash", "zsh", "shell", "console"].contains(&&*language);
+            }
+            Event::Text(code) if is_shell => {
+                let has_comment = |line: &&str| line.split_whitespace().any(|word| word.starts_with('#'));
+                comments.extend(code.lines().filter(has_comment).map(str::to_owned));
+            }
+            _ => is_shell = false,
+        }
+    }
+    comments
 }
 
 fn resolves(page: &str, link: &str) -> bool {
