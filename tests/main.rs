@@ -12,6 +12,7 @@ mod scene;
 mod picture;
 mod tools;
 mod app;
+mod claims;
 mod article;
 mod project;
 mod compat;

@@ -70,8 +70,6 @@ pub(crate) enum Effect {
     Uncover,
     /// Shows a run in place of the covered page.
     ShowReplay(Box<Session>),
-    /// Checks all properties from the current moment, within the usual bounds.
-    CheckFromHere,
 
     ForgetAnswer(Graded),
     /// Sets the show of hands for the question on the screen.

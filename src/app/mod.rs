@@ -114,7 +114,7 @@ pub use view::layout::{BoardPlace, Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 #[doc(hidden)]
-pub use what_if::{ComparedProtocol, WhatIfAction, WhatIfView};
+pub use what_if::{ComparedProtocol, FoundView, SearchView, WhatIfAction, WhatIfView};
 pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
 #[cfg(feature = "ui")]

@@ -305,12 +305,12 @@ impl Request {
             | Request::Runs(_)
             | Request::Quiz(_)
             | Request::Task(_)
-            | Request::WhatIf(_)
             | Request::Clock(_)
             | Request::StandardCheck
             | Request::Editor(_)
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
+            Request::WhatIf(action) => !matches!(action, WhatIfAction::Searched(..)),
             Request::Lab(action) => {
                 !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
             }

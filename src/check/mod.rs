@@ -7,12 +7,14 @@
 //! 2. `protocols/` implements them, and `properties/` evaluates single states.
 //! 3. `search/` explores simulator states exhaustively, `ballots/` explores them one ballot at a time, and `random/`
 //!    samples deeper runs.
-//! 4. `standard.rs` combines the searches, and `lab/` uses them to judge a student's code.
+//! 4. `standard.rs` combines the searches, `lab/` uses them to judge a student's code, and `breaking.rs` to
+//!    find a run that a *What if…* change breaks.
 //!
 //! `spec/` explores the TLA+ specification, and `logs/` decides whether given logs can occur. `continuation/` plays
 //! a run to its end without further faults.
 
 mod ballots;
+pub(crate) mod breaking;
 pub(crate) mod continuation;
 #[cfg(feature = "cross-checks")]
 #[doc(hidden)]
@@ -50,6 +52,7 @@ pub use logs::{LogTable, log_problems};
 pub use properties::quorums::{QuorumPair, quorum_pairs};
 pub use properties::standstill::lack;
 pub(crate) use properties::standstill::reached_voters;
+pub(crate) use properties::{first_violation, judged_properties};
 pub use properties::{judge, properties};
 pub(crate) use protocols::checks;
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;

@@ -14,6 +14,7 @@ impl Preset {
             bounds: preset.bounds.exercising(&preset.setup),
             sampled: RandomSearch::with_larger(&preset.setup, setup),
             by_ballot: BallotSearch::clusters(setup),
+            variants: checks(setup).workload.variants(),
             ..preset
         }
     }
@@ -33,15 +34,17 @@ impl Preset {
         };
         let sampled = adjusted(&self.sampled);
         let by_ballot = adjusted(&self.by_ballot);
-        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, by_ballot, ..self })
+        let variants = adjusted(&self.variants);
+        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, by_ballot, variants, ..self })
     }
 
     /// Creates all parts of the standard check, with the default seed and number of runs.
     pub fn check(&self) -> Result<StandardCheck, NotEnabled> {
         let exhaustive = Finder::new(World::clone(self.start()?.world()), self.bounds, self.goals());
         let roots = RandomSearch::roots(&self.sampled);
-        let random =
-            RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS).with_progress_checks();
+        let random = RandomSearch::new(roots, &[], RandomSearch::SEED, StandardCheck::RUNS)
+            .with_progress_checks()
+            .with_variants(&self.variants, &[]);
         Ok(StandardCheck::new(exhaustive, random).with_ballot_search(BallotSearch::new(&self.by_ballot, &[])))
     }
 

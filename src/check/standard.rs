@@ -17,7 +17,7 @@ impl StandardCheck {
     /// An exhaustive search that needs more memory than this may not finish, so the other parts go first.
     const HEAD_START_BYTES: u64 = 96 << 20;
     /// A random run costs about as much as expanding this many states.
-    const STATES_PER_RUN: u32 = 10;
+    pub(super) const STATES_PER_RUN: u32 = 10;
     /// So does a state of the ballot search.
     const STATES_PER_BALLOT: u32 = 100;
 

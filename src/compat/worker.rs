@@ -67,6 +67,7 @@ fn released(task: Task<'_>) -> Option<WorkerRequest<'_>> {
         | Task::CodeCheck(_)
         | Task::Calls(_)
         | Task::Measure(_)
+        | Task::Break(..)
         | Task::DrawGrid(..) => return None,
     })
 }

@@ -1,7 +1,8 @@
 //! The trait that every protocol's nodes implement, and the effects that a handler can produce.
 
 use super::log_entry::Entry;
-use super::{Act, Ballot, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Sequence, Timer, Value};
+use super::rules::Breakable;
+use super::{Act, Ballot, Bug, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Sequence, Timer, Value};
 
 /// A node's immutable context.
 #[derive(Debug)]
@@ -154,6 +155,26 @@ pub trait Actor {
     fn blocking_request(&self) -> Option<&Value> {
         None
     }
+    /// The deliberate bugs by which a crash would now erase state that must be on stable storage.
+    #[doc(hidden)]
+    fn bugs_in_crash(&self, _context: Context<'_, Self::Config>) -> Vec<Bug> {
+        Vec::new()
+    }
+    /// The value that the node knows to be chosen, if the protocol chooses a single one and the node is a learner.
+    #[doc(hidden)]
+    fn learned(&self) -> Option<&Value> {
+        None
+    }
+    /// The request that a client has sent, if it has no answer yet.
+    #[doc(hidden)]
+    fn unanswered_request(&self) -> Option<&Value> {
+        None
+    }
+    /// The nodes that vote on a slot, as far as this node's log tells; `None` if it does not track the members.
+    #[doc(hidden)]
+    fn voters_in(&self, _context: Context<'_, Self::Config>, _slot: u32) -> Option<NodeSet> {
+        None
+    }
     /// Whether this node's heartbeat would tell another node about its ballot or log; `None` if it carries neither.
     #[doc(hidden)]
     fn heartbeat_informs(
@@ -234,6 +255,14 @@ impl<M, R> Out<M, R> {
     /// Records the rule that the handler applies.
     pub fn rule(&mut self, rule: R) {
         self.rules.push(rule);
+    }
+
+    /// Records that a deliberate bug has taken effect.
+    pub(crate) fn bug(&mut self, bug: Bug)
+    where
+        R: Breakable,
+    {
+        self.rules.extend(R::broken_by(bug));
     }
 
     /// Records a synchronous write to stable storage.

@@ -1,7 +1,7 @@
 //! The protocol-independent interface to a cluster configuration.
 
 use super::settings::{self, SettingError};
-use super::{Act, MessageKind, NodeId, NodeSet, Numbering, Role, Sequence, Timer, Value};
+use super::{Act, MessageKind, NodeId, NodeSet, Numbering, Premise, Role, Sequence, Timer, Value};
 use std::ops::RangeInclusive;
 
 /// A cluster of one protocol: its nodes, topology, quorums and settings.
@@ -26,8 +26,14 @@ pub trait Cluster {
     fn kinds(&self) -> Vec<MessageKind>;
     /// The ballot numbering scheme, which defines how ballots are compared.
     fn numbering(&self) -> Numbering;
-    /// The quorum sizes, or `None` if the protocol has no quorums.
+    /// The quorums of the first configuration, or `None` if the protocol has no quorums. A reconfiguration changes the
+    /// voters, but not the sizes.
     fn quorums(&self) -> Option<Quorums>;
+    /// Whether the settings leave a premise in force.
+    #[doc(hidden)]
+    fn upholds(&self, _premise: Premise) -> bool {
+        true
+    }
     /// Whether nodes take follow-up actions immediately (eager mode).
     fn is_eager(&self) -> bool {
         false

@@ -82,6 +82,14 @@ impl Message {
         self.inner().kind()
     }
 
+    /// Raft's heartbeat is an `AppendEntries` without entries.
+    pub(crate) fn is_heartbeat(&self) -> bool {
+        matches!(
+            (self.kind(), self.content()),
+            (MessageKind::Heartbeat, _) | (MessageKind::Accept, Content::Number(_))
+        )
+    }
+
     /// The payload.
     pub fn content(&self) -> Content<'_> {
         self.inner().content()

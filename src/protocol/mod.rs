@@ -16,6 +16,7 @@ mod registry;
 mod actor;
 pub mod attempts;
 pub mod bank;
+mod bug;
 mod chunks;
 mod cluster;
 pub mod commit;
@@ -45,6 +46,8 @@ pub mod synod;
 mod vocabulary;
 
 pub use actor::{Actor, Context, Observation, Out, Standing, TimerChange};
+#[doc(hidden)]
+pub use bug::{Bug, Premise};
 pub use chunks::{Chunks, Slots};
 pub use cluster::{Cluster, ConfigError, ConfigWarning, Link, Quorums};
 pub use fields::{Count, Field, FieldKey, FieldValue, LearnEntry, SlotEntry};
@@ -52,6 +55,7 @@ pub use ids::{Ballot, NodeId, NodeSet, Numbering, Proposal, Role, Value};
 pub(crate) use letters::is_name;
 pub use letters::{is_letter, is_letter_or_digit, is_plain};
 pub use message::{Content, Detail, ProtocolMessage};
+pub(crate) use node::Trace;
 pub use node::{Effects, Input};
 pub use registry::{Message, Node, Rule, Setup};
 pub use rules::Cited;

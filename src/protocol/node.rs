@@ -1,8 +1,8 @@
 //! Protocol-independent queries and input handling for a node.
 
 use super::{
-    Act, Actor, Ballot, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase, Proposal,
-    Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
+    Act, Actor, Ballot, Bug, Cited, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase,
+    Proposal, Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
 };
 
 /// An input to a node.
@@ -33,6 +33,13 @@ pub struct Effects {
     pub observations: Vec<Observation>,
     /// The number of synchronous writes to stable storage.
     pub writes: u32,
+}
+
+/// Where a handler's rules go.
+pub(crate) struct Trace<'a> {
+    pub rules: &'a mut Vec<(NodeId, Rule)>,
+    /// `None` in a search, which needs no report.
+    pub bugs: Option<&'a mut Vec<Bug>>,
 }
 
 impl Node {
@@ -83,6 +90,21 @@ impl Node {
     /// The request that a client is waiting for, if that keeps it from taking another.
     pub(crate) fn blocking_request(&self) -> Option<&Value> {
         with_node!(self, |node| node.blocking_request())
+    }
+
+    /// The request that a client has sent, if it has no answer yet.
+    pub(crate) fn unanswered_request(&self) -> Option<&Value> {
+        with_node!(self, |node| Actor::unanswered_request(node))
+    }
+
+    /// The value that a learner knows to be chosen.
+    pub(crate) fn learned(&self) -> Option<&Value> {
+        with_node!(self, |node| Actor::learned(node))
+    }
+
+    /// The nodes that vote on a slot, as far as this node's log tells; `None` if it does not track the members.
+    pub(crate) fn voters_in(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<NodeSet> {
+        with_context!(self, setup, me, |node, context| node.voters_in(context, slot))
     }
 
     /// Whether this node's heartbeat would tell another node about its ballot or log; `None` if it carries neither.
@@ -173,13 +195,24 @@ impl Node {
         input: Input<'_>,
         rules: &mut Vec<(NodeId, Rule)>,
     ) -> Effects {
+        self.handle_reporting(setup, me, input, Trace { rules, bugs: None })
+    }
+
+    /// Like [`Node::handle`], but can also collect the deliberate bugs that take effect.
+    pub(crate) fn handle_reporting(
+        &mut self,
+        setup: &Setup,
+        me: NodeId,
+        input: Input<'_>,
+        trace: Trace<'_>,
+    ) -> Effects {
         #[cfg(feature = "full")]
         if let (Node::Ladder(node), Setup::Ladder(config)) = (&mut *self, setup)
             && config.has_extended_messages()
         {
-            return effects(me, node.handle_extended(Context { config, me }, input), rules);
+            return effects(me, node.handle_extended(Context { config, me }, input), trace);
         }
-        with_context!(self, setup, me, |node, context| drive(node, context, input, rules))
+        with_context!(self, setup, me, |node, context| drive(node, context, input, trace))
     }
 }
 
@@ -188,9 +221,10 @@ fn drive<R: Actor>(
     node: &mut R,
     context: Context<'_, R::Config>,
     input: Input<'_>,
-    rules: &mut Vec<(NodeId, Rule)>,
+    mut trace: Trace<'_>,
 ) -> Effects
 where
+    R::Rule: Cited,
     for<'a> &'a R::Message: TryFrom<&'a Message>,
     Message: From<R::Message>,
     Rule: From<R::Rule>,
@@ -205,18 +239,23 @@ where
             }
         }
         Input::Timer(timer) => node.on_timer(context, timer, &mut out),
-        Input::Crash => node.on_crash(context),
+        Input::Crash => {
+            if let Some(bugs) = &mut trace.bugs {
+                bugs.extend(node.bugs_in_crash(context));
+            }
+            node.on_crash(context);
+        }
         Input::Start => node.on_start(context, &mut out),
     }
-    effects(context.me, out, rules)
+    effects(context.me, out, trace)
 }
 
-fn effects(
-    me: NodeId,
-    out: Out<impl Into<Message>, impl Into<Rule>>,
-    rules: &mut Vec<(NodeId, Rule)>,
-) -> Effects {
-    rules.extend(out.rules.into_iter().map(|rule| (me, rule.into())));
+fn effects(me: NodeId, out: Out<impl Into<Message>, impl Into<Rule> + Cited>, trace: Trace<'_>) -> Effects {
+    if let Some(bugs) = trace.bugs {
+        bugs.extend(out.rules.iter().filter_map(Cited::bug));
+    }
+    let applied = out.rules.into_iter().filter(|rule| rule.bug().is_none());
+    trace.rules.extend(applied.map(|rule| (me, rule.into())));
     Effects {
         sends: out.sends.into_iter().map(|(to, message)| (to, message.into())).collect(),
         timers: out.timers,

@@ -3,7 +3,7 @@
 //! The text catalogue holds the explanation under `rule-<key>` and the citation under `source-<key>`. Lines of
 //! pseudocode in `static/rules.txt`, and in each translation's `code.txt`, name the rules they implement.
 
-use super::Fact;
+use super::{Bug, Fact};
 
 /// A rule that a handler applied, as seen by the interface. The text catalogue holds its explanation under `rule-<key>`
 /// and its citation under `source-<key>`.
@@ -12,6 +12,17 @@ pub trait Cited {
     fn key(&self) -> &'static str;
     /// The named arguments for the rule's explanation.
     fn facts(&self) -> Vec<(&'static str, Fact)>;
+    /// The deliberate bug, if a handler has reported that it broke a rule instead of applying one.
+    #[doc(hidden)]
+    fn bug(&self) -> Option<Bug> {
+        None
+    }
+}
+
+/// Rules among which a handler can report a broken one.
+pub(crate) trait Breakable: Sized {
+    /// Returns `None` without the feature `full`, which the released rules need for a further variant.
+    fn broken_by(bug: Bug) -> Option<Self>;
 }
 
 /// Appends a named argument for a rule's explanation.
@@ -34,7 +45,23 @@ macro_rules! rules {
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "full", non_exhaustive)]
         #[allow(missing_docs, reason = "the field names are self-explanatory")]
-        pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $name { $($fact: $type),* },)* }
+        pub enum Rule {
+            $($(#[$doc])* $(#[cfg(feature = $feature)])? $name { $($fact: $type),* },)*
+            /// A rule that a deliberate bug has broken. It goes into the step's report, and not among its rules.
+            #[cfg(feature = "full")]
+            #[doc(hidden)]
+            Broken(crate::protocol::Bug),
+        }
+
+        impl crate::protocol::rules::Breakable for Rule {
+            #[allow(unused_variables, reason = "depends on the feature")]
+            fn broken_by(bug: crate::protocol::Bug) -> Option<Self> {
+                #[cfg(feature = "full")]
+                return Some(Rule::Broken(bug));
+                #[cfg(not(feature = "full"))]
+                None
+            }
+        }
 
         impl Rule {
             /// The keys of all rules. A test checks that each has an explanation and a citation.
@@ -43,7 +70,16 @@ macro_rules! rules {
 
         impl crate::protocol::Cited for Rule {
             fn key(&self) -> &'static str {
-                match self { $($(#[cfg(feature = $feature)])? Rule::$name { .. } => $key,)* }
+                match self {
+                    $($(#[cfg(feature = $feature)])? Rule::$name { .. } => $key,)*
+                    #[cfg(feature = "full")]
+                    Rule::Broken(bug) => bug.key(),
+                }
+            }
+
+            #[cfg(feature = "full")]
+            fn bug(&self) -> Option<crate::protocol::Bug> {
+                if let Rule::Broken(bug) = self { Some(*bug) } else { None }
             }
 
             fn facts(&self) -> Vec<(&'static str, crate::protocol::Fact)> {
@@ -53,6 +89,8 @@ macro_rules! rules {
                     $($(#[cfg(feature = $feature)])? Rule::$name { $($fact),* } => {
                         $(push_fact(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
                     })*
+                    #[cfg(feature = "full")]
+                    Rule::Broken(bug) => facts = bug.facts(),
                 }
                 facts
             }

@@ -141,7 +141,7 @@ impl Setup {
         self.cluster().numbering()
     }
 
-    /// The quorum sizes, or `None` if the protocol has no quorums.
+    /// The quorums of the first configuration, or `None` if the protocol has no quorums.
     pub fn quorums(&self) -> Option<Quorums> {
         self.cluster().quorums()
     }

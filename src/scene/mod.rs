@@ -2,7 +2,6 @@
 
 #[doc(hidden)]
 pub mod board;
-mod choices;
 mod controls;
 mod diagram;
 mod drawing;
@@ -101,6 +100,7 @@ pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
 pub(crate) use tables::step_names::step_names;
 #[doc(hidden)]
 pub use {
+    controls::rounds::round_name,
     panels::algorithm::{algorithm, is_single_decree},
     panels::sheet::{LineMark, SheetLine},
     tables::grid::proof::{Lemma, ProofStep, proof},

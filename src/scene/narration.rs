@@ -1,9 +1,8 @@
 //! Describes possible events and the last step in sentences.
 
 use super::View;
-use super::choices::choices_of;
 use crate::protocol::saturating_u32;
-use crate::protocol::{Act, Ballot, NodeId, NodeSet, Role, Setup};
+use crate::protocol::{Act, Ballot, NodeId, NodeSet, Premise, Role, Setup};
 use crate::sim::{Choice, ClockEvent, Event, MsgId, Notice, Packet, Time, World};
 use crate::text::{Arg, Notation, Terms, has, milliseconds, say};
 
@@ -161,8 +160,7 @@ pub fn spoken(view: &View<'_>) -> String {
     sentences.extend(rules);
     sentences.extend(lost_text(step.lost.len()));
     if !view.is_secret {
-        let choices = choices_of(view.before.unwrap_or(view.world), step, view.world);
-        sentences.extend(choices.iter().map(|choice| choice_text(&notation, choice)));
+        sentences.extend(view.world.latest_choices().map(|choice| choice_text(&notation, choice)));
     }
     sentences.iter().map(|sentence| format!("{sentence}.")).collect::<Vec<_>>().join(" ")
 }
@@ -194,6 +192,7 @@ pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
     let step = view.step.expect("a notice belongs to a step");
     let node = |id| Arg::Text(notation.node(id));
     let args: Vec<(&str, Arg)> = match &step.event {
+        Event::Restart(id) => vec![("node", node(*id)), ("disk", disk_after_restart(view.world, *id).into())],
         event if let Some(id) = event.node() => vec![("node", node(id))],
         event if let Some(event) = event.as_clock() => {
             let time = view.world.time().unwrap_or_default();
@@ -222,6 +221,19 @@ pub(super) fn notice_text(view: &View<'_>, notice: Notice) -> String {
         }
     };
     say(notice_key(notice), &args)
+}
+
+/// Selects the sentence about a restart. It speaks of stable storage only if that holds what it should.
+fn disk_after_restart(world: &World, node: NodeId) -> &'static str {
+    if !world.has_stable_storage(node) {
+        "none"
+    } else if world.is_freshly_wiped(node) {
+        "empty"
+    } else if world.setup().cluster().upholds(Premise::StableStorage) {
+        "kept"
+    } else {
+        "partial"
+    }
 }
 
 /// Returns the catalogue key of a notice's sentence. With the prefix `source-`, it is the key of the notice's source.

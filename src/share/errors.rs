@@ -10,14 +10,7 @@ use crate::protocol::ConfigError;
 use crate::text::Label as _;
 use crate::text::{Arg, has, say};
 
-/// Truncates user input for quoting in an error message.
-pub fn shortened(text: &str) -> String {
-    const LENGTH_MAX: usize = 60;
-    match text.char_indices().nth(LENGTH_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
-}
+pub use crate::text::quote::shortened;
 
 /// The localized message for an invalid timing.
 #[doc(hidden)]

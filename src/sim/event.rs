@@ -63,6 +63,11 @@ impl Event {
         None
     }
 
+    /// Returns the node whose disk this event wipes.
+    pub(crate) fn wiped_node(&self) -> Option<NodeId> {
+        self.node().filter(|&node| Event::wipe(node).as_ref() == Some(self.bare()))
+    }
+
     /// Returns an event for the clock. It exists only with the feature `full`.
     #[allow(
         clippy::unnecessary_wraps,

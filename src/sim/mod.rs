@@ -9,6 +9,7 @@ mod history;
 mod ledger;
 #[doc(hidden)]
 mod measurement;
+mod report;
 mod restrictions;
 mod schedule;
 mod step;
@@ -34,6 +35,8 @@ pub use ledger::slots::{SlotBook, SlotBreach, SlotPage};
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
 #[doc(hidden)]
 pub use measurement::{Distribution, Ending, Finish, Measurement, Outcome, Sample};
+#[doc(hidden)]
+pub use report::Report;
 pub use restrictions::Restrictions;
 pub(crate) use restrictions::{Ban, MoveKind};
 pub use schedule::Schedule;

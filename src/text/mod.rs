@@ -18,6 +18,7 @@ mod language;
 mod notation;
 mod places;
 mod pvalues;
+pub(crate) mod quote;
 mod script;
 mod states;
 mod vocabulary;

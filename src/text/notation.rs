@@ -1,12 +1,14 @@
 //! Formats ballots, proposals, messages and state in a deck's notation: `8` or `(8,A)`, `((8,A), foo)`.
 
 use super::Label;
+use super::catalogue::attribute;
 use super::{Arg, say, say_as};
 use crate::protocol::synod::BallotNotation;
 use crate::protocol::{
     Ballot, Content, Fact, Field, FieldKey, FieldValue, Message, MessageKind, NodeId, NodeState, Numbering,
-    Proposal, Rule, Setup, Value,
+    Premise, Proposal, Rule, Setup, Value,
 };
+use strum::VariantArray as _;
 
 /// A terminology for message kinds, fields and ballots. A deck's own terms are the catalogue attributes named after it.
 /// Where it has none, the standard term is used.
@@ -353,9 +355,14 @@ impl Notation<'_> {
         self.with_facts(&format!("rule-{}", rule.key()), &facts)
     }
 
-    /// Formats a catalogue message whose arguments come from a protocol.
+    /// Formats a catalogue message whose arguments come from a protocol. A message that relies on a premise has an
+    /// attribute such as `.unless-kept-promises`, for a cluster that has turned it off.
     pub(crate) fn with_facts(&self, key: &str, facts: &[(&str, Fact)]) -> String {
-        self.say(key, &facts.iter().map(|(name, fact)| (*name, self.fact(fact))).collect::<Vec<_>>())
+        let args: Vec<_> = facts.iter().map(|(name, fact)| (*name, self.fact(fact))).collect();
+        let mut missing = Premise::VARIANTS.iter().filter(|&&premise| !self.setup.cluster().upholds(premise));
+        let cautious =
+            missing.find_map(|premise| attribute(key, &format!("unless-{}", <&str>::from(premise)), &args));
+        cautious.unwrap_or_else(|| self.say(key, &args))
     }
 
     /// Returns a rule's citation.

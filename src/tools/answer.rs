@@ -1,5 +1,6 @@
 //! Handles worker requests.
 
+use super::breaking::BreakingJob;
 use super::check::SearchJob;
 use super::lab::LabJob;
 use super::measure::MeasurementJob;
@@ -35,6 +36,9 @@ pub fn begin(request: &str) -> Begun {
         }
         Some((id, Some(Task::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
         Some((id, Some(Task::Measure(code)))) => (id, MeasurementJob::begin(id, code).map(Job::measurement)),
+        Some((id, Some(Task::Break(plan, replay)))) => {
+            (id, BreakingJob::begin(id, plan, replay).map(Job::breaking))
+        }
         Some((id, Some(Task::Check(check)))) => (id, SearchJob::begin(id, &check).map(Job::search)),
         _ => return Begun::Answered(answer(request)),
     };
@@ -87,7 +91,7 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         Task::OwnSource(code) => drafts::source(code),
         Task::Calls(calls) => super::lab::answer_calls(calls),
         // Checks run as jobs, which `begin` starts.
-        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) => {
+        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) | Task::Break(..) => {
             Err(say("problem-tools-other", &[]))
         }
         Task::Open(text) => match read_run(text) {

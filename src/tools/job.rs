@@ -1,5 +1,6 @@
 //! The requests that take long enough to be processed in slices.
 
+use super::breaking::BreakingJob;
 use super::check::SearchJob;
 use super::lab::LabJob;
 use super::measure::MeasurementJob;
@@ -11,6 +12,7 @@ enum Work {
     Search(Box<SearchJob>),
     Lab(Box<LabJob>),
     Measurement(Box<MeasurementJob>),
+    Breaking(Box<BreakingJob>),
 }
 
 impl Job {
@@ -26,12 +28,17 @@ impl Job {
         Job(Work::Measurement(job.into()))
     }
 
+    pub(super) fn breaking(job: BreakingJob) -> Self {
+        Job(Work::Breaking(job.into()))
+    }
+
     /// Expands about this many states. Returns whether there is more work to do.
     pub fn advance(&mut self, states: u32) -> bool {
         match &mut self.0 {
             Work::Search(job) => job.advance(states),
             Work::Lab(job) => job.advance(states),
             Work::Measurement(job) => job.advance(),
+            Work::Breaking(job) => job.advance(states),
         }
     }
 
@@ -41,6 +48,7 @@ impl Job {
             Work::Search(job) => job.report(ms),
             Work::Lab(job) => job.report(),
             Work::Measurement(job) => job.report(),
+            Work::Breaking(job) => job.report(),
         }
     }
 }

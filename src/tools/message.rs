@@ -1,5 +1,6 @@
 //! Messages between the page and its worker. Both run the same module, so the format needs no version.
 
+use super::breaking::BreakingPlan;
 use super::frame;
 use crate::check::spec::TlcFile;
 use crate::picture::Wanted;
@@ -41,6 +42,8 @@ pub(crate) enum Task<'a> {
     Calls(&'a str),
     /// Plays the runs of the measurement with this code.
     Measure(&'a str),
+    /// Searches for a run that breaks under the changes of this packed replay.
+    Break(BreakingPlan, &'a str),
 }
 
 /// The parameters of an exhaustive search.
@@ -116,6 +119,7 @@ enum RequestKind {
     DrawGrid(Wanted, usize),
     Calls,
     Measure,
+    Break(BreakingPlan),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -142,6 +146,7 @@ impl<'a> Task<'a> {
             Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
             Task::Calls(calls) => (RequestKind::Calls, &[calls]),
             Task::Measure(code) => (RequestKind::Measure, &[code]),
+            Task::Break(plan, replay) => (RequestKind::Break(plan), &[replay]),
             Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
             Task::Code(text) => (RequestKind::Code, &[text]),
             Task::Open(text) => (RequestKind::Open, &[text]),
@@ -167,6 +172,7 @@ impl<'a> Task<'a> {
             (RequestKind::CodeCheck, [run]) => Task::CodeCheck(run),
             (RequestKind::Calls, [calls]) => Task::Calls(calls),
             (RequestKind::Measure, [code]) => Task::Measure(code),
+            (RequestKind::Break(plan), [replay]) => Task::Break(plan, replay),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }

@@ -4,6 +4,7 @@
 //! browser, so host tests can exercise both.
 
 mod answer;
+pub(crate) mod breaking;
 mod check;
 pub(crate) mod drafts;
 mod frame;

@@ -1,6 +1,5 @@
 //! Replaying a run under a change, and the way back.
 
-use super::checking::serve;
 use crate::common::runs::tree;
 use crate::common::stage::DUEL;
 use crate::common::student::{at, make};
@@ -34,7 +33,7 @@ pub(super) fn adoption() -> AppState {
 }
 
 /// Takes a client's request or else the first possible step, and runs it to the end.
-pub(super) fn finished(query: &str) -> AppState {
+pub(crate) fn finished(query: &str) -> AppState {
     let mut state = at(&format!("#/sandbox?{query}"));
     let possible = state.view().expect("a run").world.progress();
     let first = possible.into_iter().min_by_key(|event| !matches!(event, Event::Act(_, Act::Ask)));
@@ -195,21 +194,6 @@ fn questions_build_on_each_other() {
     assert!(ask(&mut state, "keep-acceptance=no").changed.outcome.violation.is_some());
     state.handle(ViewChange::Close);
     assert_eq!(events(&state), events(&adoption()));
-}
-
-#[test]
-fn checker_finds_a_run_in_which_the_change_matters() {
-    let mut state = finished("");
-    let before = events(&state);
-    assert_eq!(ask(&mut state, "adoption=own").verdict, Verdict::Same);
-    state.handle(WhatIfAction::Search);
-    serve(&mut state, 1_000);
-    assert!(state.what_if_view().and_then(|view| view.finding).is_some_and(|finding| finding.can_play));
-    state.handle(WhatIfAction::Watch);
-    assert!(state.what_if_view().is_none() && state.session().is_some_and(|session| session.is_playing));
-    state.handle(ViewChange::Close);
-    assert_eq!(events(&state), before);
-    assert!(!state.checker.is_open);
 }
 
 #[test]

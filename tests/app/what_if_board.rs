@@ -61,7 +61,7 @@ fn drag_refuses_the_place_before_the_message_was_sent() {
             moved(20)
         ]
     );
-    assert!(past.with(&Change::Move(ACCEPT_AT_Y, 7)).is_none());
+    assert!(past.with(&Change::Move(ACCEPT_AT_Y, 7)).is_err());
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn without_a_fault_the_messages_that_it_took_arrive_in_time() {
 
 #[test]
 fn late_message_holds_up_what_followed_from_it() {
-    let answer = ask(&mut adoption(), "move=1,8");
+    let answer = ask(&mut adoption(), "move=1,6");
     assert_eq!((answer.verdict, answer.skipped_count), (Verdict::Same, 0));
     assert_eq!(ask(&mut adoption(), "move=6,10").changed.outcome.result, ["bar"]);
 }
@@ -131,7 +131,7 @@ fn backoff_decides_whether_a_timed_duel_ends() {
     assert_eq!((without.original.outcome.result.len(), without.verdict), (1, Verdict::Undecided));
     let with = ask(&mut at("#/explore/time-backoff/3"), "timing=random-backoff");
     assert_eq!([with.original, with.changed].map(|side| side.outcome.result.len()), [0, 1]);
-    assert!(overtaken().with(&Change::parse("timing=slow-network").expect("a change")).is_none());
+    assert!(overtaken().with(&Change::parse("timing=slow-network").expect("a change")).is_err());
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn same_outcome_does_not_hide_a_ballot_that_stalls() {
     ask(&mut state, "crash=3,8");
     let answer = ask(&mut state, "crash=4,8");
     assert_eq!(answer.verdict, Verdict::Same);
-    assert_eq!(answer.explanation, "But B cannot finish the ballot.");
+    assert_eq!(answer.explanation, "But B does not learn it.");
 }
 
 #[test]

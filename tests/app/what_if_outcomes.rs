@@ -50,7 +50,7 @@ fn endless_split_vote_is_not_blamed_on_the_crash() {
     let run = played("protocol: raft\nclients: 0\nbegins: first\ntimeouts: 150", "wait 100 ms");
     let answer = ask(&mut opened(&run), "crash=0,1");
     assert_eq!(answer.verdict, Verdict::Undecided);
-    assert!(answer.explanation.contains("no election succeeds"), "{}", answer.explanation);
+    assert!(answer.explanation.contains("elections has succeeded"), "{}", answer.explanation);
 }
 
 #[test]

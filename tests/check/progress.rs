@@ -112,3 +112,46 @@ fn leader_in_office_needs_only_its_accept_quorum() {
         assert_eq!(lack(played(settings, script).world()).is_none(), can_choose, "{script}");
     }
 }
+
+/// A bug can hide behind any setting that no cluster of the check has.
+#[test]
+fn standard_check_has_every_kind_of_cluster_that_lessons_use() {
+    /// Settings that give a size, a name or a notation, and select no code.
+    const NOT_KINDS: [&str; 15] = [
+        "names",
+        "proposers",
+        "acceptors",
+        "learners",
+        "servers",
+        "replicas",
+        "leaders",
+        "clients",
+        "requests",
+        "operations",
+        "participants",
+        "coordinator",
+        "balance",
+        "notation",
+        "protocol",
+    ];
+    let settings = |setup: &paxoscope::protocol::Setup| -> Vec<String> {
+        let query = paxoscope::share::write_cluster(setup);
+        let is_kind =
+            |setting: &&str| setting.split_once('=').is_some_and(|(key, _)| !NOT_KINDS.contains(&key));
+        query.split('&').filter(is_kind).map(str::to_owned).collect()
+    };
+    let mut missing = std::collections::BTreeSet::new();
+    for lesson in paxoscope::lesson::library().iter() {
+        let key = lesson.setup.key();
+        let is_correct =
+            ["synod", "multi-paxos", "textbook-multi-paxos", "pmmc", "raft", "election"].contains(&key);
+        if !is_correct || !paxoscope::scene::unsafe_rules(&lesson.setup).is_empty() {
+            continue;
+        }
+        let preset = Preset::of(&setup(key));
+        let covered: Vec<String> = preset.sampled.iter().chain(&preset.variants).flat_map(settings).collect();
+        let lacking = settings(&lesson.setup).into_iter().filter(|setting| !covered.contains(setting));
+        missing.extend(lacking.map(|setting| format!("{key}: {setting}")));
+    }
+    assert!(missing.is_empty(), "{missing:?}");
+}

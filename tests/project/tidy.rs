@@ -73,7 +73,8 @@ fn links_in_the_manual_lead_to_files_and_headings() {
 fn shell_blocks_have_no_comments() {
     let mut violations = Vec::new();
     for file in files(&["README.md", "ARCHITECTURE.md", "docs", "static", "cli"], &[".md"]) {
-        violations.extend(shell_comments(&file.text).into_iter().map(|line| format!("{}: {line}", file.path)));
+        violations
+            .extend(shell_comments(&file.text).into_iter().map(|line| format!("{}: {line}", file.path)));
     }
     assert_none(&violations);
     assert_eq!(shell_comments("```sh\nls # all\nopen a#b\n```\n# Title"), ["ls # all"]);

@@ -102,6 +102,35 @@ fn timeline_places_crashes_and_losses() {
 }
 
 #[test]
+fn timeline_line_affects_only_its_own_heartbeat() {
+    let textbook = "protocol: textbook-multi-paxos\nclients: 0";
+    let timing = "delays: 10\ntimeouts: 150\nheartbeat: 100";
+    for line in [
+        "at 305 ms drop heartbeat S1 -> S2",
+        "at 335 ms drop heartbeat S1 -> S2",
+        "at 345 ms deliver heartbeat S1 -> S2",
+        "at 345 ms deliver every heartbeat",
+        "at 245 ms deliver heartbeat S1 -> S3\nat 305 ms drop heartbeat S1 -> S2\nat 340 ms deliver heartbeat S1 -> S3",
+    ] {
+        holds(textbook, timing, &format!("{line}\nexpect leaders = S1\nexpect S2: promised = 1"));
+    }
+    let two_drops = "at 230 ms drop AppendEntries S1 -> S2\nat 230 ms drop AppendEntries S1 -> S3";
+    holds(
+        "protocol: raft\nclients: 0\nbegins: first",
+        "delays: 10",
+        &format!("{two_drops}\nexpect leaders = S1"),
+    );
+}
+
+#[test]
+fn timeline_line_means_the_latest_of_several_retries() {
+    let script = "at 0 ms crash A2; at 0 ms crash A3; at 1 ms A prepares
+        at 90 ms deliver prepare A -> A1
+        expect A1: promised = (2,A)";
+    holds(ONE_PROPOSER, "delays: 10\ntimeouts: 50", &script.replace("; ", "\n"));
+}
+
+#[test]
 fn pmmc_client_retries_only_its_pending_request() {
     let retry = |text| play("protocol: pmmc", "", &format!("C1 wants foo\nC1 retries {text}")).err();
     assert_eq!(retry("foo"), None);

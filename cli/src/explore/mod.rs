@@ -96,7 +96,10 @@ impl Exploration<'_> {
         let Problem { sampled, sampled_goals, .. } = &self.problem;
         let seed = self.options.seed.unwrap_or(RandomSearch::SEED);
         let runs = self.options.runs.unwrap_or(default_runs);
-        RandomSearch::new(sampled.clone(), sampled_goals, seed, runs).with_progress_checks()
+        let variants = self.problem.preset.as_ref().map_or(&[][..], |preset| &preset.variants);
+        RandomSearch::new(sampled.clone(), sampled_goals, seed, runs)
+            .with_progress_checks()
+            .with_variants(variants, sampled_goals)
     }
 
     #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]

@@ -75,6 +75,7 @@ impl Problem {
         if is_narrower || (sampled_goals.is_empty() && !named.is_empty()) {
             preset.sampled.clear();
             preset.by_ballot.clear();
+            preset.variants.clear();
         }
         preset.bounds = bounds;
         if !named.is_empty() {

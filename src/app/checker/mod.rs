@@ -3,7 +3,7 @@
 //! A counterexample is added to the run as a branch.
 
 pub(crate) mod challenges;
-mod cluster;
+pub(super) mod cluster;
 mod experiments;
 pub(crate) mod finding;
 mod hints;

@@ -47,6 +47,7 @@ pub fn preset_words(preset: &Preset) -> String {
     });
     sentences.extend((!preset.by_ballot.is_empty()).then(|| ballot_search_words(&preset.by_ballot)));
     sentences.extend((!preset.sampled.is_empty()).then(|| random_search_words(&preset.sampled)));
+    sentences.extend((!preset.variants.is_empty()).then(|| say("random-plan-variants", &[])));
     sentences.join(" ")
 }
 

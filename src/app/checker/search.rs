@@ -2,7 +2,7 @@
 
 use super::{CheckAction, Finding, Ongoing};
 use crate::app::{Checker, Effect, Page, Playback, Request, Sandbox, Session};
-use crate::check::{Bounds, Finder, Goal, Property, properties};
+use crate::check::{Finder, Goal, Property, properties};
 use crate::protocol::Setup;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{Event, MomentId};
@@ -143,14 +143,6 @@ impl Checker {
         (end.index() < history.len()).then(|| {
             vec![look, Playback::Travel(end).into(), Request::Check(CheckAction::Begin { is_from_now: true })]
         })
-    }
-
-    pub(in crate::app) fn check_from_here(&mut self, session: &mut Session) {
-        let setup = session.history.world().setup();
-        self.fit(setup);
-        self.bounds = Bounds::default().exercising(setup);
-        self.goal.clear();
-        self.begin(session, true, false);
     }
 }
 

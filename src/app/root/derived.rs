@@ -97,6 +97,7 @@ impl AppState {
             self.perform(hands);
         }
         self.with_context(Measuring::follow);
+        self.extension_mut().what_if.follow();
         self.errands.forget_lost_requests(self.problem.as_ref());
     }
 

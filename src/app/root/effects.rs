@@ -47,7 +47,6 @@ impl AppState {
             Effect::Cover => self.cover(),
             Effect::Uncover => self.uncover(),
             Effect::ShowReplay(session) => self.show_replay(*session),
-            Effect::CheckFromHere => self.page.with_session(|session| self.checker.check_from_here(session)),
             Effect::ForgetAnswer(place) => {
                 self.page.with_lesson(|page| _ = page.answers.remove(&(place.part, place.item)));
             }

@@ -1,7 +1,7 @@
 //! Keeps the page beneath *What if…*, so that leaving it shows the slide as it was.
 
 use crate::app::state::Extension;
-use crate::app::what_if::{WhatIf, linked};
+use crate::app::what_if::linked;
 use crate::app::{AppState, Checker, Exhibit, Guess, Layout, Page, PresentationView, Sandbox, Session};
 use crate::text::say;
 use std::rc::Rc;
@@ -73,7 +73,7 @@ impl AppState {
     pub(super) fn end_stranded_what_if(&mut self) {
         let is_elsewhere = !self.is_asking_what_if() && !matches!(self.page, Page::Sandbox(_));
         if let Some(origin) = self.extension_mut().origin.take_if(|_| is_elsewhere) {
-            self.extension_mut().what_if = WhatIf::default();
+            self.extension_mut().what_if.abandon();
             self.kept.put(origin.page.clone());
         }
     }

@@ -12,6 +12,7 @@ use crate::lesson::Block;
 use crate::protocol::script::Stage;
 use crate::scene::RoundRow;
 use crate::sim::Restrictions;
+use std::rc::Rc;
 
 impl AppState {
     pub(crate) fn context(&self) -> Context<'_> {
@@ -45,7 +46,13 @@ impl AppState {
 
     #[doc(hidden)]
     pub fn what_if_view(&self) -> Option<WhatIfView> {
-        self.what_if().view(&self.checker, &self.page, *self.locale())
+        self.what_if().view(*self.locale())
+    }
+
+    /// The pending request for the worker that searches for a run that a change breaks, and its id.
+    #[doc(hidden)]
+    pub fn what_if_search(&self) -> Option<(u32, Rc<str>)> {
+        self.what_if().search.request()
     }
 
     /// The lecture that is being shown, even during a detour from it.

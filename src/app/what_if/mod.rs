@@ -4,8 +4,10 @@
 //! which the lecturer steps through the replay and carries on. Further changes add to the earlier ones.
 
 mod question;
+mod search;
 mod view;
 
+pub use search::{FoundView, SearchView};
 pub use view::WhatIfView;
 
 use super::feature::Claim;
@@ -14,11 +16,13 @@ use super::{
     Alert, CheckAction, Context, Effect, Jump, Location, Navigation, Page, Playback, PresentationAction,
     Request, Section, Session, Simulation, Transfer, ViewChange,
 };
-use crate::scene::what_if::{Change, Changes, Topic};
+use crate::scene::what_if::{Change, Changes, Topic, not_applicable};
 use crate::share::{Run, write_link};
 use crate::sim::History;
-use crate::text::{Terms, say};
+use crate::text::Terms;
 use question::{Question, Subject};
+use search::Search;
+use std::rc::Rc;
 
 /// A request about the detour.
 #[doc(hidden)]
@@ -42,9 +46,13 @@ pub enum WhatIfAction {
     StepThrough,
     /// Shows the replay on the stage, after the last of the original steps.
     CarryOn,
-    /// Has the checker search for a violation under the change.
+    /// Searches for a violation under the changes.
     Search,
-    /// Shows the run that the checker found.
+    /// The worker's result for the search with this id, or its error message.
+    Searched(u32, Result<Rc<str>, Rc<str>>),
+    /// Switches between the replay and the run that the search found.
+    SwitchRun,
+    /// Shows the run that the search found on the stage, where it leaves the replay.
     Watch,
     /// Returns to where the detour began.
     Leave,
@@ -62,13 +70,16 @@ pub enum ComparedProtocol {
 enum Phase {
     Options(Topic),
     Answer,
-    /// The answer, with the checker's progress or verdict.
-    Search,
+    /// The answer, with the replay in place of the run that the search found.
+    Replay,
     Stage,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct WhatIf(Option<Detour>);
+pub(crate) struct WhatIf {
+    detour: Option<Detour>,
+    pub search: Search,
+}
 
 #[derive(Clone, Debug)]
 struct Detour {
@@ -86,13 +97,13 @@ pub(super) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
 impl WhatIf {
     /// Whether the question's screen covers the run.
     pub(super) fn is_asking(&self) -> bool {
-        self.0.as_ref().is_some_and(|detour| detour.phase != Phase::Stage)
+        self.detour.as_ref().is_some_and(|detour| detour.phase != Phase::Stage)
     }
 
     /// Takes a request that means something else during the detour. Escape closes an overlay on the stage first.
     pub(super) fn claim(&mut self, request: &Request, has_overlay: bool, context: Context<'_>) -> Claim {
         let is_asking = self.is_asking();
-        let Some(detour) = &mut self.0 else { return Claim::NONE };
+        let Some(detour) = &mut self.detour else { return Claim::NONE };
         let action = match request {
             // In full screen, the browser takes Escape for itself and only reports that full screen has ended.
             Request::Presentation(PresentationAction::Leave) if context.presentation.is_on => {
@@ -105,8 +116,12 @@ impl WhatIf {
             Request::Playback(Playback::Step) if matches!(detour.phase, Phase::Options(_)) => {
                 WhatIfAction::Leave
             }
+            Request::Playback(Playback::Step)
+                if detour.phase == Phase::Answer && self.search.found().is_some() =>
+            {
+                WhatIfAction::Watch
+            }
             Request::Playback(Playback::Step) if is_asking => WhatIfAction::StepThrough,
-            // A run that the checker finds waits until it is watched.
             Request::Playback(Playback::Tick) if is_asking => return Claim::DONE,
             // These lead to another page.
             Request::Navigation(Navigation::Go(_) | Navigation::Arrive(_))
@@ -131,12 +146,8 @@ impl WhatIf {
 
     pub(super) fn update(&mut self, action: WhatIfAction, context: Context<'_>) -> Vec<Effect> {
         let mut effects = Vec::new();
-        let has_search = self.0.as_ref().is_some_and(|detour| detour.phase == Phase::Search);
-        if has_search && action != WhatIfAction::Watch {
-            effects.push(Effect::request(CheckAction::Cancel));
-        }
         let is_asking = self.is_asking();
-        match (action, &mut self.0) {
+        match (action, &mut self.detour) {
             (WhatIfAction::Open, _) if !is_asking => {
                 let subject = Subject::of(context.page).or_else(|| compared(ComparedProtocol::Raft, context));
                 effects.extend(self.begin(subject, context));
@@ -152,36 +163,53 @@ impl WhatIf {
                 }
             }
             (WhatIfAction::Open | WhatIfAction::Leave, _) => {
-                self.0 = None;
+                self.detour = None;
                 effects.push(Effect::Uncover);
             }
             (WhatIfAction::Show(topic), Some(detour)) => detour.phase = Phase::Options(topic),
             (WhatIfAction::Ask(change), Some(detour)) => {
-                effects.push(detour.ask(&change.to_string(), detour.question.with(&change)));
+                effects.push(detour.ask(detour.question.with(&change)));
             }
             (WhatIfAction::Remove(index), Some(detour)) => {
                 let clause = detour.question.clauses().into_iter().nth(index);
-                effects.extend(clause.map(|clause| detour.ask(&clause, detour.question.without(index))));
+                let edited = clause
+                    .map(|clause| detour.question.without(index).ok_or_else(|| not_applicable(&clause)));
+                effects.extend(edited.map(|edited| detour.ask(edited)));
             }
             (WhatIfAction::StepThrough, Some(detour)) => effects.extend(detour.stage_replay(true)),
             (WhatIfAction::CarryOn, Some(detour)) => effects.extend(detour.stage_replay(false)),
-            (WhatIfAction::Search, Some(detour)) => effects.extend(detour.search()),
+            (WhatIfAction::Search, Some(detour)) => self.search.start(&detour.question),
+            (WhatIfAction::Searched(id, reply), _) => self.search.finish(id, reply),
+            (WhatIfAction::SwitchRun, Some(detour)) => {
+                detour.phase = if detour.phase == Phase::Answer { Phase::Replay } else { Phase::Answer };
+            }
             (WhatIfAction::Watch, Some(detour)) => {
-                detour.phase = Phase::Stage;
-                effects.push(Effect::request(CheckAction::Play));
+                effects.extend(
+                    self.search.found().map(|(found, shared)| detour.stage(found.run().clone(), shared)),
+                );
             }
         }
         effects
     }
 
+    /// Keeps the search in step with the question.
+    pub(super) fn follow(&mut self) {
+        self.search.follow(self.detour.as_ref().map(|detour| &detour.question));
+    }
+
+    /// Ends the detour without returning to where it began.
+    pub(super) fn abandon(&mut self) {
+        self.detour = None;
+    }
+
     fn begin(&mut self, subject: Option<Subject>, context: Context<'_>) -> Option<Effect> {
         let subject = subject.filter(|_| context.can_ask_what_if())?;
-        let question = match &self.0 {
+        let question = match &self.detour {
             Some(detour) => detour.question.followed_by(subject),
             None => Question::about(subject),
         };
         let topic = if question.subject.run.position() == 0 { Topic::Size } else { Topic::Lose };
-        self.0 = Some(Detour { question, phase: Phase::Options(topic), edited: Vec::new() });
+        self.detour = Some(Detour { question, phase: Phase::Options(topic), edited: Vec::new() });
         Some(Effect::Cover)
     }
 
@@ -189,26 +217,33 @@ impl WhatIf {
         let Some(subject) = Subject::of(context.page).filter(|_| context.can_ask_what_if()) else {
             return Vec::new();
         };
-        let question = match &self.0 {
+        let question = match &self.detour {
             Some(detour) => detour.question.continued_in(subject),
             None => Question::about(subject),
         };
+        let edited = match question.with(change) {
+            Ok(edited) => edited,
+            Err(refusal) => return vec![Effect::alert(Alert::Warning(refusal))],
+        };
         let detour =
-            self.0.insert(Detour { question, phase: Phase::Options(Topic::Lose), edited: Vec::new() });
-        vec![Effect::Cover, detour.ask(&change.to_string(), detour.question.with(change))]
+            self.detour.insert(Detour { question, phase: Phase::Options(Topic::Lose), edited: Vec::new() });
+        vec![Effect::Cover, detour.ask(Ok(edited))]
     }
 
     /// Opens the link to an answer about a page's run.
     pub(super) fn open_answer(&mut self, changes: Changes, page: &Page, context: Context<'_>) -> Vec<Effect> {
         let cover = self.begin(Subject::of(page), context);
-        let answer =
-            self.0.as_mut().map(|detour| detour.ask(&changes.to_string(), detour.question.under(changes)));
+        let not_applicable = not_applicable(&changes.to_string());
+        let answer = self
+            .detour
+            .as_mut()
+            .map(|detour| detour.ask(detour.question.under(changes).ok_or(not_applicable)));
         cover.into_iter().chain(answer).collect()
     }
 
     /// The address of the answer on the screen.
     pub(super) fn location(&self) -> Option<Location> {
-        let Question { subject, past } = &self.0.as_ref().filter(|_| self.is_asking())?.question;
+        let Question { subject, past } = &self.detour.as_ref().filter(|_| self.is_asking())?.question;
         let changes = &past.changes;
         let route = subject.route.clone().filter(|_| !changes.is_empty())?;
         Some(Location::WhatIf(changes.clone(), route))
@@ -216,18 +251,20 @@ impl WhatIf {
 }
 
 impl Detour {
-    /// Shows the answer to an edited question. `change` names the edit, in case it did not apply.
-    fn ask(&mut self, change: &str, edited: Option<Question>) -> Effect {
-        let Some(question) = edited else {
-            let change = crate::share::shortened(change);
-            return Effect::alert(Alert::Warning(say(
-                "what-if-not-applicable",
-                &[("change", change.into())],
-            )));
+    /// Shows the answer to an edited question, or the reason why the edit is impossible.
+    fn ask(&mut self, edited: Result<Question, String>) -> Effect {
+        let mut question = match edited {
+            Ok(question) => question,
+            Err(refusal) => return Effect::alert(Alert::Warning(refusal)),
         };
+        let refusals = std::mem::take(&mut question.past.refusals);
         self.edited.push(self.question.clone());
         self.show(question);
-        Effect::DismissError
+        if refusals.is_empty() {
+            Effect::DismissError
+        } else {
+            Effect::alert(Alert::Warning(refusals.join(" ")))
+        }
     }
 
     fn show(&mut self, question: Question) {
@@ -239,24 +276,15 @@ impl Detour {
 
     fn stage_replay(&mut self, is_at_difference: bool) -> Option<Effect> {
         let replay = self.question.replay()?;
-        let subject = &self.question.subject;
-        let mut history = replay.history.clone();
-        if let Some(step) = replay.first_difference(&subject.run).filter(|_| is_at_difference) {
-            history.seek(step.position);
-        }
-        self.phase = Phase::Stage;
-        Some(Effect::ShowReplay(Box::new(Session::with_history(history, subject.terms))))
+        let difference = replay.first_difference(&self.question.subject.run).filter(|_| is_at_difference);
+        let position = difference.map_or(replay.history.position(), |step| step.position);
+        Some(self.stage(replay.history.clone(), position))
     }
 
-    fn search(&mut self) -> Vec<Effect> {
-        let Some(replay) = self.stage_replay(true) else { return Vec::new() };
-        self.phase = Phase::Search;
-        // A fault matters only from the step that it changes.
-        let changes_cluster = self.question.past.changes.alter_cluster();
-        vec![
-            replay,
-            if changes_cluster { Effect::request(Request::StandardCheck) } else { Effect::CheckFromHere },
-        ]
+    fn stage(&mut self, mut run: History, position: usize) -> Effect {
+        run.seek(position);
+        self.phase = Phase::Stage;
+        Effect::ShowReplay(Box::new(Session::with_history(run, self.question.subject.terms)))
     }
 }
 

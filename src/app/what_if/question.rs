@@ -2,7 +2,7 @@
 
 use super::linked;
 use crate::app::Page;
-use crate::scene::what_if::{Change, Changes, Past, clause};
+use crate::scene::what_if::{Change, Changes, Past};
 use crate::share::Route;
 use crate::sim::replay::Replay;
 use crate::sim::{Event, History};
@@ -101,8 +101,20 @@ impl Question {
         Some(Question { subject: Rc::clone(&self.subject), past: self.past.under(changes)? })
     }
 
-    pub(super) fn with(&self, change: &Change) -> Option<Question> {
-        Some(Question { subject: Rc::clone(&self.subject), past: self.past.with(change)? })
+    /// Adds a change, or says why that is impossible.
+    pub(super) fn with(&self, change: &Change) -> Result<Question, String> {
+        Ok(Question { subject: Rc::clone(&self.subject), past: self.past.with(change)? })
+    }
+
+    /// Whether one of the changes in force leaves the protocol's rules or failure model.
+    pub(super) fn is_risky(&self) -> bool {
+        self.past.has_new_departure() || self.subject.earlier.as_ref().is_some_and(Question::is_risky)
+    }
+
+    /// Whether one of the changes in force is to the cluster or its rules.
+    pub(super) fn alters_cluster(&self) -> bool {
+        self.past.changes.alter_cluster()
+            || self.subject.earlier.as_ref().is_some_and(Question::alters_cluster)
     }
 
     /// All changes that are in force, oldest first, each with the question that made it.
@@ -123,10 +135,7 @@ impl Question {
     }
 
     pub(super) fn clauses(&self) -> Vec<String> {
-        let word = |(question, change): (&Question, &Change)| {
-            clause(&question.subject.run, question.subject.terms, change)
-        };
-        self.in_force().into_iter().map(word).collect()
+        self.in_force().into_iter().map(|(question, change)| question.past.clause(change)).collect()
     }
 
     /// Removes the change that has this index among the clauses. The user's later moves depend on an earlier question's
@@ -137,7 +146,7 @@ impl Question {
             return self.under(self.past.changes.without(change));
         }
         if let Some(reverted) = change.reverted(owner.subject.run.world().setup()) {
-            return self.with(&reverted);
+            return self.with(&reverted).ok();
         }
         let mut question = self;
         let mut changes = self.past.changes.clone();

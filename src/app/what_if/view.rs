@@ -1,7 +1,7 @@
 //! What the detour's screens show.
 
-use super::{Phase, WhatIf};
-use crate::app::{Checker, FindingView, Locale, Page};
+use super::{FoundView, Phase, SearchView, WhatIf};
+use crate::app::Locale;
 use crate::scene::what_if::{Answer, OptionRow, Past, Topic, question};
 use crate::sim::History;
 use crate::text::say;
@@ -22,25 +22,33 @@ pub struct WhatIfView {
     pub answer: Option<Answer>,
     /// The answer's URL fragment.
     pub link: Option<String>,
-    pub is_searching: bool,
-    pub finding: Option<FindingView>,
+    /// The search for a run that the changes break, once it has started.
+    pub search: Option<SearchView>,
+    /// Whether the user has asked for the replay in place of the run that the search found.
+    wants_replay: bool,
+}
+
+impl WhatIfView {
+    /// The run that the search found, if it is the one to show.
+    pub fn breaking_run(&self) -> Option<&FoundView> {
+        self.search.as_ref()?.found.as_ref().filter(|_| !self.wants_replay)
+    }
 }
 
 impl WhatIf {
-    pub(in crate::app) fn view(&self, checker: &Checker, page: &Page, locale: Locale) -> Option<WhatIfView> {
-        let detour = self.0.as_ref()?;
+    pub(in crate::app) fn view(&self, locale: Locale) -> Option<WhatIfView> {
+        let detour = self.detour.as_ref()?;
         let question = &detour.question;
         let topic = match detour.phase {
             Phase::Stage => return None,
             Phase::Options(topic) => Some(topic),
-            Phase::Answer | Phase::Search => None,
+            Phase::Answer | Phase::Replay => None,
         };
         let list = |topic: Topic| {
             topic.options(&question.subject.run, question.subject.terms, &question.past.changes)
         };
         let options = topic.map(list).unwrap_or_default();
         let answer = if topic.is_none() { question.past.answer() } else { None };
-        let has_search = detour.phase == Phase::Search;
         Some(WhatIfView {
             title: self.title().unwrap_or_else(|| say("command-what-if", &[])),
             clauses: question.clauses(),
@@ -50,19 +58,19 @@ impl WhatIf {
             options,
             answer,
             link: self.location().map(|location| locale.added_to(location.to_string())),
-            is_searching: has_search && checker.is_searching(),
-            finding: page.session().filter(|_| has_search).and_then(|session| checker.finding_in(session)),
+            search: self.search.view().filter(|_| topic.is_none()),
+            wants_replay: detour.phase == Phase::Replay,
         })
     }
 
     pub(crate) fn title(&self) -> Option<String> {
-        let clauses = self.0.as_ref()?.question.clauses();
+        let clauses = self.detour.as_ref()?.question.clauses();
         (!clauses.is_empty()).then(|| question(&clauses))
     }
 
     /// Names the steps of the original run that the replay skips at the moment on the stage.
     pub(in crate::app) fn skipped_at(&self, history: &History) -> Option<String> {
-        let question = &self.0.as_ref()?.question;
+        let question = &self.detour.as_ref()?.question;
         let replay = question.replay().filter(|_| question.is_shown_by(history))?;
         let mut skipped = replay.skipped().filter(|step| step.position == history.position());
         let first = skipped.next()?.original.to_string().into();

@@ -55,6 +55,11 @@ pub(crate) trait FairRun {
         true
     }
 
+    /// Whether the run must not take this local step at all.
+    fn forbids(&self, _event: &Event) -> bool {
+        false
+    }
+
     /// Submits the request, fires each periodic timer once, and then lets the node that `pick` chooses take over.
     fn round(&mut self, request: Option<&Value>, pick: impl FnOnce(&[Event]) -> Option<&Event>) {
         let round_start = self.world().steps();
@@ -76,7 +81,7 @@ pub(crate) trait FairRun {
 
     /// Applies an event and all that follows from it, if the run admits it.
     fn start(&mut self, event: Event) {
-        if self.admits(&event) {
+        if self.admits(&event) && !self.forbids(&event) {
             self.apply(event);
             self.settle();
         }
@@ -104,7 +109,7 @@ pub(crate) trait FairRun {
     fn settle_losing(&mut self, unreached: NodeSet) {
         while self.has_steps_left() {
             let world = self.world();
-            let routine = |node| routine_step(world, node);
+            let routine = |node| routine_step(world, node).filter(|step| !self.forbids(step));
             let delivery = world.in_flight().iter().find(|packet| !packet.is_held).map(|packet| {
                 if unreached.contains(packet.to) { Event::Drop(packet.id) } else { Event::Deliver(packet.id) }
             });

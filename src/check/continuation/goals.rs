@@ -3,8 +3,8 @@
 use super::fair::{running, work_done};
 use crate::check::{Milestone, checks, lack, reached_voters};
 use crate::protocol::log_entry::Status;
-use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Role, Set, Timer, Value};
-use crate::sim::{PendingTimer, World, awaits_answer, is_client_waiting};
+use crate::protocol::{NodeId, NodeSet, Premise, Role, Set, Timer, Value};
+use crate::sim::{World, awaits_answer, is_client_waiting};
 
 /// A summary that changes whenever a run gets anywhere. Higher ballots alone do not change it.
 #[derive(Clone, PartialEq)]
@@ -62,17 +62,10 @@ pub(super) fn is_served(world: &World) -> bool {
     !(is_outstanding && has_open_request || has_unexecuted || lacks_leader(world))
 }
 
-/// Whether a quorum is connected, and only the timing keeps ballots or elections from succeeding.
-pub(crate) fn is_livelocked(world: &World) -> bool {
-    let is_duel = world.setup().first_slot().is_none() && world.ledger().chosen.is_empty();
-    let reaches_quorum = |pending: &PendingTimer| {
-        let reached = reached_voters(world, pending.node).len();
-        world.setup().quorums().is_some_and(|quorums| reached >= quorums.promise.max(quorums.accept))
-    };
-    world.time().is_some()
-        && lack(world).is_none()
-        && world.timers().iter().any(reaches_quorum)
-        && (is_duel || lacks_leader(world))
+/// Whether a node reaches enough voters for both phases.
+pub(super) fn reaches_quorum(world: &World, node: NodeId) -> bool {
+    let reached = reached_voters(world, node).len();
+    world.current_quorums().is_some_and(|quorums| reached >= quorums.promise.max(quorums.accept))
 }
 
 /// Whether no running node has anything left to do.
@@ -100,15 +93,16 @@ fn retrying(world: &World) -> usize {
 }
 
 fn uninformed_learners(world: &World) -> NodeSet {
-    let is_blank = |field: &Field| field.key == FieldKey::Learned && field.value == FieldValue::Value(None);
     let learners = world.setup().with_role(Role::Learner).filter(|&learner| !world.is_down(learner));
-    learners.filter(|&learner| world.fields(learner).iter().any(is_blank)).collect()
+    learners.filter(|&learner| world.node(learner).learned().is_none()).collect()
 }
 
 /// Whether the followers of a log protocol wait in vain for a leader that reaches a quorum.
 fn lacks_leader(world: &World) -> bool {
     let setup = world.setup();
-    let Some(quorums) = setup.quorums().filter(|_| setup.first_slot().is_some()) else { return false };
+    let Some(quorums) = world.current_quorums().filter(|_| setup.first_slot().is_some()) else {
+        return false;
+    };
     let has_quorum = |leader| reached_voters(world, leader).len() >= quorums.accept;
     let has_detector = world.timers().iter().any(|pending| pending.timer == Timer::Detector);
     let are_all_down = quorums.voters.intersection(running(world)).is_empty();
@@ -139,14 +133,16 @@ pub(crate) fn settled_commands(world: &World) -> Vec<(u32, Value)> {
 /// Returns the leaders, without those whose ballot can no longer get a quorum.
 pub(crate) fn able_leaders(world: &World) -> NodeSet {
     let setup = world.setup();
+    let cluster = setup.cluster();
+    let Some(quorums) = world.current_quorums() else { return world.leaders() };
     let can_win = |&leader: &NodeId| {
         let own = world.node(leader).promised().or(world.node(leader).last_ballot(leader));
-        let Some((own, quorums)) = own.zip(setup.quorums()) else { return true };
         let is_open = |&voter: &NodeId| {
-            world
-                .node(voter)
-                .promised()
-                .is_none_or(|promised| setup.numbering().compare(promised, own).is_le())
+            let ballots = world.node(voter).promised().zip(own);
+            let has_promised_higher =
+                ballots.is_some_and(|(promised, own)| setup.numbering().compare(promised, own).is_gt());
+            let refuses = has_promised_higher && cluster.upholds(Premise::KeptPromises);
+            (voter == leader || cluster.talk(leader, voter)) && !refuses
         };
         quorums.voters.iter().filter(is_open).count() >= quorums.accept as usize
     };

@@ -5,15 +5,16 @@ mod goals;
 mod remedy;
 mod run;
 
-pub(crate) use goals::{able_leaders, is_livelocked, settled_commands, waiting_nodes};
+pub(crate) use goals::{able_leaders, settled_commands, waiting_nodes};
 pub(crate) use remedy::Remedy;
 pub(crate) use run::Horizon;
 
 use crate::check::{Property, checks, judge, properties};
 use crate::protocol::{Role, Value};
-use crate::sim::replay::{Changes, NewNodes, Replay, Replayer};
+use crate::sim::replay::{Change, Changes, NewNodes, Replay, Replayer};
 use crate::sim::{Event, History, World, translate_event};
 use run::Continuation;
+use std::rc::Rc;
 
 /// Where a run gets without further faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +46,7 @@ impl Completed {
 
     pub fn under_assumption(&self, changes: &Changes, share: NewNodes) -> Option<Self> {
         let replayer = Replayer::under(&self.replay.history, changes, share)?;
-        let requests = self.direct_requests(replayer.world());
+        let requests = self.direct_requests(replayer.world(), changes);
         Some(Self::play(Continuation::new(replayer, requests)))
     }
 
@@ -60,19 +61,21 @@ impl Completed {
         let horizon = run.play();
         let ending = match horizon {
             Some(limit @ Horizon::Steps(_)) => Ending::Undecided(limit),
-            _ if goals::is_served(run.world()) && !run.has_open_request() => Ending::Served,
+            _ if run.is_served() => Ending::Served,
             // A restart might end this too, but only by upsetting the rhythm.
-            Some(limit) if is_livelocked(run.world()) => Ending::Undecided(limit),
+            Some(limit) if run.is_contended() => Ending::Undecided(limit),
             _ if let Some(remedy) = remedy::remedy(&run) => Ending::Blocked(remedy),
             _ if is_split_for_good(run.world()) => Ending::Stuck,
             Some(limit) => Ending::Undecided(limit),
             None => Ending::Stuck,
         };
-        Completed { replay: run.replayer.finish(), ending }
+        // "Still undecided" must be true of the run that is shown, so that goes on to the limit.
+        let at_limit = run.at_limit.filter(|_| matches!(ending, Ending::Undecided(_)));
+        Completed { replay: at_limit.map_or(run.replayer, Rc::unwrap_or_clone).finish(), ending }
     }
 
     /// The commands that the user gave to a server and got executed, if the replay is untimed and recognizes retries.
-    fn direct_requests(&self, replayed: &World) -> Vec<Value> {
+    fn direct_requests(&self, replayed: &World, changes: &Changes) -> Vec<Value> {
         let whole = self.whole();
         let end = whole.world();
         let setup = replayed.setup();
@@ -89,7 +92,8 @@ impl Completed {
             is_served.then(|| if let Some(Event::Request(_, same)) = same { same } else { command.clone() })
         };
         let mut requests: Vec<Value> = Vec::new();
-        for request in whole.steps().filter_map(|(_, step)| direct(&step.event)) {
+        let kept = whole.steps().filter(|&(position, _)| !changes.has(&Change::Omit(position)));
+        for request in kept.filter_map(|(_, step)| direct(&step.event)) {
             if !requests.contains(&request) {
                 requests.push(request);
             }

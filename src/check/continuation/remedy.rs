@@ -1,7 +1,6 @@
 //! Finds out what a blocked cluster is waiting for, by trying it.
 
 use super::fair::running;
-use super::goals::is_served;
 use super::run::Continuation;
 use crate::check::lack;
 use crate::protocol::{Act, NodeSet, Role};
@@ -27,6 +26,10 @@ pub(crate) enum Remedy {
 pub(super) fn remedy(run: &Continuation<'_>) -> Option<Remedy> {
     let world = run.world();
     let down = world.down();
+    // Any remedy would seem to work on a timed run that only needs more time.
+    if world.time().is_some() && gets_served(run.clone()) {
+        return None;
+    }
     let held = world.in_flight().iter().filter(|packet| packet.is_held);
     if helps(run, held.map(|packet| Event::Release(packet.id))) {
         return Some(Remedy::Release);
@@ -39,13 +42,9 @@ pub(super) fn remedy(run: &Continuation<'_>) -> Option<Remedy> {
         return Some(Remedy::Restart(1, sufficient));
     }
     if let Some(needed) = fewest_restarts(run, None).filter(|_| down.len() > 1) {
-        // Any nodes will do if all that are down have the same role and links.
-        let role = |node| world.setup().role(node);
-        let are_alike =
-            world.cuts().is_empty() && down.iter().all(|a| needed.iter().all(|b| role(a) == role(b)));
         return Some(Remedy::Restart(
             needed.len(),
-            if are_alike && lack(world).is_some() { down } else { needed },
+            if any_suffice(run, needed.len()) { down } else { needed },
         ));
     }
     if !world.cuts().is_empty()
@@ -76,6 +75,14 @@ fn fewest_restarts(run: &Continuation<'_>, first: Option<&Event>) -> Option<Node
     }))
 }
 
+/// Whether every choice of this many nodes that are down helps by restarting. Each is tried, unless there are too many.
+fn any_suffice(run: &Continuation<'_>, count: u32) -> bool {
+    const DOWN_MAX: u32 = 6;
+    let down = run.world().down();
+    let mut choices = down.subsets().filter(|nodes| nodes.len() == count);
+    down.len() <= DOWN_MAX && choices.all(|nodes| helps(run, nodes.iter().map(Event::Restart)))
+}
+
 /// A new command for each node that can propose it.
 fn new_requests(world: &World) -> Vec<Event> {
     let takes_requests = |&node: &_| match world.setup().first_slot() {
@@ -89,18 +96,19 @@ fn new_requests(world: &World) -> Vec<Event> {
         .collect()
 }
 
-/// Whether these moves restore a missing quorum or, if none is missing, let the cluster finish its job.
+/// Whether these moves let the cluster finish its job.
 fn helps(blocked: &Continuation<'_>, moves: impl IntoIterator<Item = Event>) -> bool {
     let mut run = blocked.clone();
     for event in moves {
         run.replayer.act(&run.world().by_hand(event));
     }
-    if run.replayer.position() == blocked.replayer.position() {
-        return false;
-    }
-    if lack(blocked.world()).is_some() {
-        return lack(run.world()).is_none();
-    }
+    let has_moved = run.replayer.position() > blocked.replayer.position();
+    let still_lacks_quorum = lack(blocked.world()).is_some() && lack(run.world()).is_some();
+    has_moved && !still_lacks_quorum && gets_served(run)
+}
+
+fn gets_served(mut run: Continuation<'_>) -> bool {
+    run.renew();
     run.play();
-    is_served(run.world()) && !run.has_open_request()
+    run.is_served()
 }

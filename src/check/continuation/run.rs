@@ -1,11 +1,12 @@
 //! Continues a replay without further faults: under its clock if it has one, and otherwise under the fair schedule.
 
 use super::fair::{FairRun, PATIENCE, running, takeovers};
-use super::goals::{Progress, able_leaders, is_executed, is_idle};
-use crate::check::{checks, reached_voters};
-use crate::protocol::{Act, NodeId, Value};
+use super::goals::{Progress, able_leaders, is_executed, is_idle, is_served, reaches_quorum};
+use crate::check::{checks, lack, reached_voters};
+use crate::protocol::{Act, MessageKind, NodeId, Value};
 use crate::sim::replay::Replayer;
-use crate::sim::{Event, IN_FLIGHT_MAX, Time, Timing, World};
+use crate::sim::{Event, IN_FLIGHT_MAX, Step, Time, Timing, World};
+use std::rc::Rc;
 
 /// The most steps of a continuation. The page keeps every state, and the class is waiting.
 const STEPS_MAX: u32 = 3_000;
@@ -39,6 +40,8 @@ pub(super) struct Continuation<'a> {
     requests: Vec<Value>,
     /// The position at which the steps run out.
     deadline: usize,
+    /// A timed run as it was when a limit ended it, with the steps that got nowhere.
+    pub at_limit: Option<Rc<Replayer<'a>>>,
 }
 
 /// A series of rounds, which ends as soon as it gets anywhere.
@@ -59,6 +62,10 @@ impl FairRun for Attempt<'_> {
 
     fn has_steps_left(&self) -> bool {
         self.run.has_steps_left()
+    }
+
+    fn forbids(&self, event: &Event) -> bool {
+        self.run.replayer.is_omitted(event)
     }
 
     fn admits(&self, event: &Event) -> bool {
@@ -85,19 +92,34 @@ impl Attempt<'_> {
 
 impl<'a> Continuation<'a> {
     pub fn new(replayer: Replayer<'a>, requests: Vec<Value>) -> Self {
-        Continuation { deadline: replayer.position() + STEPS_MAX as usize, replayer, requests }
+        Continuation {
+            deadline: replayer.position() + STEPS_MAX as usize,
+            replayer,
+            requests,
+            at_limit: None,
+        }
     }
 
     pub fn world(&self) -> &World {
         self.replayer.world()
     }
 
+    /// Grants the run a whole continuation from where it is.
+    pub fn renew(&mut self) {
+        self.deadline = self.replayer.position() + STEPS_MAX as usize;
+    }
+
     fn has_steps_left(&self) -> bool {
         self.replayer.position() < self.deadline
     }
 
+    /// Whether the cluster has done its job, and the user has got all their commands executed.
+    pub fn is_served(&self) -> bool {
+        is_served(self.world()) && !self.has_open_request()
+    }
+
     /// Whether the user still waits for a command that they gave to a server.
-    pub fn has_open_request(&self) -> bool {
+    fn has_open_request(&self) -> bool {
         self.requests.iter().any(|request| !is_executed(self.world(), request))
     }
 
@@ -115,10 +137,13 @@ impl<'a> Continuation<'a> {
         // Within this time, a timer that misses its message runs out, and the election after it ends.
         let calm =
             (timing.longest_timeout() + timing.backoff_after(1).max + timing.delays.longest()).times(2);
-        let news = |world: &World| (Progress::of(world), world.leaders(), world.down());
-        let mut last_news = news(self.world());
+        let news = |run: &Self| {
+            let world = run.world();
+            (Progress::of(world), world.leaders(), world.down(), run.replayer.pending_arrivals())
+        };
+        let mut last_news = news(self);
         let mut ahead = self.clone();
-        loop {
+        let horizon = loop {
             let world = ahead.world();
             let (time, event) = world.next_due()?;
             let is_calm = time > self.world().time().unwrap_or_default() + calm;
@@ -126,21 +151,37 @@ impl<'a> Continuation<'a> {
                 return None;
             }
             if time > limit {
-                return Some(Horizon::Time(limit));
+                break Horizon::Time(limit);
             }
             if world.in_flight().len() > IN_FLIGHT_MAX as usize {
-                return Some(Horizon::Messages(IN_FLIGHT_MAX));
+                break Horizon::Messages(IN_FLIGHT_MAX);
             }
             if !ahead.has_steps_left() || ahead.replayer.is_overloaded() {
-                return world.time().map(Horizon::Time);
+                break Horizon::Time(world.time()?);
             }
-            ahead.replayer.follow_clock(time, &event);
-            let now = news(ahead.world());
+            ahead.replayer.act(&event);
+            let now = news(&ahead);
             if now != last_news {
                 last_news = now;
                 self.clone_from(&ahead);
             }
-        }
+        };
+        self.at_limit = Some(Rc::new(ahead.replayer));
+        Some(horizon)
+    }
+
+    /// Whether a node that reaches a quorum was still starting ballots in the last half of a timed run's wait.
+    pub fn is_contended(&self) -> bool {
+        let Some(history) = self.at_limit.as_deref().map(Replayer::history) else { return false };
+        let world = history.world();
+        let began = self.deadline - STEPS_MAX as usize;
+        let mut last_half = history.steps().skip(began.midpoint(history.position()));
+        let starts_ballot = |step: &Step| {
+            let mut prepares =
+                step.sent.iter().filter(|packet| packet.message.kind() == MessageKind::Prepare);
+            prepares.any(|prepare| reaches_quorum(world, prepare.from))
+        };
+        lack(world).is_none() && last_half.any(|(_, step)| starts_ballot(step))
     }
 
     fn attempt(&self, strategy: Strategy) -> Attempt<'a> {
@@ -187,7 +228,7 @@ impl<'a> Continuation<'a> {
         let takeovers = takeovers(world, world.steps());
         // A leader may yet be deposed, and then be the only one that can win.
         let may_take_over = |&node: &NodeId| {
-            world.node(node).leads() && !takeovers.is_empty()
+            world.node(node).leads() && !(takeovers.is_empty() && world.timers().is_empty())
                 || takeovers.iter().any(|event| event.node() == Some(node))
         };
         strategies.extend(running(world).iter().filter(may_take_over).map(Strategy::Takeover));

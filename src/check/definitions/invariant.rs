@@ -24,6 +24,8 @@ pub enum Invariant {
     PromiseReportsVote,
     /// An acceptor casts no vote below its promise.
     NoVoteBelowPromise,
+    /// A replica proposes a slot only to the configuration that the chosen log gives it.
+    KnownConfiguration,
 }
 
 impl Invariant {
@@ -45,6 +47,7 @@ impl Invariant {
             Invariant::OneValuePerBallot | Invariant::PromiseReportsVote | Invariant::NoVoteBelowPromise => {
                 Property::Agreement
             }
+            Invariant::KnownConfiguration => Property::SlotAgreement,
             Invariant::ExactlyOnce => Property::Linearizable,
             Invariant::AdjacentStates => Property::SameDecision,
         }

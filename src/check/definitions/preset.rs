@@ -22,6 +22,9 @@ pub struct Preset {
     /// The clusters for its ballot search.
     #[doc(hidden)]
     pub by_ballot: Vec<Setup>,
+    /// The other kinds of cluster that lessons use. The random part gives them fewer but longer runs.
+    #[doc(hidden)]
+    pub variants: Vec<Setup>,
 }
 
 impl Preset {
@@ -33,6 +36,7 @@ impl Preset {
             goal: None,
             sampled: Vec::new(),
             by_ballot: Vec::new(),
+            variants: Vec::new(),
         }
     }
 

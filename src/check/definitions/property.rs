@@ -111,6 +111,11 @@ impl Property {
         ) {
             return false;
         }
+        self.is_safety()
+    }
+
+    /// Whether a violation is a wrong result. The other properties concern progress.
+    pub(crate) fn is_safety(self) -> bool {
         !matches!(self, Property::Durability | Property::NonBlocking | Property::OneLeader)
     }
 

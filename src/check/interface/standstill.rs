@@ -23,6 +23,8 @@ pub(crate) enum NeededQuorum {
     /// A proposer can start phase 2 without a quorum of running acceptors.
     Phase2,
     Phase2OnceElected,
+    /// Each configuration has its own leaders, which work side by side while the members change.
+    Phase2OfConfiguration,
     /// Both phases need a quorum among the current members, which this function returns.
     Among(fn(&World) -> NodeSet),
 }
@@ -68,13 +70,16 @@ impl NeededQuorum {
     fn voters(self, world: &World) -> NodeSet {
         match self {
             NeededQuorum::Among(members) => members(world),
-            _ => world.setup().quorums().map(|quorums| quorums.voters).unwrap_or_default(),
+            _ => world.current_quorums().map(|quorums| quorums.voters).unwrap_or_default(),
         }
     }
 
     /// The running voters to which a node has a link.
     pub fn reached_voters(self, world: &World, from: NodeId) -> NodeSet {
-        let is_linked = |voter: NodeId| voter == from || !world.cuts().contains(&Link::new(from, voter));
+        let has_link = |voter| {
+            world.setup().cluster().talk(from, voter) && !world.cuts().contains(&Link::new(from, voter))
+        };
+        let is_linked = |voter: NodeId| voter == from || has_link(voter);
         self.voters(world).iter().filter(|&voter| !world.is_down(voter) && is_linked(voter)).collect()
     }
 
@@ -84,7 +89,8 @@ impl NeededQuorum {
         let quorums = setup.quorums()?;
         let need = match self {
             NeededQuorum::None => return None,
-            NeededQuorum::Phase2 => quorums.accept,
+            NeededQuorum::Phase2OfConfiguration if may_change_members(world) => return None,
+            NeededQuorum::Phase2 | NeededQuorum::Phase2OfConfiguration => quorums.accept,
             NeededQuorum::Phase2OnceElected if !world.leaders().is_empty() => quorums.accept,
             NeededQuorum::Phase2OnceElected | NeededQuorum::BothPhases | NeededQuorum::Among(_) => {
                 quorums.promise.max(quorums.accept)
@@ -96,10 +102,21 @@ impl NeededQuorum {
             return Some((Lack::Voters(up.len()), need));
         }
         let reach = |proposer| self.reached_voters(world, proposer).len();
-        let may_lead = |node| !matches!(self, NeededQuorum::Among(_)) || voters.contains(node);
+        let may_lead = |node| match self {
+            NeededQuorum::Among(_) => voters.contains(node),
+            _ => voters.iter().any(|voter| voter == node || setup.cluster().talk(node, voter)),
+        };
         match setup.proposers().filter(|&node| !world.is_down(node) && may_lead(node)).map(reach).max() {
             None => Some((Lack::Proposers, need)),
             Some(best) => (best < need).then_some((Lack::Links(best), need)),
         }
     }
+}
+
+/// Whether other voters than the current ones may soon be needed: a change of members is scheduled, or the next slot
+/// is chosen and could hold one.
+fn may_change_members(world: &World) -> bool {
+    let is_next_chosen =
+        world.ledger().slots.page(world.next_slot()).is_some_and(|page| !page.chosen.is_empty());
+    is_next_chosen || world.quorums_in(u32::MAX) != world.current_quorums()
 }

@@ -8,6 +8,11 @@ pub(crate) trait Workload {
     /// Returns clusters with the same rules and enough nodes to expose rare bugs.
     fn larger_clusters(&self) -> Vec<Setup>;
 
+    /// Returns the other kinds of cluster that lessons use, with the same rules.
+    fn variants(&self) -> Vec<Setup> {
+        Vec::new()
+    }
+
     /// Returns the commands that may be submitted in this state.
     fn commands(&self, world: &World) -> Vec<&'static str>;
 
@@ -70,4 +75,19 @@ pub(crate) const VALUES: [&str; 3] = ["x", "y", "z"];
 /// Returns the servers of a single-decree cluster. The first three propose [`VALUES`].
 pub(crate) fn competing_servers(count: usize) -> Vec<Member> {
     Member::numbered('S', count, &VALUES.map(Some))
+}
+
+/// Changes a cluster by each list of settings, in the notation of links. A setting that the cluster lacks is left out.
+pub(crate) fn variants_of(base: Option<&Setup>, changes: &[&str]) -> Vec<Setup> {
+    let variant = |settings: &&str| {
+        let base = base?;
+        let mut variant = base.clone();
+        for (key, value) in settings.split('&').filter_map(|setting| setting.split_once('=')) {
+            variant.cluster_mut().set(key, value).ok();
+        }
+        // A variant must not be unsafe by itself, as plain ballots are if two proposers share them.
+        let has_same_warnings = variant.cluster().validate() == base.cluster().validate();
+        (has_same_warnings && variant != *base).then_some(variant)
+    };
+    changes.iter().filter_map(variant).collect()
 }

@@ -19,6 +19,19 @@ pub fn properties(setup: &Setup) -> &'static [Property] {
     checks(setup).properties
 }
 
+/// Returns the properties by which the page judges a run. The ladder's lower rungs promise only that clients and servers
+/// agree, but a run with two values chosen for one slot is never called safe.
+pub(crate) fn judged_properties(world: &World) -> impl Iterator<Item = Property> {
+    let promised = properties(world.setup());
+    let is_needed = world.ledger().slots.conflict().is_some() && !promised.contains(&Property::SlotAgreement);
+    promised.iter().copied().chain(is_needed.then_some(Property::SlotAgreement))
+}
+
+/// Returns the first safety property that a run violates.
+pub(crate) fn first_violation(world: &World) -> Option<Property> {
+    judged_properties(world).find(|&property| property.is_safety() && judge(property, world).is_violated())
+}
+
 impl Property {
     /// Whether runs of a cluster record the data that the property needs. This covers [`properties`], and the same
     /// properties under other decks' names.

@@ -3,7 +3,7 @@
 //! Each run is a short random walk from a saved state (`walk.rs`). A state is saved if its summary is new or was reached
 //! in fewer steps (`summary.rs`, `corpus.rs`), so rare situations become starting points. A failing run is shrunk before
 //! it is reported (`check/shrink.rs`). Some runs go on to check progress (`recovery.rs`). Further runs
-//! are guided through a change of members (`reconfiguration.rs`).
+//! are guided through a change of members (`reconfiguration.rs`), or go deep into clusters with other settings.
 //! The same seed gives the same result on every platform.
 //!
 //! Walks also monitor internal invariants, which fail earlier than the properties. The search continues from
@@ -22,12 +22,13 @@ use super::ballots::stall_after;
 use super::properties::invariants::Monitor;
 use super::shrink::shrink;
 use super::{Counterexample, Goal, Invariant, Violation, checks};
-use crate::protocol::Setup;
+use crate::protocol::{NodeSet, Setup};
 use crate::sim::{Event, SeededRng, World};
 use corpus::Corpus;
 use path::{Move, Path};
 use recovery::{Recovery, shrink_stall};
 use serde::{Deserialize, Serialize};
+use std::ops::Range;
 use std::rc::Rc;
 use summary::Summary;
 use walk::Walk;
@@ -42,6 +43,11 @@ const WALKS_PER_RECOVERY: u64 = 100;
 const RECOVERIES: u32 = 3;
 /// A run through a reconfiguration follows one walk in this many.
 const WALKS_PER_RECONFIGURATION: u64 = 8;
+/// A long run on a variant follows one walk in this many, and consists of this many walks.
+const WALKS_PER_LONG_RUN: u64 = 32;
+const LONG_RUN_WALKS: u32 = 8;
+/// Progress is checked after this many long runs in a thousand.
+const LONG_RUN_RECOVERIES: u32 = 100;
 
 /// A seeded random search of one or more clusters, which the caller can advance in slices.
 pub struct RandomSearch {
@@ -49,11 +55,15 @@ pub struct RandomSearch {
     /// The targets that get walks, and those that get runs through a reconfiguration, by index.
     walked: Vec<usize>,
     reconfigured: Vec<usize>,
+    /// The targets that get long runs.
+    variants: Range<usize>,
     seed: u64,
     rng: SeededRng,
     runs_max: u64,
     /// Chooses the faults of the progress checks, if there are any. They leave the other runs as they are.
     recovery_rng: Option<SeededRng>,
+    /// The nodes that may lose their stable storage.
+    unreliable_disks: NodeSet,
     /// Whether a violated invariant is only a lead, and no finding by itself. That is so for a student's code.
     needs_property: bool,
     /// The run that found the latest violated invariant.
@@ -90,6 +100,23 @@ struct Target {
     walks: u64,
 }
 
+impl Target {
+    fn new(root: World, goals: &[Goal]) -> Self {
+        let setup = root.setup();
+        let checks_invariants = goals.is_empty();
+        let goals = if checks_invariants {
+            checks(setup).claimed_goals()
+        } else {
+            goals.iter().filter(|goal| goal.fits(setup)).cloned().collect()
+        };
+        let open = setup.first_slot().map(|first| first + root.served());
+        let slots = [Some(open), open.map(|slot| Some(slot + 1))].into_iter().flatten();
+        let corpora = slots.map(|slot| Corpus::new(root.clone(), Path::default(), slot)).collect();
+        let checks_invariants = checks_invariants || setup.script().is_some();
+        Target { root, goals, checks_invariants, corpora, walks: 0 }
+    }
+}
+
 struct Suspect {
     target: usize,
     path: Path,
@@ -121,21 +148,7 @@ impl RandomSearch {
     /// Creates a search that divides its runs among these states. Without goals, it checks every property and
     /// invariant.
     pub fn new(roots: Vec<World>, goals: &[Goal], seed: u64, runs: u64) -> Self {
-        let target = |root: World| {
-            let setup = root.setup();
-            let checks_invariants = goals.is_empty();
-            let goals = if checks_invariants {
-                checks(setup).claimed_goals()
-            } else {
-                goals.iter().filter(|goal| goal.fits(setup)).cloned().collect()
-            };
-            let open = setup.first_slot().map(|first| first + root.served());
-            let slots = [Some(open), open.map(|slot| Some(slot + 1))].into_iter().flatten();
-            let corpora = slots.map(|slot| Corpus::new(root.clone(), Path::default(), slot)).collect();
-            let checks_invariants = checks_invariants || setup.script().is_some();
-            Target { root, goals, checks_invariants, corpora, walks: 0 }
-        };
-        let targets: Vec<Target> = roots.into_iter().map(target).collect();
+        let targets: Vec<Target> = roots.into_iter().map(|root| Target::new(root, goals)).collect();
         let needs_property = targets.iter().any(|target| target.root.setup().script().is_some());
         let found = targets.iter().find_map(|Target { root, goals, .. }| {
             let goal = goals.iter().find(|goal| goal.is_reached(root))?;
@@ -154,12 +167,14 @@ impl RandomSearch {
         RandomSearch {
             walked,
             reconfigured,
+            variants: 0..0,
             runs_max: if targets.is_empty() { 0 } else { runs },
             targets,
             seed,
             rng: SeededRng::for_search(seed),
             progress: RandomProgress::default(),
             recovery_rng: None,
+            unreliable_disks: NodeSet::default(),
             needs_property,
             last_lead: None,
             suspect: None,
@@ -174,6 +189,21 @@ impl RandomSearch {
     #[must_use]
     pub fn with_progress_checks(self) -> Self {
         RandomSearch { recovery_rng: Some(SeededRng::for_search(!self.seed)), ..self }
+    }
+
+    /// Adds clusters that get fewer but longer runs. The other runs stay as they are.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_variants(mut self, clusters: &[Setup], goals: &[Goal]) -> Self {
+        let first = self.targets.len();
+        self.targets.extend(Self::roots(clusters).into_iter().map(|root| Target::new(root, goals)));
+        RandomSearch { variants: first..self.targets.len(), ..self }
+    }
+
+    /// Lets these nodes lose their disks, which is outside every protocol's failure model.
+    #[must_use]
+    pub(crate) fn with_disk_loss(self, nodes: NodeSet) -> Self {
+        RandomSearch { unreliable_disks: nodes, ..self }
     }
 
     /// Whether [progress checks](Self::with_progress_checks) apply to a cluster.
@@ -230,6 +260,12 @@ impl RandomSearch {
                 self.reconfigure();
             }
             if self.found.is_none()
+                && self.suspect.is_none()
+                && self.progress.runs.is_multiple_of(WALKS_PER_LONG_RUN)
+            {
+                self.run_variant();
+            }
+            if self.found.is_none()
                 && !self.needs_property
                 && (self.has_ended() || self.dead_ends.len() == Self::FOLLOW_UPS_MAX)
                 && let Some((target, path, invariant)) = self.dead_ends.first().cloned()
@@ -284,6 +320,37 @@ impl RandomSearch {
         }
     }
 
+    /// Plays one long run on a variant. What sets those apart, such as garbage collection, begins only after several slots.
+    fn run_variant(&mut self) {
+        if self.variants.is_empty() {
+            return;
+        }
+        let rng = &mut SeededRng::for_search(self.seed.rotate_left(16) ^ !self.progress.runs);
+        let index = rng.within(self.variants.start..=self.variants.end - 1);
+        let Target { root, goals, checks_invariants, .. } = &self.targets[index];
+        let steps = &mut self.progress.steps;
+        let mut ending = Ending { world: root.clone(), path: Path::default(), violation: None };
+        for _ in 0..LONG_RUN_WALKS {
+            let Ending { world, path, violation: None } = ending else { break };
+            ending = walk(
+                &mut Corpus::new(world, path, None),
+                goals,
+                *checks_invariants,
+                self.unreliable_disks,
+                rng,
+                steps,
+            );
+        }
+        let checks_progress =
+            *checks_invariants && self.recovery_rng.is_some() && Self::checks_progress(root.setup());
+        if checks_progress && rng.occurs(LONG_RUN_RECOVERIES) {
+            ending = recover_repeatedly(ending, goals, rng, steps);
+        }
+        if ending.violation.is_some() {
+            self.conclude(index, ending, None);
+        }
+    }
+
     fn explore(&mut self) {
         let turn = usize::try_from(self.progress.runs % self.walked.len() as u64)
             .expect("the turn is below the number of targets");
@@ -300,8 +367,9 @@ impl RandomSearch {
         let corpus = &mut corpora[focus];
         let is_resting =
             self.last_lead.is_some_and(|run| self.progress.runs < run + 2 * u64::from(Self::LEAD_RUNS));
+        let is_monitored = *checks_invariants && !is_resting;
         let mut ending =
-            walk(corpus, goals, *checks_invariants && !is_resting, &mut self.rng, &mut self.progress.steps);
+            walk(corpus, goals, is_monitored, self.unreliable_disks, &mut self.rng, &mut self.progress.steps);
         if let Some(rng) = &mut self.recovery_rng
             && *checks_invariants
             && walks.is_multiple_of(WALKS_PER_RECOVERY)
@@ -309,9 +377,15 @@ impl RandomSearch {
         {
             ending = recover_repeatedly(ending, goals, rng, &mut self.progress.steps);
         }
+        let slot = corpus.slot;
+        self.conclude(index, ending, slot);
+    }
+
+    /// Reports a run's violation, or follows it up if it concerns only an invariant.
+    fn conclude(&mut self, index: usize, ending: Ending, slot: Option<u32>) {
         match ending {
             Ending { world, path, violation: Some(Violation::Invariant(invariant)) } => {
-                let successors = Corpus::new(world, path.clone(), corpus.slot);
+                let successors = Corpus::new(world, path.clone(), slot);
                 let runs_left = if self.needs_property { Self::LEAD_RUNS } else { Self::FOLLOW_UP_RUNS };
                 self.last_lead = Some(self.progress.runs);
                 self.suspect = Some(Suspect { target: index, path, invariant, successors, runs_left });
@@ -325,7 +399,8 @@ impl RandomSearch {
     /// shows it.
     fn follow_up(&mut self, mut suspect: Suspect) {
         let goals = &self.targets[suspect.target].goals;
-        match walk(&mut suspect.successors, goals, false, &mut self.rng, &mut self.progress.steps) {
+        let corpus = &mut suspect.successors;
+        match walk(corpus, goals, false, self.unreliable_disks, &mut self.rng, &mut self.progress.steps) {
             Ending { path, violation: Some(violation), .. } => self.report(suspect.target, &path, violation),
             _ if suspect.runs_left == 0 => {
                 self.dead_ends.push((suspect.target, suspect.path, suspect.invariant));
@@ -360,7 +435,7 @@ fn recover_repeatedly(mut ending: Ending, goals: &[Goal], rng: &mut SeededRng, s
         ending = match goals.iter().find(|goal| goal.is_reached(&world)) {
             Some(goal) => Ending { world, path, violation: Some(Violation::Goal(goal.clone())) },
             None if has_stalled => Ending { world, path: faults, violation: Some(Violation::NoProgress) },
-            None => walk(&mut Corpus::new(world, path, None), goals, true, rng, steps),
+            None => walk(&mut Corpus::new(world, path, None), goals, true, NodeSet::default(), rng, steps),
         };
     }
     ending
@@ -371,6 +446,7 @@ fn walk(
     corpus: &mut Corpus,
     goals: &[Goal],
     checks_invariants: bool,
+    unreliable_disks: NodeSet,
     rng: &mut SeededRng,
     steps: &mut u64,
 ) -> Ending {
@@ -378,7 +454,7 @@ fn walk(
     let setup = Rc::clone(world.setup());
     let workload = checks(&setup).workload;
     let mut summary = Summary::of(&world, corpus.slot, workload);
-    let mut walk = Walk::new(&world, workload, rng);
+    let mut walk = Walk::new(&world, workload, unreliable_disks, rng);
     let mut monitor = checks_invariants.then(|| Monitor::new(&world));
     let reached = |world: &World, is_due: &dyn Fn(&Goal) -> bool| {
         goals.iter().find(|goal| is_due(goal) && goal.is_reached(world)).cloned().map(Violation::Goal)

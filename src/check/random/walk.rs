@@ -6,13 +6,15 @@
 
 use super::path::{Move, Path};
 use crate::check::interface::workload::Workload;
-use crate::protocol::{Act, MessageKind, NodeId, Role, Value};
+use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Value};
 use crate::sim::{Event, MsgId, Packet, SeededRng, Step, World};
 use std::rc::Rc;
 
 /// The maximum number of crashed nodes. Crashing more rarely leads to new states.
 const DOWN_MAX: u32 = 3;
 const ECHO_RATE: u32 = 150;
+/// The rate at which a node with an unreliable disk loses it, per thousand messages that the node handles.
+const DISK_LOSS_RATE: u32 = 150;
 
 pub(super) struct Walk<'a> {
     workload: &'a dyn Workload,
@@ -26,8 +28,9 @@ pub(super) struct Walk<'a> {
     echo_rate: u32,
     /// The message that the last step delivered.
     delivered: Option<Rc<Packet>>,
-    /// The remaining moves of an echo, last first.
-    echo: Vec<Move>,
+    /// The remaining moves of an echo or a disk loss, last first.
+    planned: Vec<Move>,
+    unreliable_disks: NodeSet,
 }
 
 /// An event other than a prompt delivery or a follow-up step.
@@ -90,7 +93,12 @@ impl Disturbance {
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(world: &World, workload: &'a dyn Workload, rng: &mut SeededRng) -> Self {
+    pub fn new(
+        world: &World,
+        workload: &'a dyn Workload,
+        unreliable_disks: NodeSet,
+        rng: &mut SeededRng,
+    ) -> Self {
         let rates = Disturbance::ALL.map(|disturbance| rng.pick(disturbance.rates()).copied().unwrap_or(0));
         let has_echoes = world.setup().script().is_some() && rng.up_to(3) == 0;
         let mut walk = Walk {
@@ -100,7 +108,8 @@ impl<'a> Walk<'a> {
             prompt: Vec::new(),
             echo_rate: if has_echoes { ECHO_RATE } else { 0 },
             delivered: None,
-            echo: Vec::new(),
+            planned: Vec::new(),
+            unreliable_disks,
         };
         for packet in world.in_flight() {
             walk.add_message(packet);
@@ -114,16 +123,10 @@ impl<'a> Walk<'a> {
     /// Returns the next move, or `None` if repeated attempts find no possible one.
     pub fn next(&mut self, world: &World, path: &Path, rng: &mut SeededRng) -> Option<Move> {
         const ATTEMPTS: usize = 20;
-        if let Some(packet) =
-            self.delivered.take().filter(|_| self.echo_rate > 0 && rng.up_to(999) < self.echo_rate)
-        {
-            let reboot = [Event::Restart(packet.to), Event::Crash(packet.to)];
-            self.echo.push(Move::Redelivery(packet));
-            if rng.up_to(2) > 0 {
-                self.echo.extend(reboot.map(|event| Move::Event(event, None)));
-            }
+        if let Some(packet) = self.delivered.take() {
+            self.plan_after(packet, rng);
         }
-        if let Some(step) = self.echo.pop() {
+        if let Some(step) = self.planned.pop() {
             return Some(step);
         }
         for _ in 0..ATTEMPTS {
@@ -147,6 +150,23 @@ impl<'a> Walk<'a> {
             }
         }
         None
+    }
+
+    /// Sometimes plans an echo of a delivered message, or a disk loss at its receiver.
+    fn plan_after(&mut self, packet: Rc<Packet>, rng: &mut SeededRng) {
+        let node = packet.to;
+        let mut events = Vec::new();
+        if self.echo_rate > 0 && rng.up_to(999) < self.echo_rate {
+            self.planned.push(Move::Redelivery(packet));
+            if rng.up_to(2) > 0 {
+                events = vec![Event::Crash(node), Event::Restart(node)];
+            }
+        } else if self.unreliable_disks.contains(node) && rng.up_to(999) < DISK_LOSS_RATE {
+            events.push(Event::Crash(node));
+            events.extend(Event::wipe(node));
+            events.push(Event::Restart(node));
+        }
+        self.planned.extend(events.into_iter().rev().map(|event| Move::Event(event, None)));
     }
 
     /// Adds the deliveries and local steps that a step has enabled.

@@ -66,8 +66,10 @@ pub enum Command {
 pub struct Appointment {
     pub(super) time: crate::sim::Time,
     pub(super) command: Command,
-    /// The deliveries and losses on the timeline's later lines.
-    pub(super) later_arrivals: rpds::List<Command>,
+    /// The timeline's later lines, each with its time if it has one.
+    pub(super) later: rpds::List<(Option<crate::sim::Time>, Command)>,
+    /// Whether each line holds back all the messages that it matches, as in an earlier release. See `earlier.rs`.
+    pub(super) holds_every_match: bool,
 }
 
 /// A kind of local step that applies to one of a node's requests.

@@ -1,7 +1,7 @@
 //! The meanings that `wants`, `given` and the clock had in earlier releases. A stored lesson may hold only with one of them.
 
 use super::clock::{self, ClockCommand, Until};
-use super::command::Command;
+use super::command::{Appointment, Command};
 use super::expect::claim::facts::expects_to_lead;
 use super::expect::claim::protocols::{Proofs, proofs};
 use super::line::Order;
@@ -18,6 +18,8 @@ enum Meaning {
     SameTextRetries,
     /// See [`Command::events_under_first_clock`].
     FirstClock,
+    /// An `at` line holds back all the messages that it matches, apart from heartbeats.
+    HoldsEveryMatch,
 }
 
 /// The readings to try, from the smallest departure to the largest.
@@ -37,7 +39,8 @@ pub(in crate::lesson) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonErr
     };
     let of_requests = READINGS.into_iter().filter(|_| lesson.setup.cluster().numbers_requests());
     let of_clock = fits_first_clock(lesson).then_some(&[Meaning::FirstClock][..]);
-    let mut readings: Vec<_> = of_requests.chain(of_clock).filter_map(read).collect();
+    let of_timeline = [&[Meaning::HoldsEveryMatch][..]];
+    let mut readings: Vec<_> = of_requests.chain(of_clock).chain(of_timeline).filter_map(read).collect();
     readings.dedup_by(|later, earlier| later.0.parts == earlier.0.parts);
     readings
 }
@@ -122,6 +125,7 @@ impl Meaning {
             Meaning::LastLeaderStays | Meaning::AllLeadersStay => "lesson-given-leaders-stay",
             Meaning::SameTextRetries => "lesson-same-text-retries",
             Meaning::FirstClock => "lesson-first-clock",
+            Meaning::HoldsEveryMatch => "lesson-holds-every-match",
         };
         Some(first?.error(key, &[]))
     }
@@ -130,6 +134,9 @@ impl Meaning {
         match (self, command) {
             (Meaning::FirstClock, Command::Given(_) | Command::Together | Command::Retry(..)) => None,
             (Meaning::FirstClock, _) => Some(Command::UnderFirstClock(command.clone().into())),
+            (Meaning::HoldsEveryMatch, Command::At(appointment)) => Some(Command::At(
+                Appointment { holds_every_match: true, ..Appointment::clone(appointment) }.into(),
+            )),
             (Meaning::SameTextRetries, Command::Happen(Event::Request(node, value))) => {
                 Some(Command::Submit(*node, value.clone()))
             }

@@ -65,8 +65,12 @@ fn appointments(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>,
     if line.text.is_empty() || ["at", "wait", "expect"].iter().any(|word| line.word().0.is(word)) {
         return Err(text.error("lesson-at-needs-move", &[]));
     }
-    let appointment =
-        |command| super::command::Appointment { time, command, later_arrivals: rpds::List::new() };
+    let appointment = |command| super::command::Appointment {
+        time,
+        command,
+        later: rpds::List::new(),
+        holds_every_match: false,
+    };
     let commands = commands(notation, line)?.into_iter();
     Ok(commands.map(|command| Command::At(appointment(command).into())).collect())
 }

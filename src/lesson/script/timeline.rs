@@ -2,123 +2,256 @@
 //!
 //! The clock runs until that time. But it must not deliver a message that the timeline wants to arrive later, so it holds
 //! such a message back. A timeline is a series of `at` lines without a `wait` between them.
+//!
+//! A line may match many messages, such as heartbeats. It means the one that is on its way at its time, or else the latest.
+//! That is known only afterwards, so the rest of the timeline is rehearsed until every line has found its message.
 
 use super::clock::{self, ClockCommand};
 use super::command::{Appointment, Command, Verb};
 use super::line::Order;
 use crate::lesson::{Item, Part};
-use crate::sim::{Cutoff, Event, MsgId, Waiting, World};
+use crate::protocol::{Map, Message, NodeId};
+use crate::sim::{Cutoff, Event, MsgId, Packet, Time, Waiting, World};
 use crate::text::{Notation, say};
 use rpds::List;
 
-/// Tells each `at` line of a lesson which deliveries follow on its timeline.
+/// Tells each `at` line of a lesson which lines follow on its timeline.
 pub(in crate::lesson) fn connect(parts: &mut [Part]) {
     let items = parts.iter_mut().flat_map(|part| &mut part.items);
     let lines = items.flat_map(|item| if let Item::Run(lines) = item { &mut lines[..] } else { &mut [] });
     let commands = lines
         .flat_map(|line| if let Order::Do(commands) = &mut line.order { &mut commands[..] } else { &mut [] });
-    let mut arrivals = List::new();
+    let mut later = List::new();
     for command in commands.rev() {
         match command {
             Command::At(appointment) => {
-                appointment.later_arrivals = arrivals.clone();
-                if appointment.is_arrival() {
-                    arrivals.push_front_mut(appointment.command.clone());
-                }
+                appointment.later = later.clone();
+                later.push_front_mut((Some(appointment.time), appointment.command.clone()));
             }
             Command::Clock(ClockCommand::Wait(_) | ClockCommand::WaitUntil(_) | ClockCommand::Stop) => {
-                arrivals = List::new();
+                later = List::new();
             }
-            _ => {}
+            _ if later.is_empty() => {}
+            untimed => later.push_front_mut((None, untimed.clone())),
         }
     }
 }
 
+/// Identifies a message across rehearsals, which number the messages differently.
+#[derive(Clone, PartialEq)]
+struct Identity {
+    link: (NodeId, NodeId),
+    message: Message,
+    origin: Origin,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Origin {
+    /// The message was in flight before the rehearsal.
+    InFlight(MsgId),
+    SentAt(Time),
+}
+
+/// For each line, the messages that the clock holds back for it.
+type Plan = Vec<Vec<Identity>>;
+
+/// The rest of a timeline, being played under a plan.
+struct Rehearsal<'a> {
+    lines: &'a [(Option<Time>, &'a Command)],
+    plan: &'a Plan,
+    notation: &'a Notation<'a>,
+    holds_every_match: bool,
+    waiting: Waiting,
+    sent_at: Map<MsgId, Time>,
+    /// For each line, the matching messages that have been due so far.
+    matches: Plan,
+}
+
 impl Appointment {
-    /// Whether the line says when certain messages arrive or are lost.
-    fn is_arrival(&self) -> bool {
-        matches!(
-            self.command,
-            Command::Move(Verb::Deliver | Verb::Drop, _) | Command::MoveEvery(Verb::Deliver, _)
-        )
-    }
-
     pub(super) fn events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
-        let of_later_lines = || self.events_holding(&self.later_arrivals, notation, world);
-        if !self.is_arrival() {
-            return of_later_lines();
+        let start = clock::waiting(world)?;
+        if self.time < start.now() {
+            return Err(say("wait-past", &[("time", start.now().to_string().into())]));
         }
-        let arrivals = self.later_arrivals.push_front(self.command.clone());
-        // If many messages match, as heartbeats do, the line means the one that is on its way at that time.
-        self.events_holding(&arrivals, notation, world).or_else(|error| of_later_lines().or(Err(error)))
+        let later = self.later.iter().map(|(time, command)| (*time, command));
+        let lines: Vec<_> = std::iter::once((Some(self.time), &self.command)).chain(later).collect();
+        let mut plan: Plan = vec![Vec::new(); lines.len()];
+        // Holding a message changes the messages that it causes, so each rehearsal may settle only one more line.
+        let mut rehearsals_left = lines.len() + 1;
+        loop {
+            let mut rehearsal = Rehearsal {
+                lines: &lines,
+                plan: &plan,
+                notation,
+                holds_every_match: self.holds_every_match,
+                waiting: start.clone(),
+                sent_at: Map::default(),
+                matches: vec![Vec::new(); lines.len()],
+            };
+            let approach = rehearsal.approach(0);
+            let first = approach.map_err(|cutoff| clock::explain(cutoff, &rehearsal.waiting));
+            let first = first.and_then(|()| self.events_after(&rehearsal.waiting, notation));
+            // If nothing that has been due matches a line, the later lines cannot affect this one.
+            let is_settled = rehearsal.matches.iter().all(Vec::is_empty) && first.is_ok();
+            if is_settled || rehearsals_left == 0 {
+                return first;
+            }
+            let next = rehearsal.finish();
+            if next == plan {
+                return first;
+            }
+            plan = next;
+            rehearsals_left -= 1;
+        }
     }
 
-    fn events_holding(
-        &self,
-        arrivals: &List<Command>,
-        notation: &Notation<'_>,
-        world: &World,
-    ) -> Result<Vec<Event>, String> {
-        let mut waiting = clock::waiting(world)?;
-        if self.time < waiting.now() {
-            return Err(say("wait-past", &[("time", waiting.now().to_string().into())]));
-        }
-        self.approach(arrivals, notation, &mut waiting).map_err(|cutoff| clock::explain(cutoff, &waiting))?;
+    /// Returns the events so far, followed by the line's own.
+    fn events_after(&self, waiting: &Waiting, notation: &Notation<'_>) -> Result<Vec<Event>, String> {
         if let Some(text) = self.command.unmatched_retry(&waiting.world) {
             return Err(say("lesson-retries-nothing", &[("text", text.into())]));
         }
-        let moves = self.moves(notation, &waiting.world)?;
-        waiting.events.extend(waiting.world.all_at(self.time, moves));
-        Ok(waiting.events)
+        let own = waiting.world.all_at(self.time, moves(&self.command, notation, &waiting.world)?);
+        Ok(waiting.events.iter().cloned().chain(own).collect())
     }
+}
 
-    /// Runs the clock until it is the command's turn.
-    fn approach(
-        &self,
-        arrivals: &List<Command>,
-        notation: &Notation<'_>,
-        waiting: &mut Waiting,
-    ) -> Result<(), Cutoff> {
-        while let Ok((time, due)) = waiting.due_by(self.time) {
-            let world = &waiting.world;
+impl Rehearsal<'_> {
+    /// Runs the clock until it is a line's turn.
+    fn approach(&mut self, line: usize) -> Result<(), Cutoff> {
+        let (Some(end), command) = self.lines[line] else { return Ok(()) };
+        while let Ok((time, due)) = self.waiting.due_by(end) {
             // A crash comes first among simultaneous events, and any other move takes its own place among them.
             let comes_first = |own: &Event| {
                 matches!(own, Event::Crash(_))
                     || own == due.bare()
                     || own.message().is_some() && own.message() == due.message()
             };
-            if time == self.time
-                && self.moves(notation, world).is_ok_and(|moves| moves.iter().any(comes_first))
-            {
+            let own = || moves(command, self.notation, &self.waiting.world);
+            if time == end && own().is_ok_and(|moves| moves.iter().any(comes_first)) {
                 return Ok(());
             }
-            let early =
-                due.message().filter(|&id| arrivals.iter().any(|line| selects(line, notation, world, id)));
-            waiting.apply(early.map_or(due, Event::Hold))?;
+            let early = due.message().filter(|&id| self.is_awaited(id, line));
+            self.apply(early.map_or(due, Event::Hold))?;
         }
         // A change of the settings cannot have a timestamp.
-        if matches!(self.command, Command::Clock(_)) { waiting.run_to(self.time) } else { Ok(()) }
+        if matches!(command, Command::Clock(_)) && end >= self.waiting.now() {
+            self.waiting.run_to(end)
+        } else {
+            Ok(())
+        }
     }
 
-    fn moves(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
-        // Here `every` includes held messages, because the timeline has held them for this line.
-        if let Command::MoveEvery(Verb::Deliver, kind) = self.command {
-            let selected = world.in_flight().iter().filter(|packet| packet.message.kind() == kind);
-            let deliveries: Vec<Event> = selected.map(|packet| Event::Deliver(packet.id)).collect();
-            if !deliveries.is_empty() {
-                return Ok(deliveries);
+    /// Notes which of the remaining lines match a message that is due. Returns whether the plan holds it for one of them.
+    fn is_awaited(&mut self, id: MsgId, first_line: usize) -> bool {
+        let world = &self.waiting.world;
+        let Some(identity) = world.packet(id).map(|packet| self.identify(packet)) else { return false };
+        let mut is_awaited = false;
+        for (line, &(time, command)) in self.lines.iter().enumerate().skip(first_line) {
+            if time.is_some() && selects(command, self.notation, world, id) {
+                is_awaited |=
+                    self.plan[line].contains(&identity) || self.owns_every_match(command, &identity);
+                self.matches[line].push(identity.clone());
             }
         }
-        self.command.bare_events(notation, world)
+        is_awaited
+    }
+
+    /// No line means all heartbeats, because holding those would silently start an election.
+    fn owns_every_match(&self, command: &Command, identity: &Identity) -> bool {
+        (self.holds_every_match || matches!(command, Command::MoveEvery(..)))
+            && !identity.message.is_heartbeat()
+    }
+
+    fn identify(&self, packet: &Packet) -> Identity {
+        let origin =
+            self.sent_at.get(&packet.id).map_or(Origin::InFlight(packet.id), |&time| Origin::SentAt(time));
+        Identity { link: (packet.from, packet.to), message: packet.message.clone(), origin }
+    }
+
+    fn apply(&mut self, event: Event) -> Result<(), Cutoff> {
+        let step = self.waiting.apply(event)?;
+        let now = self.waiting.now();
+        for packet in &step.sent {
+            self.sent_at.insert(packet.id, now);
+        }
+        Ok(())
+    }
+
+    /// Plays the lines, of which the first has been approached. Returns the plan for the next rehearsal.
+    fn finish(mut self) -> Plan {
+        let mut next: Plan = vec![Vec::new(); self.lines.len()];
+        for (line, own) in next.iter_mut().enumerate() {
+            if line > 0 && self.approach(line).is_err() {
+                break;
+            }
+            *own = self.own_messages(line);
+            if self.play(line).is_err() {
+                break;
+            }
+        }
+        next
+    }
+
+    /// Returns the latest match on each link that would have none in flight at the line's time.
+    fn own_messages(&self, line: usize) -> Vec<Identity> {
+        let world = &self.waiting.world;
+        let (_, command) = self.lines[line];
+        let mut latest: Map<_, _> = self.matches[line].iter().map(|due| (due.link, due.clone())).collect();
+        for packet in
+            world.in_flight().iter().filter(|packet| selects(command, self.notation, world, packet.id))
+        {
+            let identity = self.identify(packet);
+            if !self.plan[line].contains(&identity) {
+                latest.remove(&identity.link);
+            }
+        }
+        latest.into_values().collect()
+    }
+
+    /// Plays a line if that is possible. It may become so once other messages are held.
+    fn play(&mut self, line: usize) -> Result<(), Cutoff> {
+        let (time, command) = self.lines[line];
+        let world = &self.waiting.world;
+        let events = match time {
+            Some(time) => moves(command, self.notation, world).map(|moves| world.all_at(time, moves)),
+            None => command.events(self.notation, world),
+        };
+        for event in events.unwrap_or_default() {
+            if self.waiting.world.check(&event).is_err() {
+                break;
+            }
+            // A message that one line has taken is no match for another.
+            if let Some(packet) = event.message().and_then(|id| self.waiting.world.packet(id)) {
+                let taken = self.identify(packet);
+                self.matches.iter_mut().for_each(|matches| matches.retain(|due| *due != taken));
+            }
+            self.apply(event)?;
+        }
+        Ok(())
     }
 }
 
+fn moves(command: &Command, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
+    // Here `every` includes held messages, because the timeline has held them for this line.
+    if let Command::MoveEvery(Verb::Deliver, kind) = *command {
+        let selected = world.in_flight().iter().filter(|packet| packet.message.kind() == kind);
+        let deliveries: Vec<Event> = selected.map(|packet| Event::Deliver(packet.id)).collect();
+        if !deliveries.is_empty() {
+            return Ok(deliveries);
+        }
+    }
+    command.bare_events(notation, world)
+}
+
+/// Whether a line says when this message arrives or is lost.
 fn selects(command: &Command, notation: &Notation<'_>, world: &World, id: MsgId) -> bool {
     match command {
-        Command::Move(_, pattern) => {
+        Command::Move(Verb::Deliver | Verb::Drop, pattern) => {
             pattern.find_for_move(notation, world).iter().any(|packet| packet.id == id)
         }
-        Command::MoveEvery(_, kind) => world.packet(id).is_some_and(|packet| packet.message.kind() == *kind),
+        Command::MoveEvery(Verb::Deliver, kind) => {
+            world.packet(id).is_some_and(|packet| packet.message.kind() == *kind)
+        }
         _ => false,
     }
 }

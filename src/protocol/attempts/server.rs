@@ -122,8 +122,10 @@ impl Server {
         let have = self.acceptances.len();
         let need = config.majority();
         if have >= need {
+            if self.phase != Phase::Chosen {
+                out.observe(Observation::Learned(value.clone()));
+            }
             self.phase = Phase::Chosen;
-            out.observe(Observation::Learned(value.clone()));
             out.rule(Rule::KnowMajority { value, have, need });
         } else {
             out.rule(Rule::CountAcceptance { value, have, need });

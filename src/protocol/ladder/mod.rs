@@ -450,6 +450,17 @@ impl super::Actor for Node {
         self.server().map_or(0, |server| server.done.max(server.executed.len()))
     }
 
+    fn unanswered_request(&self) -> Option<&Value> {
+        if let Node::Client(client) = self { client.waits_for.as_ref() } else { None }
+    }
+
+    fn voters_in(&self, ctx: Context<'_>, slot: u32) -> Option<NodeSet> {
+        // A server that has retired no longer passes on what it knows.
+        let server = self.server().filter(|server| !server.has_retired(ctx))?;
+        let has_changed = server.first_new_slot(ctx).is_some_and(|first| first <= slot);
+        Some(if has_changed { ctx.config.second_members() } else { ctx.config.first_members() })
+    }
+
     fn heartbeat_informs(&self, ctx: Context<'_>, id: NodeId, other: &super::Node) -> Option<bool> {
         let server = self.server().filter(|_| ctx.config.has_commit_index())?;
         Some(other.server().is_some_and(|other| server.has_news_for(ctx, id, other)))

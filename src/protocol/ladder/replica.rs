@@ -2,7 +2,7 @@
 //! steps because a server can crash between them (slides 26 to 29).
 
 use super::{Accepted, Context, Message, Out, Request, Rule, Server};
-use crate::protocol::{NodeId, Observation, Sequence, Value};
+use crate::protocol::{Bug, NodeId, Observation, Sequence, Value};
 
 /// The rule that reports an execution, given the command and the server's new state.
 pub(super) type ExecutionRule = fn(Value, (Sequence, NodeId)) -> Rule;
@@ -46,8 +46,11 @@ impl Server {
         if ctx.config.is_no_op(&value) {
             return out.rule(Rule::skip_no_op(self.done));
         }
-        if self.executed.contains(&value) && !ctx.config.textbook().executes_duplicates {
-            return out.rule(Rule::SkipExecuted { value });
+        if self.executed.contains(&value) {
+            if !ctx.config.textbook().executes_duplicates {
+                return out.rule(Rule::SkipExecuted { value });
+            }
+            out.bug(Bug::ExecutesTwice);
         }
         self.executed = self.executed.then(value.clone());
         out.rule(rule(value, (self.executed.clone(), ctx.me)));

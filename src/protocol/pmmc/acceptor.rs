@@ -1,7 +1,7 @@
 //! An acceptor adopts ballots and accepts pvalues (paper, figure 4).
 
 use super::{Command, Context, Guard, Message, Out, Pvalues, Rule, Vote, field};
-use crate::protocol::{Ballot, Field, FieldKey, FieldValue, NodeId, Observation, Proposal, SlotEntry};
+use crate::protocol::{Ballot, Bug, Field, FieldKey, FieldValue, NodeId, Observation, Proposal, SlotEntry};
 
 /// The maximum number of pvalues or log entries shown on a card or in a list.
 pub(super) const SHOWN_MAX: usize = 8;
@@ -33,6 +33,7 @@ impl Acceptor {
             // Deliberate bug: `ballot_num` must only grow.
             Some(adopted) if adopted > ballot && ctx.config.adopts_every => {
                 self.adopt(ballot, out);
+                out.bug(Bug::PromisesLower);
                 out.rule(Rule::AdoptLower { ballot, adopted });
             }
             Some(adopted) if adopted >= ballot => out.rule(Rule::KeepBallot { ballot, adopted }),
@@ -81,6 +82,9 @@ impl Acceptor {
         if self.ballot.is_none_or(|adopted| ballot > adopted) {
             self.adopt(ballot, out);
         }
+        if self.ballot != Some(ballot) {
+            out.bug(Bug::AcceptsLower);
+        }
         self.accept(ctx, ballot, slot, command, out);
         // An acceptor that accepts any ballot never preempts a commander.
         let answer = if ctx.config.guard == Guard::Any { ballot } else { self.ballot.unwrap_or(ballot) };
@@ -122,6 +126,13 @@ impl Acceptor {
         if !keeps.accepted {
             self.accepted = Pvalues::default();
         }
+    }
+
+    pub(super) fn bugs_in_crash(&self, ctx: Context<'_>) -> Vec<Bug> {
+        let loses_promise = self.ballot.is_some() && !ctx.config.keeps.ballot_num;
+        let loses_vote = self.accepted.iter().next().is_some() && !ctx.config.keeps.accepted;
+        let bugs = [loses_promise.then_some(Bug::ForgetsPromise), loses_vote.then_some(Bug::ForgetsVote)];
+        bugs.into_iter().flatten().collect()
     }
 
     pub(super) fn fields(&self, ctx: Context<'_>) -> Vec<Field> {

@@ -5,8 +5,8 @@ use super::{Answers, Command, Config, ElectionPolicy, Guard, Keeps};
 use crate::protocol::store::{Application, command_name};
 use crate::protocol::synod::Adoption;
 use crate::protocol::{
-    Act, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
-    Timer, Value,
+    Act, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Premise, Quorums, Role,
+    SettingError, Timer, Value,
 };
 
 const REPLICAS: [&str; 5] = ["R1", "R2", "R3", "R4", "R5"];
@@ -166,6 +166,16 @@ impl Cluster for Config {
     /// The quorums of the first configuration. All configurations have the same size and share no acceptor.
     fn quorums(&self) -> Option<Quorums> {
         Some(self.quorums_of(0))
+    }
+
+    fn upholds(&self, premise: Premise) -> bool {
+        match premise {
+            Premise::KeptPromises => self.guard != Guard::Any && !self.adopts_every && self.keeps.ballot_num,
+            Premise::FullQuorums => self.waits && self.answers == Answers::Matching && !self.is_quorum_short,
+            Premise::StableStorage => {
+                self.keeps.ballot_num && self.keeps.accepted && self.keeps.leader_ballot
+            }
+        }
     }
 
     fn is_eager(&self) -> bool {

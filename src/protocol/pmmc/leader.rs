@@ -9,8 +9,8 @@ use super::{
 };
 use crate::protocol::synod::Adoption;
 use crate::protocol::{
-    Act, Ballot, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, Observation, Phase,
-    SlotEntry, Timer,
+    Act, Ballot, Bug, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, Observation,
+    Phase, SlotEntry, Timer,
 };
 
 /// A leader with its scout and its commanders.
@@ -218,11 +218,14 @@ impl Leader {
         }
         scout.heard.insert(from);
         scout.collected = scout.collected.max(collected);
-        scout.record_promise(from, accepted, ctx.config);
+        scout.record_promise(from, accepted, ctx.config, out);
         let need = if ctx.config.waits { ctx.config.promise_quorum() } else { 1 };
         let have = scout.heard.len();
         out.rule(Rule::CountAdoption { from, have, need });
         if have >= need {
+            if have < ctx.config.promise_quorum() {
+                out.bug(Bug::ProposesEarly);
+            }
             self.adopted(ctx, out);
         }
     }
@@ -243,6 +246,8 @@ impl Leader {
             if known.is_none_or(|known| known.command != vote.command && !is_kept(known)) {
                 self.proposals.set(slot, Proposal { command: vote.command.clone(), is_decided: false });
                 out.rule(Rule::TakeOverPvalue { slot, command: vote.command.value.clone() });
+            } else if known.is_some_and(|known| known.command != vote.command && !known.is_decided) {
+                out.bug(Bug::IgnoresReport);
             }
         }
         if ctx.config.fills_gaps {
@@ -266,6 +271,8 @@ impl Leader {
             if !heard.is_empty() {
                 let have = heard.len();
                 let need = ctx.config.accept_quorum();
+                let reported = scout.pvalues.get(slot).map_or(self.ballot, |vote| vote.ballot);
+                out.bug(Bug::CountsOtherVote(reported));
                 out.rule(Rule::CountEqual { slot, have, need });
                 self.count(ctx, slot, Commander { heard }, out);
             }
@@ -284,6 +291,9 @@ impl Leader {
         }
         if !counts {
             return self.preempt(ctx, ballot, false, out);
+        }
+        if ballot != self.ballot {
+            out.bug(Bug::CountsOtherVote(ballot));
         }
         commander.heard.insert(from);
         let have = commander.heard.len();

@@ -55,7 +55,7 @@ pub use crate::compat::renamed::Office;
 
 use super::log_entry::{Entry, Status};
 use super::synod::Adoption;
-use super::{Act, Ballot, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};
+use super::{Act, Ballot, Bug, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};
 
 /// The context of a PMMC node.
 pub type Context<'a> = super::Context<'a, Config>;
@@ -365,6 +365,25 @@ impl super::Actor for Node {
 
     fn on_crash(&mut self, ctx: Context<'_>) {
         each!(self, |node| node.on_crash(ctx));
+    }
+
+    fn bugs_in_crash(&self, ctx: Context<'_>) -> Vec<Bug> {
+        match self {
+            Node::Acceptor(acceptor) => acceptor.bugs_in_crash(ctx),
+            Node::Leader(leader) if leader.is_ballot_used && !ctx.config.keeps.leader_ballot => {
+                vec![Bug::ForgetsBallot]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn unanswered_request(&self) -> Option<&Value> {
+        if let Node::Client(client) = self { client.waits_for.as_ref() } else { None }
+    }
+
+    fn voters_in(&self, ctx: Context<'_>, slot: u32) -> Option<NodeSet> {
+        let Node::Replica(replica) = self else { return None };
+        Some(ctx.config.acceptor_ids(replica.configuration(slot)).collect())
     }
 
     fn fields(&self, ctx: Context<'_>) -> Vec<Field> {

@@ -4,8 +4,8 @@ use super::acceptor::SHOWN_MAX;
 use super::{Command, Config, Context, Logged, Message, Out, Rule, Snapshot, field};
 use crate::protocol::store::{Application, Operation, Store};
 use crate::protocol::{
-    Act, Ballot, Cluster, Field, FieldKey, FieldValue, Map, NodeId, Observation, Role, Sequence, SlotEntry,
-    Timer, Value,
+    Act, Ballot, Bug, Cluster, Field, FieldKey, FieldValue, Map, NodeId, Observation, Role, Sequence,
+    SlotEntry, Timer, Value,
 };
 
 /// A replica's state.
@@ -72,7 +72,7 @@ impl Replica {
     }
 
     /// The configuration that decides a slot.
-    fn configuration(&self, slot: u32) -> u8 {
+    pub(super) fn configuration(&self, slot: u32) -> u8 {
         let mut latest = self.configurations.iter().rev();
         latest.find(|(first, _)| *first <= slot).map_or(0, |(_, configuration)| *configuration)
     }
@@ -131,6 +131,7 @@ impl Replica {
     /// Bug: answering a read without ordering it in the log.
     fn read_locally(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
         let result = self.store.apply(&ctx.config.operation(&command.value));
+        out.bug(Bug::ReadsLocally);
         out.rule(Rule::read_locally(ctx.config.in_full(&command.value), result.clone()));
         Self::respond(ctx, command, result, out);
     }

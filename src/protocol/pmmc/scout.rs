@@ -1,8 +1,8 @@
 //! The state of a leader's scout and commanders (paper, figure 6).
 
-use super::{Command, Config, Logged, Pvalues, Vote};
+use super::{Command, Config, Logged, Out, Pvalues, Vote};
 use crate::protocol::synod::Adoption;
-use crate::protocol::{NodeId, NodeSet};
+use crate::protocol::{Bug, NodeId, NodeSet};
 
 /// The replies that a commander counts towards its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -33,7 +33,13 @@ pub struct Scout {
 impl Scout {
     /// Records the pvalues that an acceptor reports. Section 2.4, `pmax`: the highest ballot wins each slot.
     /// The other choices are deliberate bugs.
-    pub(super) fn record_promise(&mut self, from: NodeId, accepted: &Pvalues, config: &Config) {
+    pub(super) fn record_promise(
+        &mut self,
+        from: NodeId,
+        accepted: &Pvalues,
+        config: &Config,
+        out: &mut Out,
+    ) {
         let by = Some(from).filter(|_| config.answers == Answers::Command);
         for (slot, vote) in accepted.highest() {
             if by.is_some() || config.adoption == Adoption::MostFrequent {
@@ -45,6 +51,10 @@ impl Scout {
                 Adoption::First => false,
                 Adoption::MostFrequent => times(&known.command) < times(&vote.command),
             });
+            let is_highest = |known: &Vote| known.ballot < vote.ballot;
+            if self.pvalues.get(slot).is_some_and(|known| counts != is_highest(known)) {
+                out.bug(Bug::PicksOtherReport);
+            }
             if counts {
                 self.pvalues.set(slot, vote.clone());
             }

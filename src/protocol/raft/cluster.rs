@@ -3,8 +3,8 @@
 use crate::protocol::errata::Erratum;
 use crate::protocol::settings::option;
 use crate::protocol::{
-    Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, Set, SettingError,
-    Timer, Value,
+    Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Premise, Quorums, Role, Set,
+    SettingError, Timer, Value,
 };
 use std::ops::RangeInclusive;
 
@@ -139,6 +139,14 @@ impl Cluster for Config {
 
     fn numbering(&self) -> Numbering {
         Numbering::Plain
+    }
+
+    fn upholds(&self, premise: Premise) -> bool {
+        match premise {
+            Premise::KeptPromises => true,
+            Premise::FullQuorums => !self.has(Bug::CountsOldReplies),
+            Premise::StableStorage => !self.has(Bug::ForgetsVote),
+        }
     }
 
     fn quorums(&self) -> Option<Quorums> {

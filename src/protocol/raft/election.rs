@@ -2,7 +2,7 @@
 
 use super::server::{ELECTION_TIMER, Progress};
 use super::{Body, Bug, Context, EntryId, Out, Rule, Server, State};
-use crate::protocol::{NodeId, NodeSet, Observation};
+use crate::protocol::{self, NodeId, NodeSet, Observation};
 
 impl Server {
     /// §5.2: on an election timeout, a server starts a new term, votes for itself and requests votes.
@@ -35,6 +35,10 @@ impl Server {
             _ => self.objection_to_log(ctx, candidate, last_log),
         };
         let vote_granted = refusal.is_none();
+        let is_free = self.voted_for.is_none_or(|other| other == candidate);
+        if is_free && vote_granted != (last_log >= self.log.last()) {
+            out.bug(protocol::Bug::MisjudgesLog);
+        }
         if vote_granted {
             self.voted_for = Some(candidate);
             out.write();

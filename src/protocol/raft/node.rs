@@ -5,8 +5,8 @@ use super::server::{ELECTION_TIMER, Progress};
 use super::{Bug, Config, Context, Message, Out, Rule, Server, State};
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{
-    Act, Actor, Ballot, Cluster, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Phase,
-    Proposal, Sequence, SlotEntry, Timer, Value,
+    self, Act, Actor, Ballot, Cluster, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation,
+    Phase, Proposal, Sequence, SlotEntry, Timer, Value,
 };
 
 /// A node of a Raft cluster.
@@ -185,6 +185,15 @@ impl Actor for Node {
         let Proposal { ballot, value } = self.accepted_in(index)?;
         let status = if index <= self.last_executed_slot() { Status::Executed } else { Status::Accepted };
         Some(Entry::new(status, &value).at(ballot))
+    }
+
+    fn bugs_in_crash(&self, ctx: Context<'_>) -> Vec<protocol::Bug> {
+        let has_voted = self.server().is_some_and(|server| server.voted_for.is_some());
+        Vec::from_iter((has_voted && ctx.config.has(Bug::ForgetsVote)).then_some(protocol::Bug::ForgetsVote))
+    }
+
+    fn unanswered_request(&self) -> Option<&Value> {
+        self.awaited()
     }
 
     fn blocking_request(&self) -> Option<&Value> {

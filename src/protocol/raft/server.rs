@@ -56,6 +56,9 @@ impl Server {
             self.become_follower(None, out);
         }
         let is_stale = rpc.term < self.current_term;
+        if is_stale && ctx.config.has(Bug::CountsOldReplies) {
+            self.report_old_reply(ctx, rpc, out);
+        }
         match rpc.body {
             Body::RequestVote { .. } | Body::AppendEntries { .. } if is_stale => {
                 out.rule(Rule::RejectOldTerm { from, theirs: rpc.term, own: self.current_term });
@@ -84,6 +87,20 @@ impl Server {
             }
         }
         self.apply_committed(out);
+    }
+
+    /// Reports the deliberate bug by which a reply from an earlier term counts.
+    fn report_old_reply(&self, ctx: Context<'_>, rpc: &Rpc, out: &mut Out) {
+        let ballot = Ballot { round: rpc.term, proposer: ctx.me };
+        match (&rpc.body, &self.state) {
+            (Body::VoteReply { vote_granted: true }, State::Candidate { .. }) => {
+                out.bug(crate::protocol::Bug::CountsOtherPromise(ballot));
+            }
+            (Body::AppendReply { .. }, State::Leader { .. }) => {
+                out.bug(crate::protocol::Bug::CountsOtherVote(ballot));
+            }
+            _ => {}
+        }
     }
 
     fn become_follower(&mut self, leader: Option<NodeId>, out: &mut Out) {

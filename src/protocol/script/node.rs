@@ -303,6 +303,10 @@ impl Actor for Node {
         self.round
     }
 
+    fn learned(&self) -> Option<&Value> {
+        self.decided()
+    }
+
     fn promised(&self) -> Option<Ballot> {
         self.promised
     }

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::protocol::settings::is_majority;
 use crate::protocol::{
-    Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role,
+    Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Premise, Quorums, Role,
     SettingError, Timer, Value,
 };
 
@@ -212,6 +212,15 @@ impl Cluster for Config {
 
     fn accepting_promises(&self) -> bool {
         self.switches.accepting == Accepting::RaisesPromise
+    }
+
+    fn upholds(&self, premise: Premise) -> bool {
+        let rules: &[Setting] = match premise {
+            Premise::KeptPromises => &[Setting::Promises, Setting::KeepPromise],
+            Premise::FullQuorums => &[Setting::Waits, Setting::Counting, Setting::Choice, Setting::Learns],
+            Premise::StableStorage => &[Setting::KeepPromise, Setting::KeepAcceptance, Setting::KeepNumber],
+        };
+        !rules.iter().any(|&rule| self.is_changed(rule))
     }
 
     fn can_be_timed(&self) -> bool {

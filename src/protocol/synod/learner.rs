@@ -2,7 +2,7 @@
 
 use super::{Choice, Config, Message, Out, Rule};
 use crate::protocol::{
-    Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
+    Bug, Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
 };
 
 /// A learner. It needs no stable storage because it can learn the value again after a crash.
@@ -36,6 +36,9 @@ impl Learner {
         if config.switches.choice == Choice::Values
             && let Some((other, _)) = self.votes.iter().find(known)
         {
+            if other.ballot != ballot {
+                out.bug(Bug::CountsOtherVote(proposal.ballot));
+            }
             ballot = other.ballot;
         }
         let voters =

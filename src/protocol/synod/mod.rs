@@ -35,7 +35,7 @@ pub(crate) use switches::{
 #[expect(deprecated, reason = "released names")]
 pub use crate::compat::switch::Switch;
 
-use super::{Act, Actor, Ballot, Field, NodeId, Phase, Proposal, Timer, Value};
+use super::{Act, Actor, Ballot, Bug, Field, NodeId, Phase, Proposal, Timer, Value};
 
 /// The effects of a handler.
 pub type Out = super::Out<Message, Rule>;
@@ -141,7 +141,7 @@ impl Actor for Node {
                 variants::acceptor::on_message(acceptor, context.config, from, message, out);
             }
             Node::Learner(learner) => {
-                learner.on_message(&variants::for_learning(context.config), from, message, out);
+                variants::learner::on_message(learner, context.config, from, message, out);
             }
             Node::Server(server) => server.on_message(context, from, message, out),
         }
@@ -160,6 +160,18 @@ impl Actor for Node {
             Node::Learner(learner) => *learner = Learner::default(),
             Node::Server(server) => server.on_crash(context),
         }
+    }
+
+    fn bugs_in_crash(&self, context: Context<'_>) -> Vec<Bug> {
+        let config = context.config;
+        let of_proposer =
+            self.proposer().and_then(|proposer| variants::proposer::bug_in_crash(proposer, config));
+        let of_acceptor = self.acceptor().map(|acceptor| variants::acceptor::bugs_in_crash(acceptor, config));
+        of_proposer.into_iter().chain(of_acceptor.into_iter().flatten()).collect()
+    }
+
+    fn learned(&self) -> Option<&Value> {
+        if let Node::Learner(learner) = self { learner.learned.as_ref() } else { None }
     }
 
     fn fields(&self, context: Context<'_>) -> Vec<Field> {

@@ -1,9 +1,11 @@
-//! What a node did in a step. The board shows it as a box on the node's lane.
+//! What a node did in a step, according to its report and its rules. The board shows it as a box on the node's lane.
 
-use crate::protocol::{Ballot, MessageKind, NodeId, Outcome, Phase, Sequence, Value};
+use super::Story;
+use crate::protocol::{Ballot, MessageKind, NodeId, Observation, Outcome, Value, saturating_u32};
 use crate::scene::View;
+use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::scene::stage::refusals::{Severity, refusal};
-use crate::sim::{Event, Packet, Step, World};
+use crate::sim::{Event, Packet, Report, Step};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Deed {
@@ -39,12 +41,22 @@ pub(super) struct Turn<'a> {
     pub node: NodeId,
     pub step: &'a Step,
     view: View<'a>,
-    before: &'a World,
+    report: &'a Report,
+    achievements: Vec<Achievement>,
 }
 
 impl<'a> Turn<'a> {
-    pub fn of(view: View<'a>) -> Option<Self> {
-        Some(Turn { node: view.step?.place()?, step: view.step?, before: view.before?, view })
+    pub fn at(story: &Story<'a>, position: usize) -> Option<Self> {
+        let view = story.at(position);
+        let step = view.step?;
+        let report = story.history.report_at(position);
+        Some(Turn {
+            node: step.place()?,
+            step,
+            view,
+            report,
+            achievements: achievements(view.setup(), step).collect(),
+        })
     }
 
     /// Returns the node's deeds, the most telling one first.
@@ -82,73 +94,56 @@ impl<'a> Turn<'a> {
         (tag.severity == Severity::Harmless && did_nothing_else).then_some(tag.text)
     }
 
-    fn sent(&self, kind: MessageKind) -> Option<&'a Packet> {
-        let mut packets = self.step.sent.iter().chain(&self.step.lost);
-        packets.find(|packet| packet.message.kind() == kind).map(AsRef::as_ref)
-    }
-
     fn refusal(&self) -> Option<Deed> {
         let tag = refusal(&self.view.notation(), self.step)?;
         (tag.severity == Severity::Refused).then_some(Deed::Refused { reason: tag.text })
     }
 
+    /// The vote that answers a request.
     fn acceptance(&self, Packet { message, .. }: &Packet) -> Option<Deed> {
-        // A batch of entries names no slot, and ends the log.
-        let last_slot =
-            || self.view.setup().first_slot().map(|_| self.view.world.node(self.node).last_slot());
-        let slot = message.slot().or_else(last_slot);
-        let accepted = |world: &World| match slot {
-            Some(slot) => world.node(self.node).accepted_in(slot),
-            None => world.node(self.node).accepted().cloned(),
-        };
-        let proposal = accepted(self.view.world)?;
-        let is_new = accepted(self.before).as_ref() != Some(&proposal);
-        is_new.then_some(Deed::Accepted {
-            slot,
-            ballot: message.ballot().unwrap_or(proposal.ballot),
-            value: proposal.value,
-        })
+        let stored = self.achievements.iter().find_map(|achievement| match achievement {
+            Achievement::Stored { slot, value } => Some((Some(*slot), value.clone(), message.ballot()?)),
+            _ => None,
+        });
+        let mut votes = self.report.votes().filter(|_| !depiction(self.view.setup()).repeats_votes());
+        let vote = votes.find(|(slot, _)| *slot == message.slot());
+        let vote = vote.map(|(slot, proposal)| (slot, proposal.value.clone(), proposal.ballot));
+        stored.or(vote).map(|(slot, value, ballot)| Deed::Accepted { slot, value, ballot })
     }
 
     fn promise(&self) -> Option<Deed> {
-        if let Some(promise) = self.sent(MessageKind::Promise) {
-            return promise.message.ballot().map(Deed::Promised);
-        }
-        // A heartbeat can raise a node's ballot too, but that is no vote for its sender.
-        let own = self.sent(MessageKind::Prepare)?.message.ballot()?;
-        let promised = self.view.world.node(self.node).promised();
-        (promised != self.before.node(self.node).promised()).then_some(Deed::Promised(own))
+        let observed = self.report.observations.iter().find_map(|observation| match observation {
+            Observation::Promised(ballot) => Some(*ballot),
+            _ => None,
+        });
+        let achieved = self.achievements.iter().find_map(|achievement| match achievement {
+            Achievement::Promised(ballot) => Some(*ballot),
+            _ => None,
+        });
+        observed.or(achieved).map(Deed::Promised)
     }
 
     fn answer(&self) -> Option<Deed> {
         let kinds = [MessageKind::Vote, MessageKind::Found, MessageKind::State, MessageKind::Ack];
-        let answer = kinds.into_iter().find_map(|kind| self.sent(kind))?;
+        let mut sent = self.step.sent.iter().chain(&self.step.lost);
+        let answer = sent.find(|packet| kinds.contains(&packet.message.kind()))?;
         Some(Deed::Answered(self.view.notation().short_content(&answer.message)))
     }
 
     fn result(&self) -> Option<Deed> {
-        let ledger = self.view.world.ledger();
-        if let Some(learning) = ledger.learned.get(self.before.ledger().learned.len()) {
-            return Some(Deed::Learned(learning.value.clone()));
-        }
-        if let Some(decision) = ledger.decisions.get(self.before.ledger().decisions.len()) {
-            return Some(Deed::Decided(decision.outcome));
-        }
-        let before = self.before.node(self.node);
-        let after = self.view.world.node(self.node);
-        // The ledger records what learners learn, but not what a proposer concludes from its votes.
-        if after.phase() == Phase::Chosen
-            && before.phase() != Phase::Chosen
-            && let Some(proposal) = self.step.consumed.as_ref().and_then(|vote| vote.message.proposal())
-        {
-            return Some(Deed::Learned(proposal.value.clone()));
-        }
-        if after.leads() && !before.leads() {
-            return Some(Deed::Elected);
-        }
-        let executed = after.executed()?;
-        let count = executed.len().saturating_sub(before.executed().map_or(0, Sequence::len));
-        let last = executed.latest_first().next().filter(|_| count > 0)?;
-        Some(Deed::Executed { last: last.clone(), count })
+        let observed = self.report.observations.iter().find_map(|observation| match observation {
+            Observation::Learned(value) => Some(Deed::Learned(value.clone())),
+            Observation::Decided(outcome) => Some(Deed::Decided(*outcome)),
+            _ => None,
+        });
+        let election = self.achievements.contains(&Achievement::Elected).then_some(Deed::Elected);
+        observed.or(election).or_else(|| self.execution())
+    }
+
+    fn execution(&self) -> Option<Deed> {
+        let count =
+            self.achievements.iter().filter(|&achievement| *achievement == Achievement::Executed).count();
+        let last = self.view.world.node(self.node).executed()?.latest_first().next()?;
+        (count > 0).then(|| Deed::Executed { last: last.clone(), count: saturating_u32(count) })
     }
 }

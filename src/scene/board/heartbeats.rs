@@ -1,13 +1,12 @@
 //! Finds the heartbeats that changed nothing, so that one mark can stand for them.
 
 use super::plot::{Arrow, Fate, Plot, Topic};
-use crate::protocol::{Content, Map, MessageKind};
-use crate::sim::Packet;
+use crate::protocol::Map;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fold {
     Open,
-    /// The column stands for this many heartbeats.
+    /// The column stands for this many heartbeats of its sender.
     Mark(u32),
     Hidden,
 }
@@ -31,19 +30,20 @@ pub(super) fn folds(plot: &Plot<'_>) -> Vec<Fold> {
         }
     }
     let mut folds = vec![Fold::Open; is_idle.len()];
-    let mut mark = None;
+    // For each sender in a stretch of idle heartbeats, the column of its mark and the count so far.
+    let mut marks = Map::default();
     for (index, column) in plot.columns.iter().enumerate() {
         match column.topic {
             Topic::Late(arrow) if plot.home_column(&arrow).is_some_and(|home| folds[home] != Fold::Open) => {
                 folds[index] = Fold::Hidden;
             }
-            Topic::Round(_) if is_idle[index] => {
-                let (first, count) = mark.get_or_insert((index, 0));
+            Topic::Round(packet) if is_idle[index] => {
+                let (first, count) = marks.get_or_insert(packet.from, (index, 0));
                 *count += 1;
                 folds[index] = Fold::Hidden;
                 folds[*first] = Fold::Mark(*count);
             }
-            _ => mark = None,
+            _ => marks = Map::default(),
         }
     }
     folds
@@ -52,7 +52,7 @@ pub(super) fn folds(plot: &Plot<'_>) -> Vec<Fold> {
 fn is_quiet(plot: &Plot<'_>, column: usize) -> bool {
     let may_fold = match plot.columns[column].topic {
         // The class is still looking at the last one.
-        Topic::Round(packet) => is_heartbeat(packet) && column + 1 < plot.columns.len(),
+        Topic::Round(packet) => packet.message.is_heartbeat() && column + 1 < plot.columns.len(),
         Topic::Late(_) => true,
         Topic::Local | Topic::Network => false,
     };
@@ -63,12 +63,4 @@ fn is_quiet(plot: &Plot<'_>, column: usize) -> bool {
         Fate::Arrived { .. } | Fate::Missed { .. } => true,
     };
     may_fold && plot.stops_in(column).all(|stop| stop.deed.is_none()) && plot.sent_in(column).all(is_routine)
-}
-
-/// Raft's heartbeat is an `AppendEntries` without entries.
-fn is_heartbeat(Packet { message, .. }: &Packet) -> bool {
-    matches!(
-        (message.kind(), message.content()),
-        (MessageKind::Heartbeat, _) | (MessageKind::Accept, Content::Number(_))
-    )
 }

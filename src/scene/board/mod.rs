@@ -138,6 +138,8 @@ pub struct Board {
     pub trails: Vec<Trail>,
     pub landmarks: Vec<Landmark>,
     pub texts: Vec<(String, Rect)>,
+    /// The outlines around the votes that chose a value, each with its tooltip.
+    pub outlines: Vec<(String, Rect)>,
     /// The number of steps that do not fit before the latest rounds.
     pub scrollback: usize,
 }

@@ -6,8 +6,8 @@
 use super::deeds::{Deed, Turn};
 use super::{Ghost, Story};
 use crate::protocol::{Map, MessageKind, NodeId, Timer};
+use crate::scene::Stretch;
 use crate::scene::stage::emphasis::is_reply;
-use crate::scene::{Stretch, View};
 use crate::sim::{Event, MsgId, Packet, Step};
 
 /// The parts of a column, from left to right.
@@ -97,7 +97,7 @@ impl<'a> Plot<'a> {
             plot.broadcast(0, story.at(0).world.in_flight().iter().map(AsRef::as_ref).collect());
         }
         for position in steps.from.max(1)..=steps.to {
-            plot.take(position, story.at(position));
+            plot.take(story, position);
             for ghost in story.ghosts.iter().filter(|ghost| ghost.after == position) {
                 plot.haunt(*ghost);
             }
@@ -139,10 +139,11 @@ impl<'a> Plot<'a> {
         place.column >= self.first_open_column && self.lane_ends.get(&node).is_none_or(follows)
     }
 
-    fn take(&mut self, position: usize, view: View<'a>) {
+    fn take(&mut self, story: &Story<'a>, position: usize) {
+        let view = story.at(position);
         let Some(step) = view.step else { return };
         match (&step.event, step.consumed.as_deref()) {
-            _ if let Some(turn) = Turn::of(view) => self.take_turn(position, &turn),
+            _ if let Some(turn) = Turn::at(story, position) => self.take_turn(position, &turn),
             (Event::Drop(_), Some(packet)) => self.arrow_of(packet).fate = Fate::Lost { step: position },
             (Event::Deliver(_), Some(packet)) if self.has_crashed_under(packet) => {
                 self.arrow_of(packet).fate = Fate::Lost { step: position };

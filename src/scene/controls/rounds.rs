@@ -90,7 +90,7 @@ pub(super) fn pending_in(history: &History, round: RoundId) -> Vec<&Packet> {
 }
 
 /// Names what the messages of a round have in common, such as "accept 1 foo".
-pub(crate) fn round_name(view: &View<'_>, packets: &[&Packet]) -> String {
+pub fn round_name(view: &View<'_>, packets: &[&Packet]) -> String {
     let Some(Packet { message, .. }) = packets.first() else { return String::new() };
     if packets.iter().all(|packet| packet.message == *message) {
         return labels(view, message).get(Form::Full).text();

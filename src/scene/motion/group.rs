@@ -1,6 +1,5 @@
 //! The events that one gesture or lesson step applies, and their division into waves.
 
-use crate::scene::choices::choices_of;
 use crate::sim::{Choice, Event, History, Step, World};
 
 /// Consecutive steps on a history's line that are animated and narrated together.
@@ -55,7 +54,7 @@ impl<'a> StepGroup<'a> {
 
     /// Returns the proposals that the steps made chosen, oldest first.
     pub fn choices(&self) -> Vec<Choice> {
-        self.transitions().flat_map(|(before, step, after)| choices_of(before, step, after)).collect()
+        self.transitions().flat_map(|(_, _, after)| after.latest_choices().cloned()).collect()
     }
 
     /// Divides the steps into waves. A wave consists only of network events or only of local steps, and none of its steps

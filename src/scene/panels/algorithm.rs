@@ -2,24 +2,15 @@
 
 use super::rules::{CodeLine, section};
 use super::sheet::{LineMark, SheetLine};
-use crate::protocol::{Fact, NodeId, NodeSet, Rule, Setup};
+use crate::protocol::{Bug, Fact, Node, NodeId, NodeSet, Rule, Setup};
 use crate::scene::protocols::depiction;
 use crate::scene::{StepGroup, View};
-use crate::sim::{Step, World};
+use crate::sim::{History, Step};
 use crate::text::has;
 
 /// The section of `static/rules.txt`, and the width of its indentation.
 const SECTION: &str = "synod-in-short";
 const INDENT: usize = 4;
-/// The rules that only a deliberate bug applies.
-const BUGS: [&str; 6] = [
-    "promise-anyway",
-    "accept-anyway",
-    "propose-own-anyway",
-    "adopt-first",
-    "adopt-most-frequent",
-    "propose-early",
-];
 
 /// Whether a cluster runs single-decree Paxos, perhaps without one of its rules.
 pub fn is_single_decree(setup: &Setup) -> bool {
@@ -27,9 +18,12 @@ pub fn is_single_decree(setup: &Setup) -> bool {
         && ["synod", "attempt-4", "attempt-4-continued"].contains(&depiction(setup).pseudocode().section)
 }
 
+/// A rule that a node applied, or a deliberate bug that took effect.
 struct Application {
     node: NodeId,
-    rule: &'static str,
+    /// The key by which a line cites it.
+    key: String,
+    is_bug: bool,
     remark: Option<String>,
 }
 
@@ -37,8 +31,8 @@ pub fn algorithm(run: Option<(View<'_>, StepGroup<'_>)>) -> Vec<SheetLine> {
     let applied = run.map(|(view, steps)| last_round(&view, &steps)).unwrap_or_default();
     let line = |code: CodeLine| {
         let own: Vec<&Application> =
-            applied.iter().filter(|application| code.implements(application.rule)).collect();
-        let is_broken = own.iter().any(|application| BUGS.contains(&application.rule));
+            applied.iter().filter(|application| code.implements(&application.key)).collect();
+        let is_broken = own.iter().any(|application| application.is_bug);
         let text = code.text.trim_start();
         SheetLine {
             text: text.to_owned(),
@@ -52,42 +46,68 @@ pub fn algorithm(run: Option<(View<'_>, StepGroup<'_>)>) -> Vec<SheetLine> {
 
 /// One press may play several rounds, and marking them all would mark the whole algorithm.
 fn last_round(view: &View<'_>, steps: &StepGroup<'_>) -> Vec<Application> {
-    let round =
-        |step: &Step| step.consumed.as_ref().map(|packet| (packet.message.kind(), packet.message.ballot()));
-    let transitions: Vec<_> = steps.transitions().filter(|(_, step, _)| !step.rules.is_empty()).collect();
-    let applications = |(before, step, _): &(&World, &Step, &World)| {
-        let apply = |(node, rule): &(NodeId, Rule)| Application {
-            node: *node,
-            rule: rule.key(),
-            remark: remark(view, before, *node, rule),
-        };
-        step.rules.iter().map(apply).collect::<Vec<_>>()
+    let history = steps.history();
+    let round = |position: usize| {
+        let packet = steps.step_at(position)?.consumed.as_ref()?;
+        Some((packet.message.kind(), packet.message.ballot()))
     };
-    let rounds = transitions.chunk_by(|(_, one, _), (_, next, _)| round(one) == round(next));
-    let mut latest_first = rounds.rev().map(|steps| steps.iter().flat_map(applications).collect::<Vec<_>>());
+    let positions = steps.start() + 1..=steps.end();
+    let mut applied: Vec<_> =
+        positions.map(|position| (round(position), applications(view, history, position))).collect();
+    applied.retain(|(_, applications)| !applications.is_empty());
+    let rounds = applied.chunk_by_mut(|(one, _), (next, _)| one == next);
+    let mut latest_first = rounds
+        .rev()
+        .map(|steps| steps.iter_mut().flat_map(|(_, applied)| applied.drain(..)).collect::<Vec<_>>());
     // Replies beyond a quorum run no line.
     latest_first
         .find(|applied| applied.iter().any(|application| application.remark.is_some()))
         .unwrap_or_default()
 }
 
-fn remark(view: &View<'_>, before: &World, node: NodeId, rule: &Rule) -> Option<String> {
-    let mut facts = rule.facts();
-    for (name, fact) in rule.facts() {
+fn applications(view: &View<'_>, history: &History, position: usize) -> Vec<Application> {
+    let step = history.at(position).step.as_deref();
+    let Some((step, node)) = step.zip(step.and_then(Step::place)) else { return Vec::new() };
+    let before = history.at(position - 1).world.node(node);
+    let of_rule = |(_, rule): &(NodeId, Rule)| {
+        let key = line_key(rule, before);
+        let remark = remark(view, before, &key, rule.facts());
+        Application { node, key, is_bug: false, remark }
+    };
+    let of_bug = |bug: &Bug| {
+        let key = bug.key().to_owned();
+        let remark = remark(view, before, &key, bug.facts());
+        Application { node, key, is_bug: true, remark }
+    };
+    let bugs = history.report_at(position).bugs.iter().map(of_bug);
+    step.rules.iter().map(of_rule).chain(bugs).collect()
+}
+
+/// What a nack means depends on what the proposer is waiting for, so the catalogue can add its phase to a rule's key.
+fn line_key(rule: &Rule, before: &Node) -> String {
+    let in_phase = format!("{}-{}", rule.key(), before.phase().key());
+    if has(&format!("ran-{in_phase}")) { in_phase } else { rule.key().to_owned() }
+}
+
+fn remark(view: &View<'_>, before: &Node, key: &str, mut facts: Vec<(&str, Fact)>) -> Option<String> {
+    for (name, fact) in facts.clone() {
         if let ("proposal", Fact::Proposal(proposal)) = (name, fact) {
             facts.extend([("n", Fact::Ballot(proposal.ballot)), ("value", Fact::Value(proposal.value))]);
         }
     }
-    let promised = before.node(node).promised();
+    let promised = before.promised();
     facts.extend(promised.map(|ballot| ("before", Fact::Ballot(ballot))));
-    let without_promise = promised.is_none().then(|| format!("ran-{}-unpromised", rule.key()));
-    let key = without_promise.into_iter().chain([format!("ran-{}", rule.key())]).find(|key| has(key))?;
+    let without_promise = promised.is_none().then(|| format!("ran-{key}-unpromised"));
+    let key = without_promise.into_iter().chain([format!("ran-{key}")]).find(|key| has(key))?;
     Some(view.notation().with_facts(&key, &facts))
 }
 
 /// Names all the nodes for which the remark is true.
 fn latest_remark(view: &View<'_>, applied: &[&Application]) -> Option<String> {
-    let remark = applied.iter().rev().find_map(|application| application.remark.as_ref())?;
+    // A later step that follows the rule must not hide the one that broke it.
+    let remarks =
+        applied.iter().filter_map(|application| Some((application.is_bug, application.remark.as_ref()?)));
+    let (_, remark) = remarks.max_by_key(|(is_bug, _)| *is_bug)?;
     let alike = applied.iter().filter(|application| application.remark.as_ref() == Some(remark));
     let nodes: NodeSet = alike.map(|application| application.node).collect();
     Some(format!("{}: {remark}", view.notation().nodes(nodes.iter())))

@@ -1,6 +1,6 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
-use crate::check::{Bounds, Coverage, Milestone, checks, judge, properties};
+use crate::check::{Bounds, Coverage, Milestone, checks, judge, judged_properties};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{View, rule_name};
 use crate::sim::{BallotLog, History};
@@ -130,6 +130,11 @@ fn describe_change(setup: &Setup, key: &str, option: String) -> Option<Change> {
 
 /// Tells a student which settings make a run unsafe; empty if none does.
 pub fn unsafe_rules(setup: &Setup) -> String {
+    let reasons = unsafe_reasons(setup).join("; ");
+    if reasons.is_empty() { reasons } else { say("unsafe-notice", &[("reasons", reasons.into())]) }
+}
+
+pub(super) fn unsafe_reasons(setup: &Setup) -> Vec<String> {
     let describe = |change| match change {
         Change::Off(rule) => say("unsafe-off", &[("rule", rule.into())]),
         Change::Set(setting, option) if option == "no" => say("unsafe-off", &[("rule", setting.into())]),
@@ -143,8 +148,7 @@ pub fn unsafe_rules(setup: &Setup) -> String {
         .filter(|(_, is_harmless)| !is_harmless)
         .map(|(change, _)| describe(change));
     let quorums = setup.quorums().filter(|quorums| !quorums.meet()).map(|_| say("unsafe-quorums", &[]));
-    let reasons = bugs.chain(rules).chain(quorums).collect::<Vec<_>>().join("; ");
-    if reasons.is_empty() { reasons } else { say("unsafe-notice", &[("reasons", reasons.into())]) }
+    bugs.chain(rules).chain(quorums).collect()
 }
 
 /// If a property is violated, names the unsafe rules or the broken assumption that allow that.
@@ -160,9 +164,8 @@ pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
     } else {
         rules
     };
-    let is_violated = |&property| judge(property, view.world).is_violated();
-    (!cause.is_empty() && !view.is_secret && properties(view.setup()).iter().any(is_violated))
-        .then_some(cause)
+    let is_violated = |property| judge(property, view.world).is_violated();
+    (!cause.is_empty() && !view.is_secret && judged_properties(view.world).any(is_violated)).then_some(cause)
 }
 
 /// Names every rule in which a cluster differs from its protocol; empty if there is none.

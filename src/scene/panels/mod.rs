@@ -1,6 +1,7 @@
 //! The panels beside the stage: messages in flight, node state, and the last step with its explanation.
 
-pub(crate) mod caveats;
+pub(super) mod caveats;
+pub(super) mod departures;
 pub(crate) mod costs;
 pub(crate) mod knowledge;
 pub(crate) mod rules;

@@ -1,8 +1,7 @@
 //! The safety panel: property verdicts, chosen values and the nodes that chose them.
 
-use crate::check::{Lack, Property, Verdict, judge, lack, properties};
+use crate::check::{Lack, Property, Verdict, judge, judged_properties, lack};
 use crate::protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
-use crate::scene::choices::latest_choice;
 use crate::scene::narration::choice_text;
 use crate::scene::protocols::{Summary, depiction};
 use crate::scene::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
@@ -96,7 +95,7 @@ pub fn safety(view: &View<'_>) -> Safety {
         return Safety::default();
     }
     let properties: Vec<PropertyRow> =
-        properties(view.setup()).iter().map(|&property| row(view, property)).collect();
+        judged_properties(view.world).map(|property| row(view, property)).collect();
     let quorums = view.setup().quorums();
     let is_voted = depiction(view.setup()).style().summary != Summary::Decision;
     let chosen = if is_voted { choices(view) } else { decisions(view) };
@@ -119,10 +118,19 @@ pub fn safety(view: &View<'_>) -> Safety {
 
 /// Summarizes the chosen values or, in a log, the latest choice. Empty for protocols without voting.
 fn chosen_summary(view: &View<'_>) -> String {
-    let latest = latest_choice(view.world).and_then(|choice| Some((choice.slot?, choice.proposal.value)));
+    let ledger = view.world.ledger();
+    if let Some((slot, [first, second])) = ledger.slots.conflict() {
+        let args = [
+            ("first", first.as_str().into()),
+            ("second", second.as_str().into()),
+            ("slot", slot.to_string().into()),
+        ];
+        return view.setup().say("chosen-several-in-slot", &args);
+    }
+    let latest = ledger.choices().iter().next_back();
+    let latest = latest.and_then(|choice| Some((choice.slot?, choice.proposal.value.clone())));
     let later = latest.as_ref().map_or(1, |(slot, _)| slot + 1)..;
-    let committed =
-        later.map_while(|slot| Some((slot, view.world.ledger().slots.committed(slot)?.1.clone())));
+    let committed = later.map_while(|slot| Some((slot, ledger.slots.committed(slot)?.1.clone())));
     if let Some((slot, value)) = committed.last().or(latest) {
         let args = [("value", value.as_str().into()), ("slot", slot.to_string().into())];
         return view.setup().say("chosen-in-slot", &args);
@@ -131,7 +139,7 @@ fn chosen_summary(view: &View<'_>) -> String {
         return view.setup().say("chosen-no-slot", &[]);
     }
     let mut values: Vec<&Value> = Vec::new();
-    for choice in view.world.ledger().chosen.iter() {
+    for choice in ledger.chosen.iter() {
         if !values.contains(&&choice.proposal.value) {
             values.push(&choice.proposal.value);
         }
@@ -359,10 +367,7 @@ fn choices(view: &View<'_>) -> Vec<Choosing> {
         words: choice_text(&notation, choice),
         slot: value_slot(view.world, &choice.proposal.value),
     };
-    let chosen = &view.world.ledger().chosen;
-    if chosen.is_empty() {
-        return latest_choice(view.world).iter().map(describe).collect();
-    }
+    let chosen = view.world.ledger().choices();
     chosen.iter().skip(chosen.len().saturating_sub(CHOICES_MAX)).map(describe).collect()
 }
 

@@ -15,8 +15,8 @@ use super::View;
 use super::stage::card::{CardBuilder, Line};
 use super::stage::card_size::{Samples, Template};
 use super::stage::refusals::Refusal;
-use crate::protocol::{MessageKind, NodeId, Role, Rule, Setup, Value};
-use crate::sim::World;
+use crate::protocol::{Ballot, MessageKind, NodeId, Role, Rule, Setup, Value};
+use crate::sim::{Step, World};
 
 /// The display of a protocol.
 pub(crate) trait Depiction {
@@ -42,6 +42,16 @@ pub(crate) trait Depiction {
 
     /// Returns the reason why the node refused a message, if this rule is a refusal.
     fn refusal(&self, rule: &Rule) -> Option<Refusal>;
+
+    /// Returns what a node achieves by applying a rule, if no observation reports that.
+    fn achievement(&self, _node: NodeId, _rule: &Rule) -> Option<Achievement> {
+        None
+    }
+
+    /// Whether a node reports a vote again each time that it confirms it, so that only a stored entry is news.
+    fn repeats_votes(&self) -> bool {
+        false
+    }
 
     /// Whether a rule merely follows from an earlier one in the same step.
     fn is_aftereffect(&self, _rule: &Rule) -> bool {
@@ -101,6 +111,24 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
         #[cfg(feature = "full")]
         Setup::Raft(config) => config,
     }
+}
+
+/// What a rule means in terms that all protocols share. Observations cover only what the properties need.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Achievement {
+    Promised(Ballot),
+    /// The node has stored entries, of which this is the last.
+    Stored {
+        slot: u32,
+        value: Value,
+    },
+    Elected,
+    /// The node has executed one command.
+    Executed,
+}
+
+pub(crate) fn achievements<'a>(setup: &'a Setup, step: &'a Step) -> impl Iterator<Item = Achievement> + 'a {
+    step.rules.iter().filter_map(|(node, rule)| depiction(setup).achievement(*node, rule))
 }
 
 pub(crate) struct Style {

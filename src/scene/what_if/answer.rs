@@ -1,10 +1,13 @@
 //! Compares a run with its replay: the first step that differs, the reason, and both outcomes.
 
-use super::outcome::{Outcome, result_of, violated};
-use super::steps::{describe_both, describe_last_fault, skipped_steps};
+use super::outcome::{Outcome, result_of};
+use super::question::Heading;
+use super::steps::{describe_both, describe_change, skipped_steps};
 use super::verdict::{Played, Verdict, compare};
 use crate::check::continuation::Completed;
+use crate::check::{first_violation, judge, properties};
 use crate::protocol::{NodeId, NodeSet};
+use crate::scene::panels::departures::is_within_model;
 use crate::scene::stage::card::card;
 use crate::scene::tables::grid::plain_grid;
 use crate::scene::{Grid, GridKind, GridWindow, View, safety, slots_used, violation_cause};
@@ -49,6 +52,13 @@ pub struct Side {
 }
 
 impl Side {
+    /// Describes a run that ends with a violation.
+    pub(crate) fn of_breaking_run(run: &History, terms: Terms, step: String) -> Self {
+        let side = Side::new(run, terms, step, run.world());
+        let headline = side.outcome.violation.clone().unwrap_or_else(|| side.headline.clone());
+        Side { moment: say("what-if-at-violation", &[]), headline, ..side }
+    }
+
     /// Describes the state at the cursor, for a comparison with the `other` run's end.
     fn new(history: &History, terms: Terms, step: String, other: &World) -> Self {
         let columns = slots_used(history.world()).max(slots_used(other)).max(2);
@@ -77,8 +87,7 @@ impl Side {
 
     /// Shows the first state with a violation instead, for a run whose later steps have covered it up.
     fn show_violation(&mut self, history: &History, terms: Terms, other: &World) {
-        let is_violated = |&position: &usize| violated(&history.at(position).world).is_some();
-        let Some(position) = (0..=history.position()).find(is_violated) else { return };
+        let Some(position) = first_violating_position(history) else { return };
         let mut earlier = history.clone();
         earlier.seek(position);
         let then = Side::new(&earlier, terms, self.step.clone(), other);
@@ -99,6 +108,26 @@ impl Side {
             terms,
         }
     }
+}
+
+/// Returns the first position with a violation, even if a later step has undone that.
+pub(super) fn first_violating_position(history: &History) -> Option<usize> {
+    let is_violated = |position: &usize| first_violation(&history.at(*position).world).is_some();
+    let can_pass = properties(history.world().setup())
+        .iter()
+        .any(|property| property.is_safety() && !property.is_permanent());
+    // Judging every state is slow, and a run within the model has no violation that passes.
+    if can_pass && !is_within_model(history) {
+        return (0..=history.position()).find(is_violated);
+    }
+    let positions: Vec<usize> = (0..=history.position()).collect();
+    let end = Some(history.position()).filter(is_violated)?;
+    Some(positions.partition_point(|position| !is_violated(position)).min(end))
+}
+
+/// Whether every safety property is known to hold. One may be too costly to check.
+fn is_known_safe(world: &World) -> bool {
+    properties(world.setup()).iter().all(|&property| !property.is_safety() || judge(property, world).holds())
 }
 
 fn table(history: &History, terms: Terms, columns: usize) -> Option<Grid> {
@@ -124,24 +153,23 @@ fn node_line(view: &View<'_>, node: NodeId) -> String {
 }
 
 impl Answer {
-    pub(crate) fn new(without: &Completed, with: &Completed, question: &Changes, terms: Terms) -> Self {
-        let run = &without.replay.history;
-        let replay = &with.replay;
+    pub(super) fn new(without: &Completed, with: &Completed, heading: &Heading<'_>) -> Self {
+        let &Heading { run, replay, changes, terms, .. } = heading;
         let parting = replay.first_difference(run);
         let [before, after] = match parting {
             Some(step) => describe_both(run, replay, step, terms),
-            None => [String::new(), describe_last_fault(replay, terms).unwrap_or_default()],
+            None => [String::new(), describe_change(replay, changes, terms).unwrap_or_default()],
         };
         let [original_end, changed_end] = [without, with].map(Completed::whole);
-        let side = |replayed: &History, end: &History, step, other: &World| {
+        let side = |end: &History, step, other: &World| {
             let mut side = Side::new(end, terms, step, other);
-            if side.outcome.violation.is_none() && violated(replayed.world()).is_some() {
+            if side.outcome.violation.is_none() {
                 side.show_violation(end, terms, other);
             }
             side
         };
-        let mut original = side(run, &original_end, before, changed_end.world());
-        let mut changed = side(&replay.history, &changed_end, after, original_end.world());
+        let mut original = side(&original_end, before, changed_end.world());
+        let mut changed = side(&changed_end, after, original_end.world());
         let is_new_violation = original.outcome.violation.is_none() && changed.outcome.violation.is_some();
         if is_new_violation && original.outcome.result == changed.outcome.result {
             changed.show_violation(&changed_end, terms, original_end.world());
@@ -152,8 +180,16 @@ impl Answer {
         let has_other_outcome = matches!(verdict, Verdict::Different | Verdict::SameAfterRetry);
         let has_other_winner =
             verdict == Verdict::Different && original.outcome.result != changed.outcome.result;
+        if has_other_winner
+            && original.outcome.violation.is_none()
+            && is_known_safe(changed_end.world())
+            && is_within_model(&changed_end)
+        {
+            explanation.insert(0, say("what-if-still-safe", &[]));
+        }
+        explanation.extend(heading.idle_losses());
         let excuse =
-            has_other_winner.then(|| missed_messages_note(without, replay, question, terms)).flatten();
+            has_other_winner.then(|| missed_messages_note(without, replay, changes, terms)).flatten();
         explanation.extend(excuse.or_else(|| membership_note(run, replay, terms, has_other_outcome)));
         let [original_status, changed_status] = both.map(|played| played.status());
         original.remarks.extend(original_status);

@@ -6,6 +6,7 @@ mod outcome;
 mod past;
 mod picks;
 mod question;
+mod retries;
 mod steps;
 mod verdict;
 
@@ -14,7 +15,8 @@ pub use answer::{Answer, Side};
 pub use options::{OptionRow, Topic};
 pub use outcome::Outcome;
 pub use past::Past;
+pub(crate) use past::not_applicable;
 pub use picks::{Destination, Landing};
-pub(crate) use question::{clause, question};
+pub(crate) use question::question;
 pub(crate) use steps::skipped_steps;
 pub use verdict::Verdict;

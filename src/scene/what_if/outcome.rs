@@ -1,7 +1,7 @@
 //! What a run has achieved, in terms that do not depend on the size of its cluster.
 
 use crate::check::continuation::{able_leaders, settled_commands};
-use crate::check::{Property, judge, properties};
+use crate::check::first_violation;
 use crate::protocol::{NodeSet, Outcome as Decision, Set, Value};
 use crate::scene::{View, safety};
 use crate::sim::World;
@@ -49,20 +49,12 @@ impl Outcome {
             safety.standstill.map(|standstill| standstill.short),
         ];
         Outcome {
-            violation: violated(view.world)
+            violation: first_violation(view.world)
                 .map(|property| format!("{} {}", say("property-broken", &[]), property.label())),
             facts: facts.into_iter().flatten().collect(),
             result: result_of(view.world),
         }
     }
-}
-
-/// Returns the first safety property that is violated.
-pub(super) fn violated(world: &World) -> Option<Property> {
-    const OF_PROGRESS: [Property; 3] = [Property::NonBlocking, Property::Durability, Property::OneLeader];
-    let mut of_safety =
-        properties(world.setup()).iter().copied().filter(|property| !OF_PROGRESS.contains(property));
-    of_safety.find(|&property| judge(property, world).is_violated())
 }
 
 /// No-ops do not count, nor does a request that is chosen a second time, because neither is executed.
@@ -100,7 +92,7 @@ fn log_summary(view: &View<'_>, log: &[(u32, Value)], other: &[(u32, Value)]) ->
     let hidden = log.len().saturating_sub(SLOTS_SHOWN).min(common);
     // Without gaps or conflicts, the order says it all.
     let is_plain = log.iter().zip(setup.first_slot().unwrap_or(0)..).all(|((slot, _), next)| *slot == next);
-    let is_safe = setup.quorums().is_some() && violated(view.world).is_none();
+    let is_safe = setup.quorums().is_some() && first_violation(view.world).is_none();
     let entry = |(slot, command): &(u32, Value)| {
         // Without a violation, a request that is chosen twice is executed once.
         let is_repeat = is_safe

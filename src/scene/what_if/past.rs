@@ -1,11 +1,15 @@
 //! A run under the changes that have been made to it so far.
 
+use super::answer::first_violating_position;
+use super::question::Heading;
 use super::{Answer, Change, Changes, Outcome};
 use crate::check::continuation::Completed;
 use crate::scene::View;
 use crate::scene::board::Ghost;
+use crate::scene::panels::departures::{departures, is_within_model};
 use crate::sim::replay::{Arrival, Replay};
 use crate::sim::{Event, History};
+use crate::text::quote::shortened;
 use crate::text::{Terms, say};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -17,6 +21,8 @@ pub struct Past {
     pub terms: Terms,
     /// `None` while there is no change.
     changed: Option<Rc<Changed>>,
+    /// Why each change that was asked for, but is not among `changes`, cannot be played.
+    pub refusals: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -28,6 +34,8 @@ struct Original {
 #[derive(Debug)]
 struct Changed {
     completed: Completed,
+    /// The replay, with its cursor at the end of the continuation.
+    whole: History,
     shown: History,
 }
 
@@ -41,18 +49,22 @@ impl PartialEq for Past {
 }
 
 /// A proposer that has lost a duel tries again. If that changes nothing, it would only push the answer off the board.
-fn without_idle_retries(completed: &Completed) -> History {
-    let whole = completed.whole();
-    let mut continuation = whole.steps().skip(completed.replay.history.position());
+fn without_idle_retries(replay: &Replay, whole: &History) -> History {
+    let arrivals = replay.arrivals.iter().filter_map(|arrival| arrival.position);
+    let mut continuation = whole.steps().skip(arrivals.fold(replay.history.position(), usize::max));
     let retry =
         continuation.find(|(_, step)| matches!(step.event, Event::Fire(..))).map(|(position, _)| position);
-    drop(continuation);
     let outcome = |history: &History| Outcome::of(&View::of(history, Terms::Standard), history.world());
     let mut earlier = whole.clone();
     earlier.seek(retry.map_or(usize::MAX, |position| position - 1));
     let is_decided =
         earlier.world().setup().first_slot().is_none() && !earlier.world().ledger().chosen.is_empty();
-    if is_decided && outcome(&earlier) == outcome(&whole) { earlier } else { whole }
+    if is_decided && outcome(&earlier) == outcome(whole) { earlier } else { whole.clone() }
+}
+
+/// Says that changes do not apply to a run. They may come from a link, and be of any length.
+pub(crate) fn not_applicable(changes: &str) -> String {
+    say("what-if-not-applicable", &[("change", shortened(changes).into())])
 }
 
 impl Past {
@@ -64,6 +76,7 @@ impl Past {
             changes: Changes::default(),
             terms,
             changed: None,
+            refusals: Vec::new(),
         }
     }
 
@@ -76,6 +89,11 @@ impl Past {
         self.changed.as_ref().map_or(self.run(), |changed| &changed.shown)
     }
 
+    /// The original and the replay, each played to the end that the answer describes.
+    pub fn compared(&self) -> Option<[History; 2]> {
+        Some([self.completed().whole(), self.changed.as_ref()?.whole.clone()])
+    }
+
     pub(crate) fn replay(&self) -> Option<&Replay> {
         self.changed.as_ref().map(|changed| &changed.completed.replay)
     }
@@ -84,20 +102,74 @@ impl Past {
         self.original.completed.get_or_init(|| Completed::of(self.run()))
     }
 
+    fn heading(&self) -> Option<Heading<'_>> {
+        let Changed { completed, whole, .. } = self.changed.as_deref()?;
+        Some(Heading {
+            run: self.run(),
+            replay: &completed.replay,
+            whole,
+            changes: &self.changes,
+            terms: self.terms,
+        })
+    }
+
+    /// Words one of the changes, as the replay has played it.
+    pub fn clause(&self, change: &Change) -> String {
+        self.heading().map(|heading| heading.clause(change)).unwrap_or_default()
+    }
+
     pub fn answer(&self) -> Option<Answer> {
-        Some(Answer::new(self.completed(), &self.changed.as_ref()?.completed, &self.changes, self.terms))
+        Some(Answer::new(self.completed(), &self.changed.as_ref()?.completed, &self.heading()?))
     }
 
-    /// Returns the run under other changes, or `None` if one does not apply.
-    pub fn under(&self, changes: Changes) -> Option<Past> {
+    /// Whether the replay leaves the protocol's rules or failure model in a way that the original does not.
+    pub(crate) fn has_new_departure(&self) -> bool {
+        let Some(changed) = &self.changed else { return false };
+        let old = departures(&self.completed().whole());
+        departures(&changed.whole).iter().any(|new| !old.iter().any(|old| old.is_like(new)))
+    }
+
+    /// Whether the replay leaves the protocol's rules or failure model, and yet violates no safety property.
+    pub(crate) fn is_lucky(&self) -> bool {
+        let whole = self.changed.as_ref().map(|changed| &changed.whole);
+        whole.is_some_and(|whole| !is_within_model(whole) && first_violating_position(whole).is_none())
+    }
+
+    /// Returns the run under other changes, or `None` if one does not apply to it. Those that the replay cannot play are
+    /// left out, and explained in `refusals`.
+    pub fn under(&self, mut changes: Changes) -> Option<Past> {
+        let mut refusals = Vec::new();
+        loop {
+            let past = self.replayed(changes.clone())?;
+            let Some((change, refusal)) = past.first_refusal() else {
+                return Some(Past { refusals, ..past });
+            };
+            changes = changes.except(change);
+            refusals.push(refusal);
+        }
+    }
+
+    fn replayed(&self, changes: Changes) -> Option<Past> {
         let completed = if changes.is_empty() { None } else { Some(self.completed().under(&changes)?) };
-        let replayed = completed
-            .map(|completed| Rc::new(Changed { shown: without_idle_retries(&completed), completed }));
-        Some(Past { changes, changed: replayed, ..self.clone() })
+        let changed = completed.map(|completed| {
+            let whole = completed.whole();
+            Rc::new(Changed { shown: without_idle_retries(&completed.replay, &whole), whole, completed })
+        });
+        Some(Past { changes, changed, ..self.clone() })
     }
 
-    /// Adds a change. Choosing what the run did anyway takes back the earlier change to that.
-    pub fn with(&self, change: &Change) -> Option<Past> {
+    /// Returns the latest change that the replay has not played, with the reason.
+    fn first_refusal(&self) -> Option<(&Change, String)> {
+        let heading = self.heading()?;
+        self.changes.iter().rev().find_map(|change| {
+            let obstacle = heading.replay.obstacle(self.run(), change)?;
+            Some((change, heading.refusal(change, obstacle)))
+        })
+    }
+
+    /// Adds a change, or says why that is impossible. Choosing what the run did anyway takes back the earlier change to
+    /// that.
+    pub fn with(&self, change: &Change) -> Result<Past, String> {
         let without = self.changes.without(change);
         let with = self.changes.with(change);
         let is_as_it_was = match *change {
@@ -109,7 +181,12 @@ impl Past {
             }),
             _ => false,
         };
-        self.under(if is_as_it_was && without != self.changes { without } else { with })
+        let changes = if is_as_it_was && without != self.changes { without } else { with };
+        let past = self.replayed(changes).ok_or_else(|| not_applicable(&change.to_string()))?;
+        match past.first_refusal() {
+            Some((_, refusal)) => Err(refusal),
+            None => Ok(Past { refusals: Vec::new(), ..past }),
+        }
     }
 
     /// The old places of the moved arrivals.

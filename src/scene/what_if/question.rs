@@ -1,12 +1,14 @@
-//! Words changes as a question.
+//! Words changes as a question. The words describe the replay, whose messages and steps may differ from the original's.
 
 use super::options::{option_name, setting_name};
-use crate::protocol::{NodeSet, Setup, saturating_u32};
+use crate::protocol::{NodeId, NodeSet, Setup};
 use crate::scene::controls::rounds::round_name;
 use crate::scene::{View, event_words, rule_name};
-use crate::sim::replay::{Change, SIZE};
-use crate::sim::{Event, History, MsgId, Packet};
+use crate::sim::replay::{Arrival, Change, Changes, Obstacle, Order, Replay, SIZE};
+use crate::sim::{History, MsgId, Packet};
 use crate::text::{Arg, Label as _, Terms, milliseconds, plural_role, say};
+use std::mem::discriminant;
+use std::rc::Rc;
 
 pub(crate) fn question(clauses: &[String]) -> String {
     format!("{} {}?", say("what-if-question", &[]), clauses.join(&conjunction()))
@@ -16,41 +18,197 @@ fn conjunction() -> String {
     format!(" {} ", say("what-if-and", &[]))
 }
 
-/// Words a change, as in "A had crashed before prepare 2 from B".
-pub(crate) fn clause(run: &History, terms: Terms, change: &Change) -> String {
-    let view = View::of(run, terms);
-    let fault = |key, node, after: usize| {
-        let moment = match run.at(after).world.time() {
-            _ if after == run.position() => "now".to_owned(),
-            Some(time) => say("what-if-when-time", &[("time", milliseconds(time.0).into())]),
-            None if let Some(next) = run.steps_at(node).find(|&position| position > after) => {
-                say("what-if-when-before", &[("event", step_name(run, terms, next).into())])
-            }
-            None if let Some(last) = run.steps_at(node).next_back() => {
-                say("what-if-when-after", &[("event", step_name(run, terms, last).into())])
-            }
-            None => say("what-if-when-step", &[("step", saturating_u32(after + 1).into())]),
+/// A run and its replay, for wording the changes between them.
+pub(super) struct Heading<'a> {
+    pub run: &'a History,
+    pub replay: &'a Replay,
+    /// The replay, with its cursor at the end of the continuation.
+    pub whole: &'a History,
+    pub changes: &'a Changes,
+    pub terms: Terms,
+}
+
+impl Heading<'_> {
+    /// Words a change, as in "A had crashed before prepare 2 from B".
+    pub fn clause(&self, change: &Change) -> String {
+        let fault = |key, node, after| {
+            let moment = self.fault_moment(change, node, after);
+            say(key, &[("node", self.name(node).into()), ("moment", moment.into())])
         };
-        say(key, &[("node", view.notation().node(node).into()), ("moment", moment.into())])
-    };
-    match change {
-        Change::Lose(messages) => say("what-if-lost", &message_words(run, terms, messages)),
-        Change::MoveRound(messages, after) => arrival_clause("what-if-moved", run, terms, messages, *after),
-        &Change::Crash(node, after) => fault("what-if-crashed", node, after),
-        &Change::Reboot(node, after) => fault("what-if-rebooted", node, after),
-        &Change::Wipe(node, after) => fault("what-if-wiped", node, after),
-        &Change::Isolate(node, after) => fault("what-if-isolated", node, after),
-        &Change::Move(id, after) => arrival_clause("what-if-moved", run, terms, &[id], after),
-        &Change::Duplicate(id, after) => arrival_clause("what-if-duplicated", run, terms, &[id], after),
-        &Change::Omit(position) => {
-            say("what-if-without", &[("event", step_name(run, terms, position).into())])
+        match change {
+            Change::Lose(messages) => say("what-if-lost", &self.message_words(&self.lost(messages))),
+            &Change::Crash(node, after) => fault("what-if-crashed", node, after),
+            &Change::Reboot(node, after) => fault("what-if-rebooted", node, after),
+            &Change::Wipe(node, after) => fault("what-if-wiped", node, after),
+            &Change::Isolate(node, after) => fault("what-if-isolated", node, after),
+            Change::Move(..) | Change::MoveRound(..) => self.arrival_clause("what-if-moved", change),
+            Change::Duplicate(..) => self.arrival_clause("what-if-duplicated", change),
+            &Change::Omit(position) => self.omission_clause(position),
+            Change::Timing(retiming) => say(&format!("what-if-{}", <&str>::from(retiming)), &[]),
+            Change::SameBallot => say("what-if-same-ballot", &[]),
+            Change::Settings(settings) => {
+                let setup = self.run.world().setup();
+                let clauses = settings.iter().map(|(key, value)| setting_clause(setup, key, value));
+                clauses.collect::<Vec<_>>().join(&conjunction())
+            }
         }
-        Change::Timing(retiming) => say(&format!("what-if-{}", <&str>::from(retiming)), &[]),
-        Change::SameBallot => say("what-if-same-ballot", &[]),
-        Change::Settings(settings) => {
-            let clauses = settings.iter().map(|(key, value)| setting_clause(view.setup(), key, value));
-            clauses.collect::<Vec<_>>().join(&conjunction())
+    }
+
+    /// Says why the replay cannot play a change.
+    pub fn refusal(&self, change: &Change, obstacle: Obstacle) -> String {
+        let reason = match obstacle {
+            Obstacle::NeverSent => say("what-if-obstacle-unsent", &[]),
+            Obstacle::CutOff => say("what-if-obstacle-cut", &[]),
+            Obstacle::Down(node) => say("what-if-obstacle-down", &[("node", self.name(node).into())]),
+            Obstacle::SentTooLate => say("what-if-obstacle-late", &[]),
+            Obstacle::NeverHappens(step) => {
+                say("what-if-obstacle-depends", &[("event", step_name(self.run, self.terms, step).into())])
+            }
+        };
+        say("what-if-impossible", &[("change", self.clause(change).into()), ("reason", reason.into())])
+    }
+
+    /// Names the losses that make no difference, because the replay never sends their messages.
+    pub fn idle_losses(&self) -> impl Iterator<Item = String> {
+        let is_among =
+            |id: MsgId, packets: &[Rc<Packet>]| packets.iter().any(|packet| self.looks_like(packet, id));
+        let steps = || self.whole.steps().map(|(_, step)| step);
+        let is_lost = move |&id: &MsgId| {
+            self.replay.counterpart(id).is_some() || steps().any(|step| is_among(id, &step.lost))
+        };
+        let has_twin = move |&id: &MsgId| steps().any(|step| is_among(id, &step.sent));
+        self.changes.iter().filter_map(move |change| {
+            let Change::Lose(messages) = change else { return None };
+            let lost = self.lost(messages);
+            let key = if lost.iter().any(has_twin) { "what-if-not-sent-again" } else { "what-if-not-sent" };
+            (!lost.is_empty() && !lost.iter().any(is_lost)).then(|| say(key, &self.message_words(&lost)))
+        })
+    }
+
+    /// Whether a message of the replay has the name and the ends of an original one.
+    fn looks_like(&self, packet: &Packet, original: MsgId) -> bool {
+        let words = |history: &History, packet: &Packet| {
+            let view = View::of(history, self.terms);
+            [view.notation().node(packet.from), view.notation().node(packet.to), round_name(&view, &[packet])]
+        };
+        self.run.journey(original).is_some_and(|(original, _)| {
+            packet.message.kind() == original.message.kind()
+                && words(self.whole, packet) == words(self.run, original)
+        })
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        View::of(self.run, self.terms).notation().node(node)
+    }
+
+    fn lost(&self, messages: &[MsgId]) -> Vec<MsgId> {
+        messages.iter().copied().filter(|&id| self.changes.loses(id)).collect()
+    }
+
+    /// Places a fault by the step that it forestalls or, if another change has moved that, by the one that it follows.
+    fn fault_moment(&self, change: &Change, node: NodeId, after: usize) -> String {
+        let played = self.replay.fault_position(change);
+        if after == self.run.position() {
+            return "now".to_owned();
         }
+        let replayed_time = played.and_then(|position| self.whole.at(position).world.time());
+        if let Some(time) = self.run.at(after).world.time().max(replayed_time) {
+            return say("what-if-when-time", &[("time", milliseconds(time.0).into())]);
+        }
+        let is_still_to_come = |&next: &usize| {
+            !self.changes.has(&Change::Omit(next))
+                && self.replayed_at(next).zip(played).is_none_or(|(at, fault)| at > fault)
+        };
+        if let Some(next) =
+            self.run.steps_at(node).find(|&position| position > after).filter(is_still_to_come)
+        {
+            return say("what-if-when-before", &[("event", self.replayed_name(next).into())]);
+        }
+        let same = self.whole.world().setup().node_named(self.run.world().setup().name(node));
+        let last = match same.zip(played) {
+            Some((same, fault)) => {
+                let last = self.whole.steps_at(same).take_while(|&position| position <= fault).last();
+                last.map(|position| step_name(self.whole, self.terms, position))
+            }
+            None => {
+                self.run.steps_at(node).next_back().map(|position| step_name(self.run, self.terms, position))
+            }
+        };
+        match last {
+            Some(event) => say("what-if-when-after", &[("event", event.into())]),
+            None => say("what-if-when-start", &[]),
+        }
+    }
+
+    /// The position at which the replay delivers the message of an original step.
+    fn replayed_at(&self, original: usize) -> Option<usize> {
+        let id = self.replay.counterpart(self.run.at(original).step.as_ref()?.consumed.as_ref()?.id)?;
+        let end = self.whole.journey(id)?.1?;
+        self.whole.at(end).step.as_ref()?.place().map(|_| end)
+    }
+
+    /// Names an original step as it is in the replay, where its message may carry another value.
+    fn replayed_name(&self, original: usize) -> String {
+        match self.replayed_at(original) {
+            Some(position) => step_name(self.whole, self.terms, position),
+            None => step_name(self.run, self.terms, original),
+        }
+    }
+
+    /// Names some original messages of one round, their senders and their receivers, as they are in the replay.
+    fn message_words(&self, messages: &[MsgId]) -> Vec<(&'static str, Arg)> {
+        let replayed = |&id: &MsgId| Some(self.whole.journey(self.replay.counterpart(id)?)?.0);
+        let replayed: Vec<&Packet> = messages.iter().filter_map(replayed).collect();
+        let (history, packets) = if replayed.is_empty() {
+            (self.run, messages.iter().filter_map(|&id| Some(self.run.journey(id)?.0)).collect())
+        } else {
+            (self.whole, replayed)
+        };
+        let view = View::of(history, self.terms);
+        let names = |nodes: NodeSet| view.notation().nodes(nodes.iter()).into();
+        vec![
+            ("message", round_name(&view, &packets).into()),
+            ("from", names(packets.iter().map(|packet| packet.from).collect())),
+            ("to", names(packets.iter().map(|packet| packet.to).collect())),
+        ]
+    }
+
+    fn arrival_clause(&self, key: &str, change: &Change) -> String {
+        let mut arrivals: Vec<&Arrival> = self.replay.arrivals_of(change).collect();
+        // Of a round, name only the messages that do arrive.
+        if self.replay.obstacle(self.run, change).is_none() {
+            arrivals.retain(|arrival| self.replay.obstacle_to(self.run, arrival).is_none());
+        }
+        let Some(first) = arrivals.first() else { return String::new() };
+        let relative = |key, original| {
+            let event = match first.named_step_at {
+                Some(position) => step_name(self.whole, self.terms, position),
+                None => step_name(self.run, self.terms, original),
+            };
+            say(key, &[("event", event.into())])
+        };
+        let moment = match first.order {
+            Order::Before(step) => relative("what-if-when-before", step),
+            Order::After(step) => relative("what-if-when-after", step),
+            Order::AfterAll => say("what-if-when-after-all", &[]),
+            Order::AsWell => say("what-if-when-as-well", &[]),
+        };
+        let messages: Vec<MsgId> = arrivals.iter().map(|arrival| arrival.original).collect();
+        let mut args = self.message_words(&messages);
+        args.push(("moment", moment.into()));
+        say(key, &args)
+    }
+
+    /// The same event may happen at another point of the replay, as when a timer fires again.
+    fn omission_clause(&self, position: usize) -> String {
+        let event = step_name(self.run, self.terms, position);
+        let kind = |history: &History, at: usize| Some(discriminant(&history.at(at).step.as_ref()?.event));
+        let is_same = |at: usize| {
+            kind(self.whole, at) == kind(self.run, position) && step_name(self.whole, self.terms, at) == event
+        };
+        let key =
+            if (1..=self.whole.position()).any(is_same) { "what-if-without-once" } else { "what-if-without" };
+        say(key, &[("event", event.into()), ("step", position.to_string().into())])
     }
 }
 
@@ -71,40 +229,6 @@ fn step_name(run: &History, terms: Terms, position: usize) -> String {
             &[("event", event_words(&run.at(position - 1).world, terms, &step.event).into())],
         ),
     }
-}
-
-/// Names some messages of one round, their senders and their receivers.
-fn message_words(run: &History, terms: Terms, messages: &[MsgId]) -> Vec<(&'static str, Arg)> {
-    let view = View::of(run, terms);
-    let names = |nodes: NodeSet| view.notation().nodes(nodes.iter()).into();
-    let packets: Vec<&Packet> = messages.iter().filter_map(|&id| Some(run.journey(id)?.0)).collect();
-    vec![
-        ("message", round_name(&view, &packets).into()),
-        ("from", names(packets.iter().map(|packet| packet.from).collect())),
-        ("to", names(packets.iter().map(|packet| packet.to).collect())),
-    ]
-}
-
-/// Places arrivals by the last step of their receivers that they have passed.
-fn arrival_clause(key: &str, run: &History, terms: Terms, messages: &[MsgId], after: usize) -> String {
-    let journeys: Vec<_> = messages.iter().filter_map(|&id| run.journey(id)).collect();
-    let end = journeys.iter().filter_map(|&(_, end)| end).min();
-    let old = end.unwrap_or(usize::MAX);
-    let is_other = |position: &usize| journeys.iter().all(|&(_, end)| end != Some(*position));
-    let others = || journeys.iter().flat_map(|(packet, _)| run.steps_at(packet.to)).filter(is_other);
-    let overtaken = others().filter(|&position| after < position && position < old).min();
-    let awaited = others().filter(|&position| old < position && position <= after).max();
-    let relative = |key, position| say(key, &[("event", step_name(run, terms, position).into())]);
-    let was_dropped =
-        end.and_then(|end| run.at(end).event()).is_some_and(|event| matches!(event.bare(), Event::Drop(_)));
-    let moment = match (overtaken, awaited) {
-        (Some(position), _) => relative("what-if-when-before", position),
-        (_, Some(position)) => relative("what-if-when-after", position),
-        _ => say(if was_dropped { "what-if-when-after-all" } else { "what-if-when-as-well" }, &[]),
-    };
-    let mut args = message_words(run, terms, messages);
-    args.push(("moment", moment.into()));
-    say(key, &args)
 }
 
 fn setting_clause(setup: &Setup, key: &str, value: &str) -> String {

@@ -3,23 +3,27 @@
 use super::options::numbered;
 use crate::protocol::{NodeId, Rule};
 use crate::scene::{StepGroup, View, caption, event_words};
-use crate::sim::replay::{Fate, Replay, ReplayedStep};
-use crate::sim::{History, NotEnabled};
+use crate::sim::replay::{Change, Changes, Fate, Replay, ReplayedStep};
+use crate::sim::{Event, History, MsgId, NotEnabled};
 use crate::text::{Label as _, Terms, milliseconds, say};
 
 /// The length of two lines in half of a slide.
 const STEP_CHARS_MAX: usize = 105;
 const SKIPPED_LISTED_MAX: usize = 100;
 
-/// Describes the replay's last step, if that is a fault after all original steps, or else an arrival that it adds.
-pub(super) fn describe_last_fault(replay: &Replay, terms: Terms) -> Option<String> {
-    if let Some(position) = replay.arrivals.iter().find_map(|arrival| arrival.position) {
-        return Some(describe(&replay.history, position, None, terms));
-    }
-    let end = replay.history.position();
-    let is_added = replay.steps.last().is_none_or(|step| step.position < end);
-    let is_fault = replay.history.current().step.as_ref()?.notice.is_some();
-    (is_added && is_fault).then(|| describe(&replay.history, end, None, terms))
+/// Describes what the changes add to a replay in which no step of the original goes differently.
+pub(super) fn describe_change(replay: &Replay, changes: &Changes, terms: Terms) -> Option<String> {
+    let fault = |change: &Change| {
+        // A node crashes before it loses its disk.
+        let steps = if matches!(change, Change::Wipe(..)) { 2 } else { 1 };
+        Some(replay.fault_position(change)? + steps).filter(|&position| position <= replay.history.position())
+    };
+    let is_lost = |id: &MsgId| replay.originals.get(id).is_some_and(|&original| changes.loses(original));
+    let loss =
+        || replay.history.steps().find(|(_, step)| matches!(&step.event, Event::Drop(id) if is_lost(id)));
+    let arrival = replay.arrivals.iter().find_map(|arrival| arrival.position);
+    let position = arrival.or_else(|| changes.iter().rev().find_map(fault)).or_else(|| Some(loss()?.0))?;
+    Some(describe(&replay.history, position, None, terms))
 }
 
 /// Describes a step as it happened, and as it goes in the replay.

@@ -1,10 +1,10 @@
 //! Says in a sentence or two what a change does to the outcome.
 
 use super::outcome::{Outcome, result_of};
-use crate::check::continuation::{Ending, Horizon, Remedy, able_leaders, is_livelocked, waiting_nodes};
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Phase, Role, Timer};
+use crate::check::continuation::{Ending, Horizon, Remedy, able_leaders, waiting_nodes};
+use crate::protocol::{NodeId, NodeSet, Observation, Set, Setup};
 use crate::scene::View;
-use crate::sim::{Cutoff, Event, History, Step, Time, World};
+use crate::sim::{Cutoff, History, Report, Time, World};
 use crate::text::{Terms, grouped, milliseconds, say};
 
 /// The number of values that a sentence lists.
@@ -31,45 +31,8 @@ pub(super) struct Played<'a> {
     pub terms: Terms,
 }
 
-/// A way in which a node tries again.
-#[derive(Clone, Copy, PartialEq)]
-enum Retry {
-    Ballot,
-    Request,
-    Retransmission,
-    Timeout,
-}
-
-impl Retry {
-    const KEYS: [(Retry, &str); 4] = [
-        (Retry::Ballot, "what-if-retry-ballot"),
-        (Retry::Request, "what-if-retry-request"),
-        (Retry::Retransmission, "what-if-retry-resend"),
-        (Retry::Timeout, "what-if-retry-timeout"),
-    ];
-
-    /// `world` is the state after the step.
-    fn of(step: &Step, world: &World) -> Option<Retry> {
-        let sends = |kind| step.sent.iter().any(|packet| packet.message.kind() == kind);
-        let has_open_entry = |node| world.node(node).last_executed_slot() < world.node(node).last_slot();
-        match step.event {
-            Event::Fire(node, _) if world.setup().role(node) == Role::Client => Some(Retry::Request),
-            Event::Fire(_, Timer::Retransmit) => Some(Retry::Retransmission),
-            // In Raft, the next heartbeat carries the entry again.
-            Event::Fire(node, Timer::Heartbeat) => {
-                (sends(MessageKind::Accept) && has_open_entry(node)).then_some(Retry::Retransmission)
-            }
-            Event::Fire(..) | Event::Act(_, Act::Prepare { .. }) if sends(MessageKind::Prepare) => {
-                Some(Retry::Ballot)
-            }
-            Event::Fire(..) if !step.sent.is_empty() => Some(Retry::Timeout),
-            _ => None,
-        }
-    }
-}
-
 impl Played<'_> {
-    fn names(&self, nodes: NodeSet) -> String {
+    pub fn names(&self, nodes: NodeSet) -> String {
         View::of(self.history, self.terms).notation().nodes(nodes.iter())
     }
 
@@ -77,84 +40,29 @@ impl Played<'_> {
         self.names(able_leaders(self.history.world()))
     }
 
-    /// The steps that a log needed for its requests. A later election is no retry of theirs.
-    fn needed_steps(&self) -> usize {
-        let setup = self.history.world().setup();
-        if setup.first_slot().is_none() || self.outcome.result.is_empty() {
-            return self.history.position();
-        }
-        let mut served = 0;
-        let mut needed = 0;
-        for (position, step) in self.history.steps() {
-            let now = self.history.at(position).world.served();
-            if now > served || step.place().is_some_and(|node| setup.role(node) == Role::Client) {
-                needed = position;
-            }
-            served = served.max(now);
-        }
-        needed
+    pub fn setup(&self) -> &Setup {
+        self.history.world().setup()
     }
 
-    /// Every attempt in the needed steps, with the name of its node.
-    fn attempts(&self) -> Vec<(Retry, &str)> {
-        let attempt = |(position, step): (usize, &Step)| {
-            let world = &self.history.at(position).world;
-            Some((Retry::of(step, world)?, world.setup().name(step.event.node()?)))
-        };
-        self.history.steps().take(self.needed_steps()).filter_map(attempt).collect()
+    /// The names of the nodes that have ever learned a value.
+    fn informed(&self) -> Set<&str> {
+        let learns =
+            |report: &Report| report.observations.iter().any(|it| matches!(it, Observation::Learned(_)));
+        let steps = self.history.steps().filter(|&(position, _)| learns(self.history.report_at(position)));
+        steps.filter_map(|(_, step)| Some(self.setup().name(step.place()?))).collect()
     }
 
-    /// The commands that were given to a server, each with that server's name and the position.
-    fn direct_requests(&self) -> impl Iterator<Item = ((&str, &str), usize)> {
-        let setup = self.history.world().setup();
-        self.history.steps().filter_map(move |(position, step)| match &step.event {
-            Event::Request(node, command) if setup.role(*node) == Role::Server => {
-                Some(((command.as_str(), setup.name(*node)), position))
-            }
-            _ => None,
-        })
-    }
-
-    /// Describes the retries that this run needs beyond those of the original.
-    fn further_retries(&self, original: &Played<'_>) -> Vec<String> {
-        let setup = self.history.world().setup();
-        let attempts = [self.attempts(), original.attempts()];
-        let describe = |(retry, key): (Retry, &str)| {
-            let has_more = |&node: &NodeId| {
-                let own = (retry, setup.name(node));
-                let [now, before] =
-                    attempts.each_ref().map(|all| all.iter().filter(|&&other| other == own).count());
-                now > before
-            };
-            let nodes: NodeSet = setup.nodes().filter(has_more).collect();
-            (!nodes.is_empty()).then(|| {
-                setup.say(key, &[("nodes", self.names(nodes).into()), ("count", nodes.len().into())])
-            })
-        };
-        let given: Vec<_> = original.direct_requests().map(|(request, _)| request).collect();
-        let resubmitted = self
-            .direct_requests()
-            .filter(|(request, position)| *position > self.replayed || !given.contains(request));
-        let mut resubmitted: Vec<String> = resubmitted.map(|((command, _), _)| command.to_owned()).collect();
-        resubmitted.dedup();
-        let by_user = (!resubmitted.is_empty())
-            .then(|| say("what-if-retry-user", &[("values", listed(&resubmitted).into())]));
-        Retry::KEYS.into_iter().filter_map(describe).chain(by_user).collect()
-    }
-
-    /// Names the running proposers whose ballot succeeds only in the original. The result alone would hide that.
-    fn stalled_proposers(&self, original: &Played<'_>) -> Option<String> {
+    /// Names the running proposers that learn the result only in the original. The result alone would hide that.
+    fn uninformed_proposers(&self, original: &Played<'_>) -> Option<String> {
         let world = self.history.world();
-        let before = original.history.world();
-        let has_stalled = |&node: &NodeId| {
-            let same = before.setup().node_named(world.setup().name(node));
-            let had_succeeded = same.is_some_and(|same| before.node(same).phase() == Phase::Chosen);
-            had_succeeded && !world.is_down(node) && world.node(node).phase() != Phase::Chosen
+        let [now, before] = [self, original].map(Played::informed);
+        let misses_it = |&node: &NodeId| {
+            let name = self.setup().name(node);
+            before.contains(name) && !now.contains(name) && !world.is_down(node)
         };
-        let nodes: NodeSet = world.setup().nodes().filter(has_stalled).collect();
-        let is_final = world.time().is_none() && world.in_flight().is_empty();
-        (is_final && !nodes.is_empty())
-            .then(|| say("what-if-stalled", &[("nodes", self.names(nodes).into())]))
+        let nodes: NodeSet = self.setup().proposers().filter(misses_it).collect();
+        let args = [("nodes", self.names(nodes).into()), ("count", nodes.len().into())];
+        (!nodes.is_empty()).then(|| say("what-if-uninformed", &args))
     }
 
     /// The time at which the result was complete.
@@ -244,7 +152,7 @@ pub(super) fn compare(original: &Played<'_>, changed: &Played<'_>) -> (Verdict, 
     } else if retries.is_empty() {
         let takeover =
             has_other_leader.then(|| say("what-if-takes-over", &[("nodes", changed.leaders().into())]));
-        let caveats = takeover.into_iter().chain(changed.stalled_proposers(original));
+        let caveats = takeover.into_iter().chain(changed.uninformed_proposers(original));
         return (Verdict::Same, say("what-if-same", &[]), caveats.collect());
     } else {
         (Verdict::SameAfterRetry, say("what-if-same-after-retry", &[]))
@@ -264,8 +172,8 @@ fn explain_stop(original: &Played<'_>, changed: &Played<'_>) -> Vec<String> {
     } else {
         after.iter().any(|value| !before.contains(value)).then(|| difference(world, before, after))
     };
-    let livelock = is_livelocked(world).then(|| world.setup().say("what-if-livelock", &[]));
-    [comparison, livelock, waiting].into_iter().flatten().collect()
+    let contention = changed.contention().filter(|_| matches!(changed.ending, Ending::Undecided(_)));
+    [comparison, contention, waiting].into_iter().flatten().collect()
 }
 
 fn difference(world: &World, before: &[String], after: &[String]) -> String {
@@ -290,7 +198,7 @@ fn difference(world: &World, before: &[String], after: &[String]) -> String {
     }
 }
 
-fn listed(values: &[String]) -> String {
+pub(super) fn listed(values: &[String]) -> String {
     let shown = values.iter().take(VALUES_SHOWN).map(String::as_str);
     shown.chain((values.len() > VALUES_SHOWN).then_some("…")).collect::<Vec<_>>().join(", ")
 }

@@ -7,8 +7,8 @@ pub(super) mod branches;
 pub(super) mod moments;
 pub(super) mod undo;
 
-use super::{Event, NotEnabled, Step, World};
-use crate::protocol::Setup;
+use super::{Event, NotEnabled, Report, Step, World};
+use crate::protocol::{NodeSet, Setup};
 use moments::{Glance, Moments};
 use std::rc::Rc;
 use undo::{Actions, Entry};
@@ -147,13 +147,13 @@ impl History {
             self.follow(child);
             return Ok(child);
         }
-        let (world, step) = self.world().step(event)?;
-        Ok(self.push(world, step))
+        let (world, step, report) = self.world().step_reporting(event)?;
+        Ok(self.push(world, step, report))
     }
 
     /// Adds a step that has been taken from the current state, and moves the cursor to its result.
-    pub(in crate::sim) fn push(&mut self, world: World, step: Step) -> MomentId {
-        let id = self.add_child(self.cursor(), world, step);
+    pub(in crate::sim) fn push(&mut self, world: World, step: Step, report: Report) -> MomentId {
+        let id = self.add_child(self.cursor(), world, step, report);
         self.line.truncate(self.position + 1);
         self.line.push(id);
         self.set_position(self.position + 1);
@@ -169,11 +169,11 @@ impl History {
     /// Adds the child that `event` leads to from `parent`, even if an equal child exists. The line and cursor do not
     /// change. Used to load stored trees.
     pub fn grow(&mut self, parent: MomentId, event: &Event) -> Result<MomentId, NotEnabled> {
-        let (world, step) = self.moment(parent).world.step(event)?;
-        Ok(self.add_child(parent, world, step))
+        let (world, step, report) = self.moment(parent).world.step_reporting(event)?;
+        Ok(self.add_child(parent, world, step, report))
     }
 
-    fn add_child(&mut self, parent: MomentId, world: World, step: Step) -> MomentId {
+    fn add_child(&mut self, parent: MomentId, world: World, step: Step, report: Report) -> MomentId {
         let id = MomentId(u32::try_from(self.moments.len()).expect("fewer than four billion moments"));
         let moment = Moment {
             parent: Some(parent),
@@ -181,7 +181,7 @@ impl History {
             world: Rc::new(world),
             children: Vec::new(),
         };
-        self.moments.push(moment);
+        self.moments.push(moment, report);
         id
     }
 
@@ -326,6 +326,23 @@ impl History {
     /// Returns the moment at a position on the line.
     pub(crate) fn at(&self, position: usize) -> &Moment {
         self.moment(self.line[position])
+    }
+
+    /// Returns what the handlers reported in the step that leads to a position on the line.
+    #[doc(hidden)]
+    pub fn report_at(&self, position: usize) -> &Report {
+        self.moments.report(self.line[position])
+    }
+
+    /// Returns the reports from the root to the cursor, each with the position that its step leads to.
+    pub(crate) fn reports(&self) -> impl DoubleEndedIterator<Item = (usize, &Report)> {
+        (1..=self.position).map(|position| (position, self.report_at(position)))
+    }
+
+    /// Returns the nodes that rely on stable storage and have lost it, up to the cursor.
+    pub(crate) fn lost_disks(&self) -> NodeSet {
+        let wiped = self.events().filter_map(Event::wiped_node);
+        wiped.filter(|&node| self.world().has_stable_storage(node)).collect()
     }
 
     /// Returns the steps from the root to the cursor, each with the position that it leads to.

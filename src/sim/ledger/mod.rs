@@ -158,6 +158,11 @@ impl Ledger {
         self.acceptances.get(&canonical).copied().unwrap_or_default()
     }
 
+    /// Returns every choice in order, including those for log slots that are not reported in `chosen`.
+    pub(crate) fn choices(&self) -> &Chunks<Choice, 16> {
+        if self.chosen.is_empty() { &self.slots.unlisted } else { &self.chosen }
+    }
+
     /// Returns all chosen proposals, including those for log slots that are not reported in `chosen`.
     pub fn all_chosen(&self) -> impl Iterator<Item = &Proposal> {
         let in_slots = self.slots.pages().flat_map(|page| &page.chosen);
@@ -233,9 +238,10 @@ impl Ledger {
     fn record_slot_vote(&mut self, setup: &Setup, node: NodeId, step: u32, slot: u32, proposal: &Proposal) {
         self.check_promise(setup, node, proposal.ballot);
         let quorum = self.slots.record(setup, node, step, slot, proposal);
-        if let Some(quorum) = quorum.filter(|_| setup.cluster().speaks_of_choices()) {
-            let proposal = proposal.clone();
-            self.chosen.push(Choice { slot: Some(slot), proposal, quorum, step });
+        if let Some(quorum) = quorum {
+            let list =
+                if setup.cluster().speaks_of_choices() { &mut self.chosen } else { &mut self.slots.unlisted };
+            list.push(Choice { slot: Some(slot), proposal: proposal.clone(), quorum, step });
         }
         self.check_proposal(setup, Some(slot), proposal);
     }

@@ -1,6 +1,7 @@
 //! The ledger's record of acceptances for each log slot. Paxos Made Moderately Complex uses it, and so do the ladder's
 //! majority protocols, whose sequence numbers are slots.
 
+use super::Choice;
 use crate::protocol::{Chunks, Map, NodeId, NodeSet, Proposal, Setup, Value};
 
 /// The acceptances for all slots of a log.
@@ -18,6 +19,8 @@ pub struct SlotBook {
     pub premature: Option<(NodeId, Value)>,
     /// The slot of each node's latest acceptance.
     pub latest: Map<NodeId, u32>,
+    /// The choices that `Ledger::chosen` leaves out, in order.
+    pub(super) unlisted: Chunks<Choice, 16>,
     pub(crate) terms: super::TermBook,
 }
 
@@ -54,6 +57,17 @@ impl SlotBook {
     /// Returns the records of all slots, in order, up to the highest slot with a proposal.
     pub fn pages(&self) -> impl Iterator<Item = &SlotPage> {
         self.slots.iter()
+    }
+
+    /// Returns the first slot for which two different values are chosen, with those values.
+    pub(crate) fn conflict(&self) -> Option<(u32, [&Value; 2])> {
+        // The second value's first vote was already a breach, and most runs have none.
+        self.breach.as_ref()?;
+        (0..).zip(self.pages()).find_map(|(slot, page)| {
+            let first = &page.chosen.first()?.value;
+            let other = page.chosen.iter().find(|proposal| proposal.value != *first)?;
+            Some((slot, [first, &other.value]))
+        })
     }
 
     /// Returns the term and command that Raft has committed at an index. With a wrong commit rule, they need not be chosen.

@@ -222,7 +222,7 @@ impl Finish {
         let ledger = world.ledger();
         match self {
             Finish::Election => {
-                let lacks_quorum = setup.quorums().is_some_and(|quorums| {
+                let lacks_quorum = world.current_quorums().is_some_and(|quorums| {
                     quorums.voters.len() - quorums.voters.intersection(world.down()).len() < quorums.accept
                 });
                 lacks_quorum || world.running_victim(Victim::Leader).is_none()

@@ -2,7 +2,7 @@
 //! them is stored and shared like any other.
 
 use super::{first_timer, has_news, spontaneous};
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Role, Timer};
+use crate::protocol::{Act, NodeId, Role, Timer};
 use crate::sim::{Event, World};
 
 /// The maximum number of events that one gesture applies.
@@ -72,9 +72,5 @@ pub(crate) fn is_client_waiting(world: &World) -> bool {
 
 /// Whether a node is a running client with an unanswered request.
 pub(crate) fn awaits_answer(world: &World, node: NodeId) -> bool {
-    let is_request =
-        |field: &Field| field.key == FieldKey::WaitsFor && matches!(field.value, FieldValue::Value(Some(_)));
-    world.setup().role(node) == Role::Client
-        && !world.is_down(node)
-        && world.fields(node).iter().any(is_request)
+    !world.is_down(node) && world.node(node).unanswered_request().is_some()
 }

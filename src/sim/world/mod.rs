@@ -10,6 +10,7 @@ pub(super) mod fingerprint;
 pub(super) mod timetable;
 
 mod clock;
+mod members;
 mod parts;
 mod requests;
 mod timestamps;
@@ -19,11 +20,11 @@ pub use parts::Parts;
 use super::analysis::costs::CostBook;
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
-use super::{Costs, Divergence, Event, Ledger, MsgId, NotEnabled, Timing};
+use super::{Choice, Costs, Divergence, Event, Ledger, MsgId, NotEnabled, Report, Timing};
 use crate::protocol::script::Variable;
 use crate::protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
-    TimerChange,
+    TimerChange, Trace,
 };
 use clock::Clock;
 use std::rc::Rc;
@@ -35,7 +36,9 @@ pub struct World {
     setup: Rc<Setup>,
     nodes: Vec<Rc<Node>>,
     down: NodeSet,
+    /// The nodes that have ever lost their disk, and those of them that have not crashed again since.
     wiped: NodeSet,
+    freshly_wiped: NodeSet,
     /// The requests that came with a sequence number.
     numbered: Sequence,
     in_flight: Vec<Rc<Packet>>,
@@ -52,6 +55,8 @@ pub struct World {
     costs: CostBook,
     ledger: Rc<Ledger>,
     divergence: Divergence,
+    /// The report of the step that is being taken, if one is wanted. It is `None` between steps.
+    report: Option<Box<Report>>,
 }
 
 /// A message in flight.
@@ -92,6 +97,7 @@ impl World {
             setup,
             down: NodeSet::default(),
             wiped: NodeSet::default(),
+            freshly_wiped: NodeSet::default(),
             numbered: Sequence::default(),
             in_flight: Vec::new(),
             timers: Vec::new(),
@@ -105,6 +111,7 @@ impl World {
             costs: CostBook::default(),
             ledger: Rc::default(),
             divergence: Divergence::default(),
+            report: None,
         };
         let mut step = Step::of(Event::Heal);
         for node in world.setup.nodes() {
@@ -170,6 +177,16 @@ impl World {
     /// Whether a node has lost its disk. Analyses that rely on stable storage do not apply then.
     pub(crate) fn has_lost_disk(&self) -> bool {
         !self.wiped.is_empty()
+    }
+
+    /// Whether a node lost its disk during its latest outage.
+    pub(crate) fn is_freshly_wiped(&self, node: NodeId) -> bool {
+        self.freshly_wiped.contains(node)
+    }
+
+    /// Whether a node keeps anything on stable storage.
+    pub(crate) fn has_stable_storage(&self, node: NodeId) -> bool {
+        self.fields(node).iter().any(|field| field.stable)
     }
 
     /// The nodes that consider themselves leader.
@@ -246,6 +263,13 @@ impl World {
         &self.ledger
     }
 
+    /// The choices that the last step made, oldest first.
+    pub(crate) fn latest_choices(&self) -> impl Iterator<Item = &Choice> {
+        let choices = self.ledger.choices();
+        let count = choices.iter().rev().take_while(|choice| choice.step == self.steps).count();
+        (choices.len() - count..choices.len()).filter_map(|index| choices.get(index))
+    }
+
     /// Returns a node's enabled local steps.
     pub fn acts(&self, id: NodeId) -> Vec<Act> {
         if self.is_down(id) { Vec::new() } else { self.node(id).acts(&self.setup, id) }
@@ -256,6 +280,14 @@ impl World {
         let mut next = self.clone();
         let step = next.apply(event)?;
         Ok((next, step))
+    }
+
+    /// Like [`World::step`], and also returns what the handlers reported.
+    pub(super) fn step_reporting(&self, event: &Event) -> Result<(World, Step, Report), NotEnabled> {
+        let mut next = World { report: Some(Box::default()), ..self.clone() };
+        let step = next.apply(event)?;
+        let report = *next.report.take().unwrap_or_default();
+        Ok((next, step, report))
     }
 
     /// Applies an event in place. On error, the state is unchanged.
@@ -360,6 +392,7 @@ impl World {
     fn crash(&mut self, node: NodeId, step: &mut Step) {
         self.record_divergence();
         self.down.insert(node);
+        self.freshly_wiped.remove(node);
         self.timers.retain(|t| t.node != node);
         // Call the handler directly, because a crash only erases state and sends nothing.
         self.handle(node, Input::Crash, step);
@@ -370,6 +403,7 @@ impl World {
     fn wipe(&mut self, node: NodeId, step: &mut Step) {
         self.record_divergence();
         self.wiped.insert(node);
+        self.freshly_wiped.insert(node);
         self.nodes[node.index()] = Rc::new(self.setup.blank_node(node));
         // The node will restart after a crash, and not as at the start of the run, where it may be the leader.
         self.handle(node, Input::Crash, step);
@@ -417,7 +451,9 @@ impl World {
     }
 
     fn handle(&mut self, node: NodeId, input: Input<'_>, step: &mut Step) -> Effects {
-        Rc::make_mut(&mut self.nodes[node.index()]).handle(&self.setup, node, input, &mut step.rules)
+        let trace =
+            Trace { rules: &mut step.rules, bugs: self.report.as_mut().map(|report| &mut report.bugs) };
+        Rc::make_mut(&mut self.nodes[node.index()]).handle_reporting(&self.setup, node, input, trace)
     }
 
     fn apply_effects(&mut self, node: NodeId, effects: Effects, step: &mut Step) {
@@ -434,6 +470,9 @@ impl World {
                 self.timers.push(PendingTimer { node, timer, set_at: self.steps });
                 self.start_countdown(node, timer);
             }
+        }
+        if let Some(report) = &mut self.report {
+            report.observations.extend_from_slice(&effects.observations);
         }
         if !effects.observations.is_empty() {
             let observer = (node, &*self.nodes[node.index()]);

@@ -39,6 +39,7 @@ impl World {
             nodes,
             down,
             wiped,
+            freshly_wiped: wiped,
             numbered: Sequence::default(),
             in_flight,
             timers,
@@ -52,6 +53,7 @@ impl World {
             costs,
             ledger,
             divergence: Divergence::default(),
+            report: None,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::app::{
     AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, Request, ToolsAction, Transfer,
+    WhatIfAction,
 };
 use crate::text::say;
 use crate::tools::Reply;
@@ -61,6 +62,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     };
     use_lab_watchdog(state, dispatch);
     use_measurement_worker(state, dispatch);
+    use_what_if_worker(state, dispatch);
     let to_lab = dispatch.clone();
     use_worker(requests, move |event| {
         to_lab.dispatch(match event {
@@ -106,6 +108,28 @@ fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(Reply::Failed(id, message)) => MeasurementAction::Failed(id, message.into()),
             WorkerEvent::Crashed(id) => MeasurementAction::Failed(id, say("problem-tools-lost", &[]).into()),
             WorkerEvent::Reply(Reply::Ready(_)) | WorkerEvent::Unavailable => return,
+        });
+    });
+}
+
+/// Searches for a run that a *What if…* change breaks, in a worker of its own.
+#[hook]
+fn use_what_if_worker(state: &AppState, dispatch: &Dispatch) {
+    let search = &state.what_if().search;
+    let requests = Requests {
+        pending: search.request().into_iter().collect(),
+        generation: search.generation,
+        on_main_thread: false,
+    };
+    let dispatch = dispatch.clone();
+    use_worker(requests, move |event| {
+        dispatch.dispatch(match event {
+            WorkerEvent::Reply(Reply::Done(id, report)) => WhatIfAction::Searched(id, Ok(report.into())),
+            WorkerEvent::Reply(Reply::Failed(id, message)) => WhatIfAction::Searched(id, Err(message.into())),
+            WorkerEvent::Crashed(id) => {
+                WhatIfAction::Searched(id, Err(say("problem-tools-lost", &[]).into()))
+            }
+            WorkerEvent::Reply(Reply::Ready(_) | Reply::Progress(..)) | WorkerEvent::Unavailable => return,
         });
     });
 }

@@ -34,7 +34,8 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
 
     let wants_tables = use_state(|| None);
     let has_faults = view.past.changes.iter().any(|change| Topic::of(change).is_on_board());
-    let has_tables = wants_tables.unwrap_or(!has_faults);
+    let breaking = view.breaking_run();
+    let has_tables = wants_tables.unwrap_or(!has_faults && breaking.is_none());
     let is_picking = view.topic.is_some_and(Topic::is_on_board);
     let tab = |topic: Topic, label: String, is_pressed| {
         html! { <button type="button" class="line" aria-pressed={flag(is_pressed)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ label }</button> }
@@ -64,12 +65,15 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
                     { options(dispatch, view) }
                 </details>
             }
-            if is_picking || view.answer.is_some() && !has_tables { <PastBoard past={view.past.clone()} /> }
+            if is_picking || view.answer.is_some() && !has_tables {
+                if let Some(breaking) = breaking {
+                    <PastBoard past={breaking.past.clone()} reach={Reach::Nothing} />
+                } else {
+                    <PastBoard past={view.past.clone()} reach={Reach::Past} />
+                }
+            }
             if let Some(answer) = &view.answer {
-                <div class="what-if-sides" tabindex="0" data-tables={flag(has_tables)}>
-                    { side(if view.builds_on_earlier { "what-if-so-far" } else { "what-if-original" }, &answer.original, has_tables) }
-                    { side("what-if-changed", &answer.changed, has_tables) }
-                </div>
+                <div class="what-if-sides" tabindex="0" data-tables={flag(has_tables)}>{ sides(view, answer, has_tables) }</div>
                 { conclusion(dispatch, view, answer) }
             } else if is_picking {
                 { leaf("p", "what-if-conclusion", localized("what-if-how")) }
@@ -84,11 +88,12 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
 #[derive(PartialEq, Properties)]
 struct PastProps {
     past: Past,
+    reach: Reach,
 }
 
 /// The board starts at the first difference, until the user scrolls it.
 #[component]
-fn PastBoard(PastProps { past }: &PastProps) -> Html {
+fn PastBoard(PastProps { past, reach }: &PastProps) -> Html {
     let scrolled = use_state(|| None::<(Past, Option<usize>)>);
     let first =
         scrolled.as_ref().filter(|(then, _)| then == past).map_or_else(|| past.focus(), |(_, first)| *first);
@@ -96,7 +101,7 @@ fn PastBoard(PastProps { past }: &PastProps) -> Html {
     let style = format!("--nodes:{}", past.shown().world().setup().size());
     let past = past.clone();
     let on_scroll = move |first| scrolled.set(Some((past.clone(), first)));
-    html! { <div class="what-if-board" {style}><BoardView {sight} reach={Reach::Past} {on_scroll} /></div> }
+    html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} /></div> }
 }
 
 fn options(dispatch: &Dispatch, view: &WhatIfView) -> Html {
@@ -150,6 +155,16 @@ fn option_row(dispatch: &Dispatch, row: &OptionRow) -> Html {
     }
 }
 
+/// The replay, beside the original or beside the run that breaks.
+fn sides(view: &WhatIfView, answer: &Answer, has_tables: bool) -> Html {
+    let original = if view.builds_on_earlier { "what-if-so-far" } else { "what-if-original" };
+    let sides = match view.breaking_run() {
+        Some(breaking) => [("what-if-replay", &answer.changed), ("what-if-breaking", &breaking.side)],
+        None => [(original, &answer.original), ("what-if-changed", &answer.changed)],
+    };
+    sides.into_iter().map(|(title, shown)| side(title, shown, has_tables)).collect()
+}
+
 fn side(title: &str, side: &Side, has_table: bool) -> Html {
     let nodes = || leaf("ul", "", side.nodes.iter().map(|node| leaf("li", "", node)).collect::<Html>());
     html! {
@@ -172,25 +187,32 @@ fn conclusion(dispatch: &Dispatch, view: &WhatIfView, answer: &Answer) -> Html {
     let action = |class, label: Html, action: WhatIfAction| button(class, label, send(dispatch, action));
     let step_through = if answer.parting.is_some() { "what-if-step-from" } else { "what-if-step-on" };
     let skipped = say("what-if-skipped-count", &[("count", saturating_u32(answer.skipped_count).into())]);
-    let verdict = view.finding.as_ref().filter(|_| !view.is_searching);
+    let is_breaking = view.breaking_run().is_some();
+    let search = view.search.as_ref();
     html! {
         <div class="what-if-conclusion">
             <div role="status">
-                <p>{ leaf("b", "", &answer.conclusion) }{ " " }{ &answer.explanation }</p>
-                if view.is_searching { { leaf("b", "", localized("verdict-searching")) }<SlowCheckNotice /> }
-                if let Some(verdict) = verdict {
-                    { folded_list(&verdict.title, verdict.note.lines().chain(verdict.within.lines())) }
+                if let Some(search) = search {
+                    <p class="what-if-lead" data-found={flag(search.found.is_some())}>{ leaf("b", "", &search.lead) }</p>
+                    if search.is_running { <SlowCheckNotice /> }
+                    if !is_breaking { <p>{ &answer.conclusion }{ " " }{ &answer.explanation }</p> }
+                } else {
+                    <p>{ leaf("b", "", &answer.conclusion) }{ " " }{ &answer.explanation }</p>
                 }
             </div>
-            if answer.skipped_count > 0 { { folded_list(&skipped, answer.skipped.iter().map(String::as_str)) } }
+            if answer.skipped_count > 0 && !is_breaking { { folded_list(&skipped, answer.skipped.iter().map(String::as_str)) } }
             <p class="actions">
-                { action("solid", localized(step_through), WhatIfAction::StepThrough) }
-                { action("line", localized("what-if-carry-on"), WhatIfAction::CarryOn) }
-                if verdict.is_some_and(|verdict| verdict.can_play) {
-                    { action("solid", localized("quiz-watch"), WhatIfAction::Watch) }
-                } else if answer.verdict != Verdict::Unsafe {
+                if is_breaking {
+                    { action("solid", localized("what-if-step-from"), WhatIfAction::Watch) }
+                } else {
+                    { action("solid", localized(step_through), WhatIfAction::StepThrough) }
+                }
+                if search.is_some_and(|search| search.found.is_some()) {
+                    { action("line", localized(if is_breaking { "what-if-show-replay" } else { "what-if-show-breaking" }), WhatIfAction::SwitchRun) }
+                } else if search.is_none() && answer.verdict != Verdict::Unsafe {
                     { action("line", localized("what-if-search"), WhatIfAction::Search) }
                 }
+                if !is_breaking { { action("line", localized("what-if-carry-on"), WhatIfAction::CarryOn) } }
                 if let Some(link) = &view.link { <CopyLink key={link.as_str()} hash={link.clone()} /> }
             </p>
         </div>

@@ -46,6 +46,7 @@ why-reported = { $node } hat die höchste Stimme gemeldet: { $value } in Ballot 
 why-no-value = { $proposer } hat in diesem Ballot keinen Wert vorgeschlagen.
 why-free = Keine Stimme wurde gemeldet, also hat { $proposer } den eigenen Wert { $value } vorgeschlagen.
 why-adopted = Also hat { $proposer } { $value } vorgeschlagen.
+why-same-by-chance = { $proposer } folgte der Übernahmeregel nicht, hat aber zufällig auch { $value } vorgeschlagen.
 why-not-adopted = { $proposer } hat trotzdem { $value } vorgeschlagen, was Paxos verbietet.
 why-disjoint = Dieses Quorum hat keinen Acceptor mit dem Quorum von Ballot { $ballot } gemeinsam.
 why-meets-chosen = Dieses Quorum teilt { $nodes } mit dem Quorum, das Ballot { $ballot } akzeptiert hat.

@@ -44,7 +44,8 @@ vocabulary-raft = Raft
     .compare-corner = Index
     .grid-node = Index
     .cell-chosen = committet
-    .what-if-livelock = Eine Mehrheit ist verbunden, aber mit diesen Zeiten gelingt keine Wahl.
+    .what-if-short-reigns = Kein Leader hält sich: In diesem Lauf wurden { $count } gewählt.
+    .what-if-no-winner = Keine der letzten { $count } Wahlen war erfolgreich.
     .what-if-retry-ballot = { $nodes } { $count ->
         [one] kandidiert.
        *[other] kandidieren.
@@ -67,6 +68,7 @@ vocabulary-raft = Raft
     .check-no-livelock-election = Die Livelock-Suche greift hier nicht: Raft vermeidet endlos geteilte Stimmen mit zufälligen Timeouts, die die Suche nicht abbildet. Mach die Wahl-Timeouts gleich und spiel den Lauf ab, um sie zu sehen.
     .cluster-switch-commit = Ein Leader zählt Kopien nur für seinen eigenen Term
     .cluster-why-commit = frühere Einträge werden mit seinem ersten eigenen committet
+    .chosen-several-in-slot = { $first } und { $second } sind beide an Index { $slot } committet!
 
 protocol-raft = Raft
 card-voted-for = Stimme
@@ -141,4 +143,4 @@ rulecard-raft-follower = Follower
     .check = Lehne ein AppendEntries ab, wenn dir der Eintrag vor seinen neuen fehlt.
     .store = Speichere die neuen Einträge. Widerspricht einer deinem, lösche deinen und alle folgenden.
 card-deposed = abgelöst
-grid-terms-stale = Schraffierte Einträge werden noch überschrieben.
+grid-terms-stale = Schraffierte Einträge wurden nie committet, und ihr Index gehört nun einem anderen Eintrag.

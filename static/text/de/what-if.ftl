@@ -7,6 +7,14 @@ what-if-topic-size = Cluster- oder Quorumgröße
 what-if-topic-rule = Regel abschalten
 what-if-no-options = In diesem Lauf lässt sich nichts dergleichen ändern.
 what-if-not-applicable = Die Änderung „{ $change }“ passt nicht zu diesem Lauf. Wähle eine andere.
+what-if-impossible = Die Wiederholung kann nicht zeigen, was wäre, wenn { $change }: { $reason }.
+what-if-obstacle-unsent = Diese Nachricht wird nicht gesendet
+what-if-obstacle-cut = Diese Nachricht geht an einer getrennten Verbindung verloren
+what-if-obstacle-down = { $node } ist dann schon ausgefallen
+what-if-obstacle-late = Diese Nachricht wird erst danach gesendet
+what-if-obstacle-depends = Ohne diese Nachricht bleibt { $event } aus
+what-if-not-sent = In der Wiederholung wird { $message } von { $from } an { $to } nie gesendet.
+what-if-not-sent-again = In der Wiederholung wird { $message } von { $from } an { $to } an anderer Stelle gesendet, aber nicht das Exemplar, das verloren gehen sollte.
 what-if-all = alle
 what-if-on = an
 what-if-off = aus
@@ -20,8 +28,14 @@ what-if-or = oder
 what-if-so-far = Nur mit den früheren Änderungen
 what-if-repeat = { $value } (Wiederholung, übersprungen)
 what-if-takes-over = Leader ist jetzt { $nodes }.
-what-if-stalled = Aber das Ballot von { $nodes } bleibt stecken.
-what-if-livelock = Ein Quorum ist verbunden, aber mit diesen Zeiten kommt kein Ballot durch.
+what-if-uninformed = Aber { $nodes } { $count ->
+    [one] erfährt
+   *[other] erfahren
+} es nicht.
+what-if-duel = { $nodes } beginnen immer wieder neue Ballots.
+what-if-short-reigns = Kein Leader hält sich: In diesem Lauf haben { $count } Ballots Phase 1 gewonnen.
+what-if-no-winner = Keines der letzten { $count } Ballots hat Phase 1 gewonnen.
+what-if-still-safe = Das ist trotzdem sicher: In diesem Lauf gilt jede Sicherheitseigenschaft.
 what-if-add = Dazu:
 what-if-remove = Änderung entfernen: wenn { $change }
 what-if-lost = { $message } von { $from } an { $to } verloren gegangen wäre
@@ -41,8 +55,8 @@ what-if-isolated = { $moment ->
     [now] { $node } jetzt abgetrennt wird
    *[other] { $node } { $moment } abgetrennt worden wäre
 }
-what-if-when-step = vor Schritt { $step }
 what-if-when-time = bei { $time }
+what-if-when-start = vor seinem ersten Schritt
 what-if-sized = es { $count } { $nodes } gäbe
 what-if-promise-quorum = das Promise-Quorum { $option } wäre
 what-if-accept-quorum = das Accept-Quorum { $option } wäre
@@ -71,7 +85,7 @@ what-if-other-decision = Eine andere Entscheidung: { $after } statt { $before }.
 what-if-other-order = Eine andere Reihenfolge: { $after } statt { $before }.
 what-if-other-leader = Ein anderer Leader: { $after } statt { $before }.
 what-if-added = Ein anderes Ergebnis: Der Cluster einigt sich jetzt auf { $values }.
-what-if-missing = Ein anderes Ergebnis: Der Cluster macht ohne { $values } weiter, denn niemand fragt erneut an.
+what-if-missing = Ein anderes Ergebnis: Der Cluster macht ohne { $values } weiter.
 what-if-unblocked = Ein anderes Ergebnis: Der Cluster wird jetzt fertig.
 what-if-no-violation = Ein anderes Ergebnis: In diesem Lauf tritt die Verletzung nicht auf.
 what-if-unsafe = Unsicher: Dieser Lauf verletzt eine Sicherheitseigenschaft.
@@ -115,7 +129,7 @@ what-if-retry-timeout = Bei { $nodes } { $count ->
     [one] läuft ein Timeout ab.
    *[other] laufen Timeouts ab.
 }
-what-if-retry-user = Der Leader muss { $values } erneut erhalten, wie von einem Client, der es noch einmal versucht.
+what-if-retry-user = Der Leader muss { $values } erhalten, wie von einem Client, der es noch einmal versucht.
 what-if-skipped-count = { $count ->
     [one] Ein Schritt übersprungen
    *[other] { $count } Schritte übersprungen
@@ -126,6 +140,22 @@ what-if-step-from = Schritt für Schritt zeigen
 what-if-step-on = Ab hier zeigen
 what-if-carry-on = Von Hand fortsetzen
 what-if-search = Lauf suchen, in dem es schadet
+what-if-searching = Suche nach einem Lauf, der schiefgeht …
+what-if-searching-risky = Das verletzt eine Annahme des Protokolls. Suche nach einem Lauf, der schiefgeht …
+what-if-search-limit = Die Suche endete an ihrer Grenze von { $runs } Zufallsläufen ohne Verletzung. Das beweist nicht, dass die Änderung sicher ist.
+what-if-search-failed = Die Suche kam nicht zum Ende, die Änderung kann also unsicher sein. { $reason }
+what-if-found-unsafe = Unsicher: Die Suche hat einen Lauf gefunden, der eine Sicherheitseigenschaft verletzt.
+what-if-found-stall = Die Suche hat einen Lauf gefunden, der stecken bleibt.
+what-if-found-after = { $steps ->
+    [one] Er beginnt mit dem ersten Schritt der Wiederholung und verläuft dann anders.
+   *[other] Er beginnt mit den ersten { $steps } Schritten der Wiederholung und verläuft dann anders.
+}
+what-if-found-afresh = Er beginnt auf demselben Cluster von vorn.
+what-if-found-elsewhere = Er hat dieselben Regeln, auf diesem Cluster: { $cluster }.
+what-if-replay = Die Wiederholung mit der Änderung
+what-if-breaking = Der Lauf, der schiefgeht
+what-if-show-replay = Wiederholung zeigen
+what-if-show-breaking = Lauf zeigen, der schiefgeht
 what-if-copy = Link kopieren
 what-if-copy-by-hand = Kopiere den Link aus der Adresszeile
 what-if-back-to-run = Zurück zum Lauf
@@ -158,6 +188,7 @@ what-if-when-after-all = doch
 what-if-when-as-well = ebenfalls
 what-if-quoted = „{ $event }“
 what-if-without = { $event } nicht geschehen wäre
+what-if-without-once = { $event } in Schritt { $step } nicht geschehen wäre
 what-if-omitted = Das geschieht nicht
 what-if-unique-ballots = Jeder Proposer hat eigene Ballots
 what-if-same-ballot-option = beide nutzen dasselbe Ballot

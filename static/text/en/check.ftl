@@ -217,6 +217,7 @@ verdict-found-stall = No decision after { $steps } steps (ballot search)
 # The random search.
 random-plan = A random search adds competing commands, timeouts, crashes, restarts, and lost or duplicated messages on these clusters: { $clusters }.
 random-plan-accurate = A random search adds crashes, restarts and accurate timeouts on these clusters: { $clusters }.
+random-plan-variants = Some longer runs try the other settings that lessons use.
 random-pass = Nothing found in { $runs } random runs. This is not a proof.
 random-property = The run violates the property “{ $property }”.
 random-invariant = The run breaks the invariant “{ $invariant }”. No safety property has failed yet, but safety depends on this invariant.
@@ -235,6 +236,7 @@ figure-runs = random runs
 invariant-executed-is-final = An executed slot never changes
 invariant-promise-only-grows = A promised ballot never decreases
 invariant-exactly-once = Each request is executed exactly once
+invariant-known-configuration = A slot is proposed only to the configuration that the log gives it
 invariant-adjacent-states = No operational node is READY after a commit, or in PRECOMMIT after an abort
 check-from-opening = Check from the opening
 experiment-breaks-after = violation { $steps } steps after a prepared opening

@@ -46,6 +46,7 @@ why-reported = { $node } reported the highest vote: { $value } in ballot { $ball
 why-no-value = { $proposer } has not proposed a value in this ballot.
 why-free = No vote was reported, so { $proposer } proposed its own value, { $value }.
 why-adopted = So { $proposer } proposed { $value }.
+why-same-by-chance = { $proposer } did not follow the adoption rule, but happened to propose { $value } too.
 why-not-adopted = { $proposer } proposed { $value } anyway, which Paxos forbids.
 why-disjoint = This quorum shares no acceptor with the quorum of ballot { $ballot }.
 why-meets-chosen = This quorum shares { $nodes } with the quorum that accepted ballot { $ballot }.

@@ -43,7 +43,8 @@ vocabulary-raft = Raft
     .compare-corner = index
     .grid-node = index
     .cell-chosen = committed
-    .what-if-livelock = A majority is connected, but with this timing no election succeeds.
+    .what-if-short-reigns = Leaders do not last: { $count } have been elected in this run.
+    .what-if-no-winner = None of the last { $count } elections has succeeded.
     .what-if-retry-ballot = { $nodes } { $count ->
         [one] starts an election.
        *[other] start elections.
@@ -66,6 +67,7 @@ vocabulary-raft = Raft
     .check-no-livelock-election = The livelock search does not apply here: Raft avoids endless split votes with random timeouts, which the search does not model. Make the election timeouts equal and press Play to see them.
     .cluster-switch-commit = A leader counts replicas only for its own term
     .cluster-why-commit = earlier entries commit with the first of its own
+    .chosen-several-in-slot = { $first } and { $second } are both committed at index { $slot }!
 
 protocol-raft = Raft
 card-voted-for = vote
@@ -140,4 +142,4 @@ rulecard-raft-follower = Follower
     .check = Reject an AppendEntries unless you have the entry that comes before its new ones.
     .store = Store the new entries. If one conflicts with yours, delete yours and all that follow.
 card-deposed = old leader
-grid-terms-stale = Hatched entries will be overwritten.
+grid-terms-stale = Hatched entries were never committed, and another entry has taken their index.

@@ -139,3 +139,4 @@ wait-past = the clock already shows { $time } ms. Put the lines in the order of 
 lesson-at-needs-move = "at" takes a time and one move, as in "at 7 ms deliver prepare P1 -> A1"
 lesson-retries-nothing = there is no earlier request "{ $text }" that this node could retry. Name it as the log does, such as m1, A or Put k v, or use "wants" for a new one
 lesson-first-clock = This lesson holds only with the clock of an earlier version, and is played that way. Check its times: a move by hand no longer advances the clock, "set" keeps the other links and nodes, and a new leader announces itself at once. Any line such as "at 10 ms deliver …" selects today's clock
+lesson-holds-every-match = This lesson holds only if its "at" lines hold back the first message that they match, as in an earlier version, and is played that way. A line now means the latest match. Add a ballot or a value to say which message is meant

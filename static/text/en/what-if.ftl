@@ -7,6 +7,14 @@ what-if-topic-size = Resize the cluster or a quorum
 what-if-topic-rule = Turn off a rule
 what-if-no-options = This run has nothing of that kind to change.
 what-if-not-applicable = The change “{ $change }” does not apply to this run. Choose another.
+what-if-impossible = The replay cannot show what would happen if { $change }: { $reason }.
+what-if-obstacle-unsent = that message is not sent
+what-if-obstacle-cut = a cut link takes that message
+what-if-obstacle-down = { $node } is down by then
+what-if-obstacle-late = that message is sent only afterwards
+what-if-obstacle-depends = { $event } does not come about without that message
+what-if-not-sent = The replay never sends { $message } from { $from } to { $to }.
+what-if-not-sent-again = The replay sends { $message } from { $from } to { $to } at another point, but not the one that was to be lost.
 what-if-all = all
 what-if-on = on
 what-if-off = off
@@ -20,8 +28,14 @@ what-if-or = or
 what-if-so-far = With only the earlier changes
 what-if-repeat = { $value } (a repeat, skipped)
 what-if-takes-over = The leader is now { $nodes }.
-what-if-stalled = But { $nodes } cannot finish the ballot.
-what-if-livelock = A quorum is connected, but with this timing no ballot gets through.
+what-if-uninformed = But { $nodes } { $count ->
+    [one] does
+   *[other] do
+} not learn it.
+what-if-duel = { $nodes } keep starting new ballots.
+what-if-short-reigns = Leaders do not last: { $count } ballots have won phase 1 in this run.
+what-if-no-winner = None of the last { $count } ballots has won phase 1.
+what-if-still-safe = That is still safe: every safety property holds in this run.
 what-if-add = And also:
 what-if-remove = Remove the change: { $change }
 what-if-lost = { $message } from { $from } to { $to } had been lost
@@ -41,8 +55,8 @@ what-if-isolated = { $moment ->
     [now] { $node } were cut off now
    *[other] { $node } had been cut off { $moment }
 }
-what-if-when-step = before step { $step }
 what-if-when-time = at { $time }
+what-if-when-start = before its first step
 what-if-sized = there were { $count } { $nodes }
 what-if-promise-quorum = the promise quorum were { $option }
 what-if-accept-quorum = the accept quorum were { $option }
@@ -71,7 +85,7 @@ what-if-other-decision = Another decision: { $after } instead of { $before }.
 what-if-other-order = Another order: { $after } instead of { $before }.
 what-if-other-leader = Another leader: { $after } instead of { $before }.
 what-if-added = Another outcome: the cluster now agrees on { $values }.
-what-if-missing = Another outcome: the cluster goes on without { $values }, which nobody retries.
+what-if-missing = Another outcome: the cluster goes on without { $values }.
 what-if-unblocked = Another outcome: the cluster now finishes its work.
 what-if-no-violation = Another outcome: the violation does not occur in this run.
 what-if-unsafe = Unsafe: this run violates a safety property.
@@ -115,7 +129,7 @@ what-if-retry-timeout = { $nodes } { $count ->
     [one] times out.
    *[other] time out.
 }
-what-if-retry-user = The leader has to be given { $values } again, as by a client that retries.
+what-if-retry-user = The leader has to be given { $values }, as by a client that retries.
 what-if-skipped-count = { $count ->
     [one] One step skipped
    *[other] { $count } steps skipped
@@ -126,6 +140,22 @@ what-if-step-from = Step through it
 what-if-step-on = Step on from here
 what-if-carry-on = Carry on by hand
 what-if-search = Search for a run that it breaks
+what-if-searching = Searching for a run that goes wrong…
+what-if-searching-risky = This breaks an assumption of the protocol. Searching for a run that goes wrong…
+what-if-search-limit = The search stopped at its limit of { $runs } random runs and found no violation. That does not prove the change safe.
+what-if-search-failed = The search did not finish, so the change may be unsafe. { $reason }
+what-if-found-unsafe = Unsafe: the search found a run that violates a safety property.
+what-if-found-stall = The search found a run that gets stuck.
+what-if-found-after = { $steps ->
+    [one] It has the replay’s first step, and then takes another course.
+   *[other] It has the replay’s first { $steps } steps, and then takes another course.
+}
+what-if-found-afresh = It starts afresh on the same cluster.
+what-if-found-elsewhere = It has the same rules, on this cluster: { $cluster }.
+what-if-replay = The replay with the change
+what-if-breaking = The run that goes wrong
+what-if-show-replay = Show the replay
+what-if-show-breaking = Show the run that goes wrong
 what-if-copy = Copy link
 what-if-copy-by-hand = Copy the link from the address bar
 what-if-back-to-run = Back to the run
@@ -158,6 +188,7 @@ what-if-when-after-all = after all
 what-if-when-as-well = as well
 what-if-quoted = “{ $event }”
 what-if-without = { $event } had not happened
+what-if-without-once = { $event } had not happened in step { $step }
 what-if-omitted = This does not happen
 what-if-unique-ballots = Each proposer has its own ballots
 what-if-same-ballot-option = both use the same ballot

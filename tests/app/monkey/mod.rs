@@ -79,6 +79,8 @@ impl Monkey {
                 WhatIfAction::StepThrough,
                 WhatIfAction::CarryOn,
                 WhatIfAction::Search,
+                WhatIfAction::SwitchRun,
+                WhatIfAction::Watch,
             ]);
         }
         let changes = view.options.into_iter().flat_map(|row| row.options).filter_map(|(_, change)| change);

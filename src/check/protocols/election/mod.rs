@@ -4,7 +4,7 @@ use crate::check::definitions::experiment::Experiments;
 use crate::check::interface::backlog::{Backlog, running};
 use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
 use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::{VALUES, Workload, competing_servers};
+use crate::check::interface::workload::{VALUES, Workload, competing_servers, variants_of};
 use crate::check::{Bounds, Preset, Property};
 use crate::protocol::election::{Config, Drives, Process};
 use crate::protocol::{Member, Node, Setup};
@@ -66,6 +66,10 @@ impl Workload for Config {
             Setup::Election(config)
         };
         [4, 5].map(cluster).into()
+    }
+
+    fn variants(&self) -> Vec<Setup> {
+        variants_of(self.larger_clusters().first(), &["drives=paxos"])
     }
 
     fn commands(&self, _: &World) -> Vec<&'static str> {

@@ -6,7 +6,7 @@ use crate::check::interface::standstill::NeededQuorum;
 use crate::check::{Bounds, Goal, Preset, Property, Verdict};
 use crate::protocol::ladder::Config;
 use crate::protocol::ladder::textbook::RECONFIGURE;
-use crate::protocol::{Cluster, Context, NodeId, NodeSet, Set, Setup, Timer};
+use crate::protocol::{Cluster, NodeId, NodeSet, Set, Setup, Timer};
 use crate::sim::{Event, World};
 
 /// The last one is listed only if there are operations, or a rule that endangers it.
@@ -34,9 +34,7 @@ pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
 /// The members of the first slot that no running server has executed, except those that have retired.
 fn current_members(world: &World) -> NodeSet {
     let Setup::Ladder(config) = &**world.setup() else { return NodeSet::default() };
-    let furthest = config.active_servers(world).max_by_key(|(_, server)| server.done);
-    let members =
-        furthest.map_or(config.first_members(), |(me, server)| server.members(Context { config, me }));
+    let members = world.current_quorums().map(|quorums| quorums.voters).unwrap_or_default();
     members.intersection(config.active_servers(world).map(|(id, _)| id).collect())
 }
 

@@ -1,7 +1,7 @@
 //! The ladder's clusters, commands and invariants for the random search.
 
 use crate::check::Invariant;
-use crate::check::interface::workload::{Reconfiguration, VALUES, Workload};
+use crate::check::interface::workload::{Reconfiguration, VALUES, Workload, variants_of};
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
 use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
@@ -44,6 +44,11 @@ impl Workload for Config {
             return [(servers, 0), (servers, 2)].map(cluster).into();
         }
         [(4, 0), (5, 0), (5, 2)].map(cluster).into()
+    }
+
+    fn variants(&self) -> Vec<Setup> {
+        let change = if self.is_textbook() { "begins=nobody" } else { "begins=nobody&one-at-a-time=no" };
+        variants_of(self.larger_clusters().first(), &[change])
     }
 
     fn commands(&self, world: &World) -> Vec<&'static str> {

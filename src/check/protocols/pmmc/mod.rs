@@ -37,8 +37,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         has_leader: config.elects(),
         has_value_goals: false,
         needed_quorum: if config.configurations > 1 {
-            // Each replica decides for itself which configuration applies.
-            NeededQuorum::None
+            NeededQuorum::Phase2OfConfiguration
         } else if !config.waits {
             NeededQuorum::Phase2
         } else if config.elects_per_slot {

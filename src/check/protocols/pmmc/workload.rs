@@ -1,11 +1,11 @@
 //! The clusters, commands and invariants of Paxos Made Moderately Complex for the random search.
 
 use crate::check::Invariant;
-use crate::check::interface::workload::{VALUES, Workload};
-use crate::protocol::pmmc::{Command, Config, Node, Replica, Rule};
-use crate::protocol::store::Application;
+use crate::check::interface::workload::{VALUES, Workload, variants_of};
+use crate::protocol::pmmc::{Command, Config, Message, Node, Replica, Rule};
+use crate::protocol::store::{Application, Operation};
 use crate::protocol::{self, Cluster, NodeSet, Role, Setup};
-use crate::sim::{Event, Step, World};
+use crate::sim::{Event, Packet, Step, World};
 
 /// The maximum number of calls in a run. More concurrent calls make the linearizability check slow.
 const CALLS_MAX: usize = 5;
@@ -25,11 +25,23 @@ impl Workload for Config {
         clusters.into_iter().filter(|config| config.validate().is_ok()).map(Setup::Pmmc).collect()
     }
 
+    fn variants(&self) -> Vec<Setup> {
+        let changes = [
+            "configurations=2&window=2&leaders=2&application=none",
+            "configurations=2&window=2&leaders=1&clients=1&keep-decisions=no",
+            "collect=yes&gaps=no-op&pvalues=latest&first-slot=0&leaders=2&application=none",
+            "collect=yes&office=ping&replicas=3&leaders=2&clients=1&keep-decisions=no",
+            "phase-1=every-slot&eager=no&leaders=2&clients=1",
+        ];
+        variants_of(self.larger_clusters().first(), &changes)
+    }
+
     fn commands(&self, world: &World) -> Vec<&'static str> {
         if world.ledger().calls.len() >= CALLS_MAX {
             return Vec::new();
         }
         match self.application {
+            Application::Nothing if self.configurations > 1 => [&VALUES[..], &["Reconfigure 2"]].concat(),
             Application::Nothing => VALUES.into(),
             Application::Store => vec!["Append k1 x", "Put k1 y", "Get k1", "Reconfigure 2"],
             Application::Bank => vec!["Deposit $50", "Withdraw $120", "Reconfigure 2"],
@@ -37,19 +49,22 @@ impl Workload for Config {
     }
 
     fn promises_progress(&self, world: &World, running: NodeSet) -> bool {
-        let has_running = |role| world.setup().with_role(role).any(|node| running.contains(node));
-        let has_quorum = self.quorums().is_some_and(|quorums| {
-            quorums.voters.intersection(running).len() >= quorums.promise.max(quorums.accept)
-        });
-        self.configurations == 1
-            && !world.has_lost_disk()
-            && has_quorum
-            && has_running(Role::Leader)
-            && has_running(Role::Replica)
+        let quorum = self.quorums().map_or(0, |quorums| quorums.promise.max(quorums.accept));
+        let can_decide = |configuration| {
+            let acceptors: NodeSet = self.acceptor_ids(configuration).collect();
+            acceptors.intersection(running).len() >= quorum
+                && self.leader_ids(configuration).any(|leader| running.contains(leader))
+        };
+        !world.has_lost_disk()
+            && (0..self.configurations).all(can_decide)
+            && world.setup().with_role(Role::Replica).any(|replica| running.contains(replica))
     }
 
     fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {
         let protocol::Node::Pmmc(Node::Replica(replica)) = world.node(step.place()?) else { return None };
+        if step.sent.iter().any(|packet| self.is_misdirected(world, packet)) {
+            return Some(Invariant::KnownConfiguration);
+        }
         let is_queued =
             |(_, rule): &(_, protocol::Rule)| matches!(rule.try_into(), Ok(&Rule::HearRequest { .. }));
         let is_ignored = matches!(step.event, Event::Request(..)) && !step.rules.iter().any(is_queued);
@@ -58,6 +73,26 @@ impl Workload for Config {
 }
 
 impl Config {
+    /// Whether a proposal goes to another configuration than the log gives its slot, or before the log has settled that.
+    fn is_misdirected(&self, world: &World, packet: &Packet) -> bool {
+        let protocol::Message::Pmmc(Message::Propose(slot, _)) = packet.message else { return false };
+        if self.configurations == 1 {
+            return false;
+        }
+        let mut configuration = 0;
+        for earlier in self.first_slot..(slot + 1).saturating_sub(self.window) {
+            let Some(chosen) = world.ledger().slots.page(earlier).and_then(|page| page.chosen.first()) else {
+                return true;
+            };
+            if let Operation::Reconfigure(number) = self.operation(&chosen.value)
+                && (1..=self.configurations).contains(&number)
+            {
+                configuration = number - 1;
+            }
+        }
+        !self.leader_ids(configuration).any(|leader| leader == packet.to)
+    }
+
     /// Whether the executed commands differ from the decided ones, each taken once. A replica that has installed a
     /// snapshot or discarded decisions cannot be checked.
     fn has_executed_wrongly(&self, replica: &Replica) -> bool {

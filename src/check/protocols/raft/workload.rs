@@ -2,7 +2,7 @@
 
 use super::{server, servers};
 use crate::check::Invariant;
-use crate::check::interface::workload::{VALUES, Workload};
+use crate::check::interface::workload::{VALUES, Workload, variants_of};
 use crate::protocol::raft::{Config, State};
 use crate::protocol::{MessageKind, NodeId, NodeSet, Set, Setup, Value};
 use crate::sim::{Step, World, fingerprint_of};
@@ -18,6 +18,13 @@ impl Workload for Config {
         };
         // Only an even number of servers tells a half from a majority.
         [(5, 0, self.batch), (4, 2, 1)].map(cluster).into()
+    }
+
+    fn variants(&self) -> Vec<Setup> {
+        variants_of(
+            self.larger_clusters().first(),
+            &["begins=first&servers=3&clients=1", "begins=first&servers=7"],
+        )
     }
 
     fn commands(&self, _: &World) -> Vec<&'static str> {

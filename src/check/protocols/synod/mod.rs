@@ -13,7 +13,7 @@ pub(crate) mod refinement;
 use crate::check::interface::backlog::{Backlog, running};
 use crate::check::interface::checks::{Checks, HasPreset, Milestone};
 use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::{VALUES, Workload, competing_servers};
+use crate::check::interface::workload::{VALUES, Workload, competing_servers, variants_of};
 use crate::check::{Preset, Property};
 use crate::protocol::synod::{Adoption, Config, Counting, Layout, Proposes};
 use crate::protocol::{Cluster, Node, Numbering, Setup, Value};
@@ -105,6 +105,20 @@ impl Workload for Config {
         };
         let has_fixed_quorums = self.promise_quorum.or(self.accept_quorum).is_some();
         if has_fixed_quorums { vec![cluster(self.acceptors.len())] } else { [3, 4, 5].map(cluster).into() }
+    }
+
+    fn variants(&self) -> Vec<Setup> {
+        let mut base = self.larger_clusters().into_iter().next();
+        if let Some(Setup::Synod(config)) = base.as_mut().filter(|_| self.layout == Layout::Apart) {
+            config.learners = Config::learner_names(3);
+        }
+        let changes = [
+            "learning=proposer",
+            "rejections=answered",
+            "numbers=plain&learning=proposer&stride=10",
+            "numbers=plain&rejections=answered",
+        ];
+        variants_of(base.as_ref(), &changes)
     }
 
     fn commands(&self, _: &World) -> Vec<&'static str> {

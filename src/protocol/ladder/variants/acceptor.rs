@@ -1,7 +1,7 @@
 //! Followers with empty promises, without slots or rounds, or with learns that go only to the leader.
 
 use crate::protocol::ladder::{Accepted, Context, Gaps, Leaders, Message, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId, NodeState};
+use crate::protocol::{Ballot, Bug, NodeId, NodeState};
 
 /// Slides 55 and 62: promises a higher round. An empty promise hides earlier votes, which slide 75 repairs.
 pub fn on_prepare(server: &mut Server, ctx: Context<'_>, from: NodeId, round: Ballot, out: &mut Out) {
@@ -13,6 +13,9 @@ pub fn on_prepare(server: &mut Server, ctx: Context<'_>, from: NodeId, round: Ba
     }
     server.adopt_round(round);
     out.rule(Rule::Promise { round });
+    if !server.accepted.is_empty() {
+        out.bug(Bug::HidesVotes);
+    }
     out.send(from, Message::Promise(round, None));
 }
 
@@ -68,7 +71,10 @@ fn try_vote(server: &mut Server, ctx: Context<'_>, slot: u32, proposal: &Accepte
             return false;
         }
         _ => match overwrite(server, ctx, slot, &proposal.request) {
-            Some(rule) => out.rule(rule),
+            Some(rule) => {
+                out.bug(Bug::DestroysEntry);
+                out.rule(rule);
+            }
             None => return server.try_vote(ctx, slot, proposal, out),
         },
     }

@@ -2,7 +2,7 @@
 
 use super::acceptor::overwrite;
 use crate::protocol::ladder::{Accepted, Context, Message, Out, Request, Rule, Server, Takeover};
-use crate::protocol::{Ballot, NodeId, NodeState, Slots, Timer};
+use crate::protocol::{Ballot, Bug, NodeId, NodeState, Slots, Timer};
 
 /// Handles a suspicion that the leader, or the other server, has failed. The suspicion may be wrong: "There is always a
 /// chance of false detection" (slide 40).
@@ -52,8 +52,9 @@ pub fn on_promise(
 
 fn lead_if_promised(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
     if server.has_quorum(ctx) {
-        if !ctx.config.promise_carries {
+        if !ctx.config.promise_carries && !server.reports.is_empty() {
             // With empty promises, a leader ignores its own votes too.
+            out.bug(Bug::HidesVotes);
             server.reports = Slots::default();
         }
         server.lead(ctx, out);
@@ -110,6 +111,7 @@ pub fn propose_again(server: &mut Server, ctx: Context<'_>, index: usize, out: &
     let overwrite = overwrite(server, ctx, slot, &request);
     server.propose_again(ctx, slot, request, out);
     if let Some(rule) = overwrite {
+        out.bug(Bug::DestroysEntry);
         out.rule(rule);
     }
 }

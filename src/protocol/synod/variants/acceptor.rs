@@ -2,7 +2,7 @@
 
 use crate::protocol::synod::acceptor::send_accepted;
 use crate::protocol::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Repeats, Rule};
-use crate::protocol::{Ballot, NodeId, Proposal};
+use crate::protocol::{Ballot, Bug, NodeId, Proposal};
 
 pub fn on_message(acceptor: &mut Acceptor, config: &Config, from: NodeId, message: &Message, out: &mut Out) {
     match message {
@@ -22,6 +22,7 @@ fn on_prepare(acceptor: &mut Acceptor, config: &Config, from: NodeId, n: Ballot,
         }
         // Bug: promising a ballot that is not higher.
         Some(promised) if config.switches.promises == Promises::Ignored && order(promised).is_le() => {
+            out.bug(Bug::PromisesLower);
             Rule::PromiseAnyway { n, promised }
         }
         _ => return acceptor.on_prepare(config, from, n, out),
@@ -37,6 +38,7 @@ fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &
     let rule = match acceptor.promised.filter(|&promised| is_higher(promised)) {
         // Bug: accepting below the promise.
         Some(promised) if config.switches.promises != Promises::Kept => {
+            out.bug(Bug::AcceptsLower);
             Rule::AcceptAnyway { proposal: proposal.clone(), promised }
         }
         // Accepting without raising the promise: a bug if a lower proposal can then replace this one.
@@ -45,6 +47,10 @@ fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &
     };
     out.rule(rule);
     let holds_higher = acceptor.accepted.as_ref().is_some_and(|last| is_higher(last.ballot));
+    let leaves_promise_low = config.is_above(proposal.ballot, acceptor.promised);
+    if accepting == Accepting::KeepsLast && (holds_higher || leaves_promise_low) {
+        out.bug(Bug::KeepsLastVote);
+    }
     if !(accepting == Accepting::KeepsHighest && holds_higher) {
         acceptor.accepted = Some(proposal.clone());
     }
@@ -55,4 +61,12 @@ fn on_accept(acceptor: &mut Acceptor, config: &Config, from: NodeId, proposal: &
 pub fn on_crash(acceptor: &mut Acceptor, config: &Config) {
     acceptor.promised.take_if(|_| config.switches.promised.is_volatile());
     acceptor.accepted.take_if(|_| config.switches.accepted.is_volatile());
+}
+
+pub fn bugs_in_crash(acceptor: &Acceptor, config: &Config) -> impl Iterator<Item = Bug> {
+    let loses_promise = acceptor.promised.is_some() && config.switches.promised.is_volatile();
+    let loses_vote = acceptor.accepted.is_some() && config.switches.accepted.is_volatile();
+    [loses_promise.then_some(Bug::ForgetsPromise), loses_vote.then_some(Bug::ForgetsVote)]
+        .into_iter()
+        .flatten()
 }

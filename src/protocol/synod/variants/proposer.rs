@@ -3,26 +3,63 @@
 use crate::protocol::synod::{
     Adoption, Choice, Config, Context, Counting, Message, Out, Proposer, Proposes, Rule,
 };
-use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Value};
+use crate::protocol::{Ballot, Bug, NodeId, NodeSet, Observation, Phase, Proposal, Value};
 
 pub fn on_message(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
     match message {
-        Message::Promise(n, accepted) => {
-            let from = credited_sender(ctx.config, from, proposer.promises);
-            let n = credited_ballot(proposer, ctx, *n);
-            on_promise(proposer, ctx, from, n, accepted.as_ref(), out);
-        }
-        Message::Accepted(proposal) => {
-            let from = credited_sender(ctx.config, from, proposer.acceptances);
-            let config = &super::for_learning(ctx.config);
-            if counts_equal_value(proposer, config, proposal) {
-                proposer.count_vote(config, from, proposal, out);
-            } else {
-                proposer.on_accepted(config, from, proposal, out);
-            }
-        }
+        Message::Promise(n, accepted) => count_promise(proposer, ctx, from, *n, accepted.as_ref(), out),
+        Message::Accepted(proposal) => count_vote(proposer, ctx, from, proposal, out),
         Message::Reject(n, promised) => proposer.on_reject(ctx, *n, *promised, out),
         Message::Prepare(_) | Message::Accept(_) | Message::Success(_) => {}
+    }
+}
+
+/// Counts a promise, perhaps for another sender or ballot than its own.
+fn count_promise(
+    proposer: &mut Proposer,
+    ctx: Context<'_>,
+    from: NodeId,
+    n: Ballot,
+    accepted: Option<&Proposal>,
+    out: &mut Out,
+) {
+    let counted = proposer.promises;
+    let sender = credited_sender(ctx.config, from, counted);
+    let ballot = credited_ballot(proposer, ctx, n);
+    on_promise(proposer, ctx, sender, ballot, accepted, out);
+    if proposer.promises == counted {
+        return;
+    }
+    if sender != from {
+        out.bug(Bug::CountsPromiseTwice(from));
+    }
+    if ballot != n {
+        out.bug(Bug::CountsOtherPromise(n));
+    }
+}
+
+/// Counts a vote, perhaps for another sender or ballot than its own, or towards too small a quorum.
+fn count_vote(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, vote: &Proposal, out: &mut Out) {
+    let counted = proposer.acceptances;
+    let had_learned = proposer.phase == Phase::Chosen;
+    let sender = credited_sender(ctx.config, from, counted);
+    let config = &super::for_learning(ctx.config);
+    if counts_equal_value(proposer, config, vote) {
+        proposer.count_vote(config, sender, vote, out);
+    } else {
+        proposer.on_accepted(config, sender, vote, out);
+    }
+    if proposer.acceptances == counted {
+        return;
+    }
+    if sender != from {
+        out.bug(Bug::CountsVoteTwice(from));
+    }
+    if proposer.proposal.as_ref() != Some(vote) {
+        out.bug(Bug::CountsOtherVote(vote.ballot));
+    }
+    if !had_learned && proposer.phase == Phase::Chosen && !ctx.config.chooses(proposer.acceptances) {
+        out.bug(Bug::LearnsEarly);
     }
 }
 
@@ -95,13 +132,16 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
     let (value, mut rule) = match (ctx.config.adoption, proposer.reported.clone()) {
         (Adoption::Highest, _) | (_, None) => proposer.choose_value(n, out),
         (Adoption::First, Some(reported)) => {
+            out.bug(Bug::PicksOtherReport);
             (reported.value.clone(), Rule::AdoptFirst { n, value: reported.value.clone(), reported })
         }
         (Adoption::MostFrequent, Some(reported)) => {
+            out.bug(Bug::PicksOtherReport);
             (reported.value.clone(), Rule::AdoptMostFrequent { n, value: reported.value.clone(), reported })
         }
         // Bug: ignoring the reports.
         (Adoption::Own, Some(reported)) => {
+            out.bug(Bug::IgnoresReport);
             let value = proposer.own_value(out);
             (value.clone(), Rule::ProposeOwnAnyway { n, value, reported })
         }
@@ -109,6 +149,7 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
     if !proposer.may_send_accept(ctx.config) {
         let have = proposer.promises.len();
         let need = ctx.config.promise_quorum();
+        out.bug(Bug::ProposesEarly);
         rule = Rule::ProposeEarly { n, value: value.clone(), have, need };
     }
     out.rule(rule);
@@ -125,4 +166,8 @@ pub fn send_accept(proposer: &mut Proposer, ctx: Context<'_>, out: &mut Out) {
 pub fn on_crash(proposer: &mut Proposer, ctx: Context<'_>) {
     proposer.on_crash(ctx);
     proposer.last.take_if(|_| ctx.config.switches.last_ballot.is_volatile());
+}
+
+pub fn bug_in_crash(proposer: &Proposer, config: &Config) -> Option<Bug> {
+    (proposer.last.is_some() && config.switches.last_ballot.is_volatile()).then_some(Bug::ForgetsBallot)
 }

@@ -70,7 +70,7 @@ impl Pen<'_> {
         if arrow.leg != Leg::Return || !is_late {
             return None;
         }
-        Turn::of(self.layout.story.at(stop.step))?.reason_for_ignoring()
+        Turn::at(self.layout.story, stop.step)?.reason_for_ignoring()
     }
 
     fn tone(&self, arrow: &Arrow<'_>) -> Tone {

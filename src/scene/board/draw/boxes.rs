@@ -1,21 +1,15 @@
-//! Draws what the nodes did, and encloses the votes that chose a value.
+//! Draws what the nodes did.
 
 use super::Pen;
-use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::NodeId;
+use super::canvas::point;
 use crate::scene::board::deeds::Deed;
-use crate::scene::board::lanes::Side;
 use crate::scene::board::plot::{Leg, Stop};
 use crate::scene::board::wording::Badge;
 use crate::scene::board::{BoardInk, Pick, Subject, Tone};
 use crate::scene::diagram::crash_summary;
-use crate::scene::narration::choice_text;
 use crate::scene::typesetting::Font;
 use crate::scene::{Point, Rect, event_words};
-use crate::sim::Choice;
 
-/// The margin of a quorum's outline.
-const ENCLOSURE: f32 = 3.5;
 /// The size of a box that has no room for its text.
 const DOT: f32 = 9.0;
 const CROSSED_DOT: f32 = 14.0;
@@ -109,93 +103,6 @@ impl Pen<'_> {
         }
         self.canvas.placer.occupy([rect]);
         rect
-    }
-
-    pub(super) fn quorums(&mut self) {
-        let layout = self.layout;
-        let view = &layout.wording.view;
-        // From here on, text goes between the lanes.
-        for (_, y) in layout.rows.iter() {
-            self.canvas.placer.draw_line(point(layout.ruler.left, y), point(layout.ruler.right, y));
-        }
-        let chosen = view.world.ledger().chosen.iter().rev().filter(|_| !view.is_secret);
-        let recent: Vec<&Choice> =
-            chosen.take_while(|choice| choice.step as usize >= layout.steps.from).collect();
-        for (age, choice) in
-            recent.iter().enumerate().filter(|(_, choice)| choice.step as usize <= layout.steps.to)
-        {
-            // A later ballot only confirms the value. One batch of entries has one outline.
-            let repeats = |earlier: &&Choice| {
-                earlier.step == choice.step
-                    || earlier.slot == choice.slot && earlier.proposal.value == choice.proposal.value
-            };
-            if recent[age + 1..].iter().any(repeats) {
-                continue;
-            }
-            self.begin(choice.step as usize);
-            self.canvas.is_unknown =
-                layout.story.knowledge.is_some_and(|known| !known.knows_choice(choice.step as usize));
-            let outlines = self.outlines(choice);
-            for &outline in &outlines {
-                self.canvas.rect(outline, 7.0, BoardInk::ChosenArea);
-                self.canvas.rect(outline, 7.0, BoardInk::Chosen);
-                self.canvas.title(&choice_text(&view.notation(), choice));
-                self.canvas.placer.occupy([outline]);
-            }
-            let word = view.setup().say("cell-chosen", &[]);
-            if !outlines
-                .iter()
-                .rev()
-                .any(|&outline| self.canvas.note(outline, &word, Font::STAGE_BOLD, Tone::Good))
-            {
-                // Arrows are all round it, but the row opposite its label is usually free. It may then follow a rival's
-                // label, so it names the value.
-                let word = format!("{} {word}", layout.wording.value(&choice.proposal.value));
-                let rows = [Side::Above, Side::Below].map(|side| layout.rows.label_y(side));
-                let centres = outlines.iter().flat_map(|outline| rows.map(|y| point(outline.centre().x, y)));
-                let spots = centres
-                    .map(|centre| Rect::around(centre, Font::STAGE_BOLD.width(&word) + 6.0, LINE_HEIGHT));
-                if let Some(spot) = self.canvas.placer.place_among(spots) {
-                    self.canvas.text(spot.centre(), &word, Font::STAGE_BOLD, Tone::Good);
-                }
-            }
-        }
-    }
-
-    /// Votes share an outline if they are neighbours in one column.
-    fn outlines(&self, choice: &Choice) -> Vec<Rect> {
-        let voters = self.layout.rows.nodes.iter().filter(|&&node| choice.quorum.contains(node));
-        let mut outlines: Vec<Rect> = Vec::new();
-        for vote in voters.filter_map(|&node| self.vote(node, choice)).map(|rect| rect.inset(-ENCLOSURE)) {
-            let is_above = |last: &&mut Rect| {
-                (last.x - vote.x).abs() < 0.1 && vote.bottom() - last.bottom() < self.layout.rows.pitch + 1.0
-            };
-            match outlines.last_mut().filter(is_above) {
-                Some(last) => last.height = vote.bottom() - last.y,
-                None => outlines.push(vote),
-            }
-        }
-        outlines
-    }
-
-    fn vote(&self, node: NodeId, choice: &Choice) -> Option<Rect> {
-        let holds_it = |step: usize| {
-            let node = self.layout.story.at(step).world.node(node);
-            let accepted =
-                choice.slot.map_or_else(|| node.accepted().cloned(), |slot| node.accepted_in(slot));
-            accepted.as_ref() == Some(&choice.proposal)
-        };
-        // A box names only the last entry of a batch.
-        let votes = self.boxes.iter().filter_map(|(&index, &rect)| {
-            let stop = &self.layout.plot.stops[index];
-            let Some(Deed::Accepted { slot, .. }) = stop.deed else { return None };
-            let is_vote = stop.node == node
-                && stop.step <= choice.step as usize
-                && holds_it(stop.step)
-                && !holds_it(stop.step - 1);
-            is_vote.then_some((slot == choice.slot, rect))
-        });
-        votes.max_by_key(|&(is_exact, _)| is_exact).map(|(_, rect)| rect)
     }
 
     /// Says why nodes refused. A reason appears once in a column.

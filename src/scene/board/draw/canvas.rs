@@ -33,6 +33,7 @@ impl Canvas {
             trails: Vec::new(),
             landmarks: Vec::new(),
             texts: Vec::new(),
+            outlines: Vec::new(),
             scrollback: 0,
         };
         Canvas { board, placer: Placer::new(size), step: None, is_unknown: false }
@@ -122,6 +123,15 @@ impl Canvas {
         let baseline = self.scaled(point(at.x, at.y + BASELINE));
         self.add(Shape::Text(baseline, anchor, text.to_owned()), BoardInk::Label(tone, font.weight));
         self.board.texts.push((text.to_owned(), self.scaled_rect(rect)));
+    }
+
+    /// Encloses votes that chose a value.
+    pub fn outline(&mut self, rect: Rect, title: &str) {
+        self.rect(rect, 7.0, BoardInk::ChosenArea);
+        self.rect(rect, 7.0, BoardInk::Chosen);
+        self.title(title);
+        self.placer.occupy([rect]);
+        self.board.outlines.push((title.to_owned(), self.scaled_rect(rect)));
     }
 
     /// Writes text next to a rectangle, between the lanes. Returns whether it found room.

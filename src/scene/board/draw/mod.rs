@@ -6,6 +6,7 @@ mod boxes;
 mod canvas;
 mod headings;
 mod lanes;
+mod quorums;
 
 use super::Board;
 use super::layout::Layout;

@@ -1,6 +1,6 @@
 //! The display of the replicated bank account.
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::bank::{Config, Order, Rule};
 use crate::protocol::{self, Cluster, FieldKey, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -33,6 +33,12 @@ impl Depiction for Config {
         } else {
             Pseudocode::of(self.key())
         }
+    }
+
+    fn achievement(&self, _: protocol::NodeId, rule: &protocol::Rule) -> Option<Achievement> {
+        let executes =
+            matches!(rule.try_into(), Ok(&Rule::ExecuteCommand { .. } | &Rule::RefuseWithdrawal { .. }));
+        executes.then_some(Achievement::Executed)
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {

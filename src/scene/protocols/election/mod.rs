@@ -1,7 +1,7 @@
 //! The display of leader election.
 
-use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::election::{Config, Drives, Rule};
+use super::{Achievement, Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use crate::protocol::election::{Config, Drives, ElectionRule, Rule};
 use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
@@ -39,6 +39,11 @@ impl Depiction for Config {
             appendix: (self.drives == Drives::Paxos).then_some("attempt-4-continued"),
             ..Pseudocode::of(self.key())
         }
+    }
+
+    fn achievement(&self, _: protocol::NodeId, rule: &protocol::Rule) -> Option<Achievement> {
+        matches!(rule.try_into(), Ok(&Rule::Election(ElectionRule::Elect { .. })))
+            .then_some(Achievement::Elected)
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {

@@ -5,7 +5,7 @@ pub(crate) mod neighbour;
 pub(crate) mod reach;
 pub(crate) mod rungs;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Rule};
 use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
@@ -68,6 +68,24 @@ impl Depiction for Config {
     fn pseudocode(&self) -> Pseudocode {
         let appendix = (self.new_servers() > 0).then_some("textbook-reconfiguration");
         Pseudocode { appendix, ..Pseudocode::of(self.key()) }
+    }
+
+    fn achievement(&self, _: NodeId, rule: &protocol::Rule) -> Option<Achievement> {
+        match <&Rule>::try_from(rule).ok()? {
+            Rule::TakeOver { round } | Rule::Promise { round } | Rule::PromiseWithReport { round } => {
+                Some(Achievement::Promised(*round))
+            }
+            Rule::StartLeading {} | Rule::Lead { .. } => Some(Achievement::Elected),
+            Rule::ExecuteFirst { .. }
+            | Rule::ExecuteAlone { .. }
+            | Rule::ExecuteOrdered { .. }
+            | Rule::ExecuteAfterLearn { .. }
+            | Rule::ExecuteLearned { .. }
+            | Rule::ExecuteCommitted { .. } => Some(Achievement::Executed),
+            #[cfg(feature = "full")]
+            Rule::ExecuteChosen { .. } => Some(Achievement::Executed),
+            _ => None,
+        }
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {

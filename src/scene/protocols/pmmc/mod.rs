@@ -3,7 +3,7 @@
 pub(crate) mod cards;
 pub(crate) mod election_chart;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
@@ -59,6 +59,16 @@ impl Depiction for Config {
 
     fn pseudocode(&self) -> Pseudocode {
         Pseudocode::of(self.key())
+    }
+
+    fn achievement(&self, _: protocol::NodeId, rule: &protocol::Rule) -> Option<Achievement> {
+        match <&Rule>::try_from(rule).ok()? {
+            Rule::Adopted { .. } => Some(Achievement::Elected),
+            Rule::Execute { .. } | Rule::Reconfigure { .. } | Rule::NoConfiguration { .. } => {
+                Some(Achievement::Executed)
+            }
+            _ => None,
+        }
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {

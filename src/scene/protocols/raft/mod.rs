@@ -7,7 +7,7 @@ mod differences;
 #[cfg(feature = "full")]
 pub(crate) mod reach;
 
-use super::{Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::raft::{Config, KEY, Rule};
 use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -75,6 +75,24 @@ impl Depiction for Config {
             ("rulecard-raft-follower", &["check", "store"]),
             ("rulecard-raft-all", &["term", "apply", "storage"]),
         ]
+    }
+
+    fn achievement(&self, node: protocol::NodeId, rule: &protocol::Rule) -> Option<Achievement> {
+        let vote = |round, proposer| Achievement::Promised(protocol::Ballot { round, proposer });
+        match Rule::of(rule)? {
+            Rule::StartElection { term } => Some(vote(*term, node)),
+            Rule::GrantVote { candidate, term } => Some(vote(*term, *candidate)),
+            Rule::AppendCommand { value, index: slot, .. } | Rule::StoreEntries { value, last: slot, .. } => {
+                Some(Achievement::Stored { slot: *slot, value: value.clone() })
+            }
+            Rule::BecomeLeader { .. } => Some(Achievement::Elected),
+            Rule::Apply { .. } => Some(Achievement::Executed),
+            _ => None,
+        }
+    }
+
+    fn repeats_votes(&self) -> bool {
+        true
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {

@@ -82,7 +82,13 @@ impl<'a> Argument<'a> {
         let key = match (&record.value, self.highest) {
             (None, _) => "why-no-value",
             (Some(_), None) => "why-free",
-            (Some(value), Some((_, vote))) if *value == vote.value => "why-adopted",
+            (Some(value), Some((_, vote))) if *value == vote.value => {
+                if record.follows_adoption_rule {
+                    "why-adopted"
+                } else {
+                    "why-same-by-chance"
+                }
+            }
             (Some(_), Some(_)) => "why-not-adopted",
         };
         sentences.push(say(

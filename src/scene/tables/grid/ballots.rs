@@ -3,7 +3,7 @@
 use super::argument::Argument;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, pill, step_that_made};
-use crate::protocol::{NodeId, Numbering, Quorums};
+use crate::protocol::{NodeId, Numbering, Premise, Quorums};
 use crate::scene::{View, changed_rules, owner_slot};
 use crate::sim::{History, World};
 use crate::text::Label as _;
@@ -18,12 +18,8 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
     let first = window.first.unwrap_or(usize::MAX).min(records.len().saturating_sub(length));
     let selected = records.iter().find(|record| Some(record.id) == window.selected && !view.is_secret);
     let argument = selected.map(|record| Argument::new(view, &records, record));
-    let keeps_promises = view.setup().script().is_none()
-        && !view
-            .setup()
-            .all_settings()
-            .iter()
-            .any(|(key, option)| *key == "promises" && option == "prepare-only");
+    let keeps_promises =
+        view.setup().script().is_none() && view.setup().cluster().upholds(Premise::KeptPromises);
     let table = Table { history, view, quorums, argument, shows_closed: keeps_promises && !view.is_secret };
     let is_cited = |record: &Record| quorums.voters.iter().any(|node| !table.roles(record, node).is_empty());
     let shown = records
@@ -120,7 +116,7 @@ impl Table<'_> {
         }
         let (closed, open): (Vec<_>, Vec<_>) =
             self.quorums.voters.iter().partition(|&node| is_closed(world, record, node));
-        // With a rule switched off, a promise may not last.
+        // With a rule switched off, fewer votes may do.
         let is_lost = self.shows_closed
             && open.len() < self.quorums.accept as usize
             && changed_rules(world.setup()).is_empty();

@@ -6,8 +6,9 @@
 use super::ballots::ballot_table;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridWindow, step_that_made};
-use crate::protocol::{Ballot, NodeId, NodeSet, Value};
-use crate::scene::{LineMark, SheetLine, View, unsafe_rules};
+use crate::protocol::{Ballot, NodeId, NodeSet, Premise, Value};
+use crate::scene::panels::departures::is_within_model;
+use crate::scene::{LineMark, SheetLine, View};
 use crate::sim::History;
 use crate::text::{Arg, say};
 use std::cmp::Ordering;
@@ -202,11 +203,22 @@ impl Prover<'_> {
             let voted = step_that_made(self.history, |world| self.chosen.voters(world).contains(*node));
             record.promises.get(node).is_some_and(|&promised| promised < voted)
         };
-        let reporter = record.highest_report(self.view.world).map(|(node, _)| node);
-        if let Some(witness) = shared.iter().filter(reports_vote).min_by_key(|&node| Some(node) != reporter) {
+        let highest = record.highest_report(self.view.world);
+        let witnesses = shared.iter().filter(|node| reports_vote(node) && !voted_late(node));
+        if let Some(witness) =
+            witnesses.min_by_key(|&node| Some(node) != highest.map(|(reporter, _)| reporter))
+        {
             let mut evidence = vec![record.cells([witness].into_iter().collect(), "card-meets-short")];
             evidence.extend(self.highest_vote(record));
-            return self.step(Lemma::Report, record, Ok("proof-report"), evidence);
+            let numbering = self.view.setup().numbering();
+            let is_below =
+                highest.is_some_and(|(_, vote)| numbering.compare(vote.ballot, record.ballot).is_lt());
+            let finding = match (is_below, self.view.setup().cluster().upholds(Premise::KeptPromises)) {
+                (false, _) => Err("proof-not-below"),
+                (true, true) => Ok("proof-report"),
+                (true, false) => Ok("proof-report-in-this-run"),
+            };
+            return self.step(Lemma::Report, record, finding, evidence);
         }
         let late = shared.iter().find(voted_late);
         let culprit: NodeSet = late.or(shared.iter().next()).into_iter().collect();
@@ -230,6 +242,7 @@ impl Prover<'_> {
         let finding = match record.highest_report(self.view.world) {
             None => Err("proof-unreported"),
             Some(_) if record.value != self.chosen.value => Err("proof-not-adopted"),
+            Some(_) if !record.follows_adoption_rule => Err("proof-same-by-chance"),
             Some((_, vote)) if self.against_chosen(vote.ballot).is_eq() => Ok("proof-adoption"),
             Some(_) => Ok("proof-induction"),
         };
@@ -243,11 +256,15 @@ impl Prover<'_> {
     }
 
     fn conclusion(&self, has_higher_ballot: bool) -> ProofStep {
-        let is_sound = unsafe_rules(self.view.setup()).is_empty() && !self.view.world.has_lost_disk();
-        let key = match (is_sound, has_higher_ballot) {
-            (false, _) => "proof-lucky",
-            (true, true) => "proof-agreement",
-            (true, false) => "proof-no-higher",
+        let raises_promise = self.view.setup().cluster().accepting_promises();
+        let key = if !is_within_model(self.history) {
+            "proof-lucky"
+        } else if !raises_promise {
+            "proof-other-argument"
+        } else if has_higher_ballot {
+            "proof-agreement"
+        } else {
+            "proof-no-higher"
         };
         self.step(Lemma::Agreement, self.chosen, Ok(key), Vec::new())
     }

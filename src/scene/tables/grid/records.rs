@@ -1,6 +1,6 @@
 //! The history of each ballot in a single-decree run.
 
-use crate::protocol::{Ballot, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
+use crate::protocol::{Ballot, Bug, Map, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
 use crate::sim::{History, Packet, World};
 
 /// One ballot. A ballot that was wrongly used for two values has two records.
@@ -14,6 +14,8 @@ pub(in crate::scene) struct Record {
     pub promises: Map<NodeId, usize>,
     /// The promises that the proposer had received when it picked the value, each with the vote that it reported.
     pub reports: Map<NodeId, Option<Proposal>>,
+    /// Whether the proposer picked the value by Paxos's rule, and not by a deliberate bug.
+    pub follows_adoption_rule: bool,
 }
 
 impl Record {
@@ -51,7 +53,7 @@ pub(in crate::scene) fn records(history: &History) -> Vec<Record> {
             record.reports.get_or_insert(promise.from, promise.message.proposal().cloned());
         }
         for packet in step.sent.iter().chain(&step.lost).filter(|packet| packet.copy_of.is_none()) {
-            note_sent(&mut records, packet, at, &moment.world);
+            note_sent(&mut records, packet, history, at);
         }
     }
     records.sort_by(|a, b| history.world().setup().numbering().compare(a.ballot, b.ballot));
@@ -62,7 +64,7 @@ fn record_of<'a>(records: &'a mut [Record], packet: &Packet) -> Option<&'a mut R
     records.iter_mut().rfind(|record| Some(record.ballot) == packet.message.ballot())
 }
 
-fn note_sent(records: &mut Vec<Record>, packet: &Packet, at: usize, world: &World) -> Option<()> {
+fn note_sent(records: &mut Vec<Record>, packet: &Packet, history: &History, at: usize) -> Option<()> {
     let kind = packet.message.kind();
     let ballot = packet.message.ballot()?;
     let value = packet.message.proposal().map(|proposal| &proposal.value);
@@ -80,6 +82,7 @@ fn note_sent(records: &mut Vec<Record>, packet: &Packet, at: usize, world: &Worl
             value: None,
             promises: Map::default(),
             reports: Map::default(),
+            follows_adoption_rule: true,
         });
     }
     let record = record_of(records, packet)?;
@@ -87,8 +90,15 @@ fn note_sent(records: &mut Vec<Record>, packet: &Packet, at: usize, world: &Worl
         record.promises.get_or_insert(packet.from, at);
     } else if kind == MessageKind::Accept && record.value.is_none() {
         record.value = value.cloned();
-        if let Some(counted) = world.ledger().led.get(&ballot) {
-            for node in world.setup().nodes().filter(|&node| !counted.contains(node)) {
+        let report = history.report_at(at);
+        record.follows_adoption_rule =
+            !report.bugs.iter().any(|bug| matches!(bug, Bug::IgnoresReport | Bug::PicksOtherReport));
+        let counted = report.observations.iter().find_map(|observation| match observation {
+            Observation::Led(_, promises) => Some(*promises),
+            _ => None,
+        });
+        if let Some(counted) = counted {
+            for node in history.world().setup().nodes().filter(|&node| !counted.contains(node)) {
                 record.reports.remove(&node);
             }
         }

@@ -2,7 +2,7 @@
 
 use super::takeover::Takeover;
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
-use crate::check::{judge, properties};
+use crate::check::first_violation;
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
@@ -115,13 +115,7 @@ impl Cells<'_> {
             step: Some(step_that_made(self.history, |world| {
                 self.shown_entry(world, node, slot).as_ref() == Some(&held)
             })),
-            emphasis: is_conflict.then(|| {
-                if self.is_stale(&held, slot) || self.is_safe() {
-                    Emphasis::Stale
-                } else {
-                    Emphasis::Conflict
-                }
-            }),
+            emphasis: is_conflict.then(|| self.judge_conflict(&held, slot)).flatten(),
         }
     }
 
@@ -149,12 +143,21 @@ impl Cells<'_> {
         }
     }
 
-    /// Two logs can differ in a safe run, if one belongs to a server that crashed before any client heard from it.
-    fn is_safe(&self) -> bool {
-        properties(self.view.setup()).iter().all(|&property| !judge(property, self.view.world).is_violated())
+    /// Marks an entry that differs from its slot's decision. One that is not harmless, but has broken no property yet,
+    /// gets no mark.
+    fn judge_conflict(&self, held: &Entry, slot: u32) -> Option<Emphasis> {
+        if self.is_stale(held, slot) {
+            return Some(Emphasis::Stale);
+        }
+        if first_violation(self.view.world).is_some() {
+            return Some(Emphasis::Conflict);
+        }
+        // Without quorums, two logs can differ in a safe run, if a server crashed before any client heard from it.
+        self.view.setup().quorums().is_none().then_some(Emphasis::Stale)
     }
 
-    /// Whether an entry is a mere vote from before the slot's choice. A vote against a choice already made violates P2a.
+    /// Whether an entry is a mere vote from before the slot's choice, for a command that was never chosen there. A vote
+    /// against a choice already made violates P2a.
     fn is_stale(&self, held: &Entry, slot: u32) -> bool {
         let numbering = self.view.setup().numbering();
         let precedes = |choice: Ballot| held.ballot.is_none_or(|own| numbering.compare(own, choice).is_lt());
@@ -168,9 +171,7 @@ impl Cells<'_> {
             .is_some_and(|(_, committed)| *committed == held.command);
         held.status == Status::Accepted
             && !is_committed
-            && chosen
-                .filter(|proposal| proposal.value != held.command)
-                .all(|proposal| precedes(proposal.ballot))
+            && chosen.into_iter().all(|proposal| proposal.value != held.command && precedes(proposal.ballot))
     }
 
     /// Whether another command is chosen for the slot, or learned by some node.
@@ -204,11 +205,11 @@ impl Cells<'_> {
                     .collect(),
                 votes: None,
                 step: Some(step_that_made(self.history, is_chosen)),
-                emphasis: other.filter(|_| !self.is_safe()).map(|_| Emphasis::Conflict),
+                emphasis: other.map(|_| Emphasis::Conflict),
             });
         }
         let tally = page.votes.iter().max_by_key(|(proposal, voters)| (proposal.ballot, voters.len()))?;
-        let need = self.view.setup().quorums()?.accept;
+        let need = self.view.world.quorums_in(slot)?.accept;
         Some(GridCell {
             votes: Some(Dots { have: tally.1.len(), need, of: need }),
             lines: self.ballot(tally.0.ballot).into_iter().collect(),

@@ -185,11 +185,11 @@ impl Changes {
         text.split(Self::SEPARATOR).try_fold(Changes::default(), add)
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Change> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Change> {
         self.0.iter()
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
@@ -203,13 +203,40 @@ impl Changes {
             }
             fault => vec![fault.clone()],
         };
-        Changes(kept.chain(added).collect())
+        let all = Changes(kept.chain(added).collect());
+        Changes(all.iter().filter(|change| !all.is_overridden(change)).cloned().collect())
+    }
+
+    /// Whether every message of a change has a change of its own.
+    fn is_overridden(&self, change: &Change) -> bool {
+        match change {
+            Change::Lose(messages) => !messages.is_empty() && messages.iter().all(|&id| self.moves(id)),
+            _ => self.moved_by(change).is_some_and(|(messages, _)| messages.is_empty()),
+        }
+    }
+
+    /// The messages whose arrival a change decides, and the number of steps before it.
+    pub(super) fn moved_by(&self, change: &Change) -> Option<(Vec<MsgId>, usize)> {
+        match change {
+            &(Change::Move(id, after) | Change::Duplicate(id, after)) => Some((vec![id], after)),
+            Change::MoveRound(messages, after) => {
+                let together = messages.iter().filter(|&&id| !self.moves(id) && !self.loses(id));
+                Some((together.copied().collect(), *after))
+            }
+            _ => None,
+        }
     }
 
     /// Removes a change. The quorums that were chosen for a size go with it.
     #[must_use]
     pub(crate) fn without(&self, change: &Change) -> Changes {
         Changes(self.iter().filter(|other| !change.replaces(other)).cloned().collect())
+    }
+
+    /// Removes a change, and no other.
+    #[must_use]
+    pub(crate) fn except(&self, change: &Change) -> Changes {
+        Changes(self.iter().filter(|other| *other != change).cloned().collect())
     }
 
     pub(crate) fn settings(&self) -> impl Iterator<Item = &(String, String)> {

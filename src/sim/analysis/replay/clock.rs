@@ -39,7 +39,7 @@ impl Replayer<'_> {
             && !self.is_verbatim
             && !self.is_overloaded()
         {
-            self.follow_clock(due, &event);
+            self.act(&event);
         }
     }
 
@@ -54,16 +54,6 @@ impl Replayer<'_> {
         if let Some(pause) = Event::clock(ClockEvent::Wait(rest)) {
             self.apply(&pause);
         }
-    }
-
-    /// Takes the event that is due. A message that the user lost is lost here too, even if it is due at another time.
-    pub fn follow_clock(&mut self, time: Time, due: &Event) {
-        let is_doomed = |&id: &_| {
-            let original = self.counterparts.original_message(id);
-            original.is_some_and(|original| self.changes.loses(original) || self.dropped.contains(&original))
-        };
-        let loss = due.message().filter(is_doomed).map(|id| self.world().at(time, Event::Drop(id)));
-        self.act(loss.as_ref().unwrap_or(due));
     }
 
     /// Redirects a command to the leader, if its server cannot take it. Returns `None` for any other step.
@@ -90,8 +80,8 @@ impl Replayer<'_> {
         let mut preview = Waiting::new(self.world())?;
         while preview.step_by(time).ok()?.event != counterpart {}
         loop {
-            let (due, event) = self.world().next_due().filter(|(due, _)| *due <= time)?;
-            self.follow_clock(due, &event);
+            let (_, event) = self.world().next_due().filter(|(due, _)| *due <= time)?;
+            self.act(&event);
             if *event.bare() == counterpart {
                 return Some(());
             }

@@ -8,8 +8,11 @@ mod arrivals;
 mod broadcasts;
 mod change;
 mod clock;
+mod conditions;
 mod counterparts;
 mod lender;
+mod obstacle;
+mod order;
 mod replayer;
 mod retiming;
 
@@ -17,6 +20,8 @@ pub(crate) use arrivals::Arrival;
 pub(crate) use broadcasts::NewNodes;
 pub(crate) use change::SIZE;
 pub use change::{Change, Changes};
+pub(crate) use obstacle::Obstacle;
+pub(crate) use order::Order;
 pub(crate) use replayer::Replayer;
 pub use retiming::Retiming;
 
@@ -66,6 +71,8 @@ pub(crate) struct Replay {
     pub history: History,
     pub steps: Vec<ReplayedStep>,
     pub arrivals: Vec<Arrival>,
+    /// Each fault that was played, with the replay's position before it.
+    faults: Vec<(Change, usize)>,
     /// The original of each message that has one.
     pub originals: Map<MsgId, MsgId>,
 }
@@ -74,6 +81,25 @@ impl Replay {
     /// Replays a run up to its cursor on another cluster.
     pub fn on(run: &History, setup: Setup) -> Replay {
         Replayer::on(run, setup).finish()
+    }
+
+    /// The replay's position before a fault, if that was played.
+    pub fn fault_position(&self, change: &Change) -> Option<usize> {
+        self.faults.iter().find(|(fault, _)| fault == change).map(|&(_, position)| position)
+    }
+
+    /// The first position at which the replay has parted from the original, and has had all its faults.
+    pub fn position_after_changes(&self, run: &History) -> usize {
+        let mut wipes = self.history.steps().filter(|(_, step)| step.event.wiped_node().is_some());
+        let last_wipe = wipes.next_back().map(|(position, _)| position);
+        let faults = self.faults.iter().map(|&(_, position)| position + 1);
+        let parting = self.first_difference(run).map(|step| step.position);
+        faults.chain(last_wipe).chain(parting).max().unwrap_or(0)
+    }
+
+    /// The replay's message that plays the part of an original one.
+    pub fn counterpart(&self, original: MsgId) -> Option<MsgId> {
+        self.originals.iter().find(|(_, other)| **other == original).map(|(&id, _)| id)
     }
 
     /// Returns the first step that goes differently.

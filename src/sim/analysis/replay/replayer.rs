@@ -1,13 +1,14 @@
 //! Takes the steps of a run again, one by one.
 
 use super::broadcasts::{Batch, batch_of, completing_steps};
+use super::conditions::Conditions;
 use super::counterparts::Counterparts;
 use super::lender::Lender;
 use super::{Arrival, Change, Changes, Fate, NewNodes, Replay, ReplayedStep};
-use crate::protocol::{Act, Map, NodeId, NodeSet, Set, Setup};
+use crate::protocol::{Act, Map, NodeSet, Set, Setup};
 use crate::sim::{
-    BorrowedDraws, ClockEvent, Event, History, MsgId, NotEnabled, Packet, Step, Time, Timing, World,
-    awaits_answer, translate_event,
+    BorrowedDraws, ClockEvent, Event, History, NotEnabled, Packet, Step, Time, Timing, World, awaits_answer,
+    translate_event,
 };
 use std::rc::Rc;
 
@@ -25,8 +26,9 @@ pub(crate) struct Replayer<'a> {
     pub(super) counterparts: Counterparts,
     /// The replay's batch for each of the original's.
     pub(super) batches: Map<Batch, Batch>,
-    /// The messages that the user dropped in the original.
-    pub(super) dropped: Set<MsgId>,
+    pub(super) conditions: Conditions<'a>,
+    /// Whether all steps of the original have had their turn.
+    pub(super) is_continuing: bool,
     /// Whether no change has had an effect yet.
     pub(super) is_verbatim: bool,
     /// One for each time that the clock has been turned on.
@@ -41,10 +43,10 @@ impl<'a> Replayer<'a> {
     /// Replays a run up to its cursor. Returns `None` if a change does not apply to it.
     pub fn under(run: &'a History, changes: &Changes, share: NewNodes) -> Option<Self> {
         let mut start = Replayer::new(run, History::new(changes.cluster(run)?.into()));
-        start.replay.arrivals = changes.arrivals();
-        Some(
-            Replayer { changes: changes.clone(), is_verbatim: !changes.alter_cluster(), ..start }.play(share),
-        )
+        start.replay.arrivals = changes.arrivals(run);
+        start.is_verbatim = !changes.alter_cluster();
+        start.changes = changes.clone();
+        Some(start.play(share))
     }
 
     pub(super) fn on(run: &'a History, setup: Setup) -> Self {
@@ -63,18 +65,21 @@ impl<'a> Replayer<'a> {
     fn new(run: &'a History, history: History) -> Self {
         let mut counterparts = Counterparts::new(run.world().setup(), history.world().setup());
         counterparts.pair(run.at(0).world.in_flight(), history.at(0).world.in_flight());
-        let dropped_by_hand = |(position, step): (usize, &Step)| match step.event {
-            Event::Drop(id) if !run.at(position - 1).world.is_due(run.at(position).event()?) => Some(id),
-            _ => None,
-        };
         Replayer {
             run,
             changes: Changes::default(),
             end: history.position(),
-            replay: Replay { history, steps: Vec::new(), arrivals: Vec::new(), originals: Map::default() },
+            replay: Replay {
+                history,
+                steps: Vec::new(),
+                arrivals: Vec::new(),
+                faults: Vec::new(),
+                originals: Map::default(),
+            },
             counterparts,
             batches: Map::default(),
-            dropped: run.steps().filter_map(dropped_by_hand).collect(),
+            conditions: Conditions::default(),
+            is_continuing: false,
             is_verbatim: false,
             lenders: Vec::new(),
             waiting: Vec::new(),
@@ -85,6 +90,10 @@ impl<'a> Replayer<'a> {
         self.replay.history.world()
     }
 
+    pub fn history(&self) -> &History {
+        &self.replay.history
+    }
+
     pub fn position(&self) -> usize {
         self.replay.history.position()
     }
@@ -93,6 +102,9 @@ impl<'a> Replayer<'a> {
     pub fn act(&mut self, event: &Event) {
         if self.push(event).is_ok() {
             self.take_waiting();
+        }
+        if self.is_continuing {
+            self.deliver_arrivals();
         }
     }
 
@@ -117,12 +129,13 @@ impl<'a> Replayer<'a> {
 
     fn play(mut self, share: NewNodes) -> Self {
         let run = self.run;
+        self.conditions = Conditions::new(run, &self.changes);
         let has_new_nodes = self.world().setup().nodes().any(|node| self.counterparts.is_new(node));
         let completing = if has_new_nodes { completing_steps(run, share) } else { Set::default() };
         let omits = self.changes.iter().any(|change| matches!(change, Change::Omit(_)));
         for (original, step) in run.steps() {
             self.inject_faults(original - 1);
-            self.deliver_arrivals(original - 1);
+            self.deliver_arrivals();
             let is_timed = self.world().time().is_some();
             let result = if let Some(fate) = self.overruled(original, step) {
                 self.is_verbatim = false;
@@ -142,6 +155,7 @@ impl<'a> Replayer<'a> {
             {
                 self.extend_to_new_nodes(packet);
             }
+            self.keep_isolated(step);
             self.update_waiting(original, step, fate);
         }
         if let Some(time) = run.world().time() {
@@ -150,24 +164,23 @@ impl<'a> Replayer<'a> {
         }
         self.time_out_new_nodes();
         self.inject_faults(run.position());
-        self.deliver_arrivals(run.position());
-        for packet in run.world().in_flight() {
-            if self.changes.loses(packet.id)
-                && let Some(id) = self.counterparts.find(packet, self.replay.history.world())
-            {
-                self.apply(&self.world().by_hand(Event::Drop(id)));
-            }
-        }
+        self.deliver_arrivals();
+        self.drop_lost_messages();
+        self.is_continuing = true;
+        self.intercept();
         self.end = self.position();
         self
     }
 
     pub(super) fn push(&mut self, event: &Event) -> Result<(), NotEnabled> {
-        let (mut world, step) = self.world().step(event)?;
+        let substitute = self.substitute(event);
+        let (mut world, step, report) = self.world().step_reporting(substitute.as_ref().unwrap_or(event))?;
+        self.is_verbatim &= substitute.is_none();
         if let Some(lender) = self.lenders.last_mut() {
             lender.lend(&mut world, &mut self.counterparts);
         }
-        self.replay.history.push(world, step);
+        self.replay.history.push(world, step, report);
+        self.note_named_steps();
         Ok(())
     }
 
@@ -192,14 +205,6 @@ impl<'a> Replayer<'a> {
         is_moved.then_some(Fate::Moved).or(self.changes.has(&Change::Omit(original)).then_some(Fate::Omitted))
     }
 
-    fn isolation(&self, node: NodeId) -> Vec<Event> {
-        let links =
-            self.world().setup().links().into_iter().filter(|link| link.low == node || link.high == node);
-        let inbound =
-            self.world().in_flight().iter().filter(|packet| packet.to == node && packet.from != node);
-        links.map(Event::Cut).chain(inbound.map(|packet| Event::Drop(packet.id))).collect()
-    }
-
     fn inject_faults(&mut self, position: usize) {
         let original = &self.run.at(position).world;
         let time = original.time().unwrap_or_default();
@@ -208,6 +213,13 @@ impl<'a> Replayer<'a> {
             let Some(node) = self.counterparts.node(node).filter(|_| after == position) else { continue };
             self.catch_up(original, time);
             self.is_verbatim = false;
+            if matches!(change, Change::Isolate(..)) {
+                self.conditions.isolated.insert(node);
+            } else if self.world().is_down(node) {
+                continue;
+            }
+            self.replay.faults.push((change.clone(), self.position()));
+            let time = time.max(self.world().time().unwrap_or_default());
             let faults = match change {
                 Change::Crash(..) => vec![Event::Crash(node)],
                 Change::Reboot(..) => vec![Event::Crash(node), Event::Restart(node)],
@@ -259,8 +271,7 @@ impl<'a> Replayer<'a> {
         }
         if let Some(packet) = packet {
             let id = self.counterparts.find(packet, world).ok_or(Fate::NeverSent)?;
-            let is_lost = step.consumed.is_some() && self.changes.loses(packet.id);
-            return Ok(if is_lost { Event::Drop(id) } else { step.event.with_message(id) });
+            return Ok(step.event.with_message(id));
         }
         // A client would forget the request that it is waiting for.
         if is_request(step)

@@ -29,11 +29,17 @@ struct Hover {
     landing: Landing,
 }
 
+struct Preview {
+    picture: Html,
+    /// Both outcomes in one line.
+    contrast: Option<String>,
+}
+
 #[derive(Clone)]
 pub struct Drag {
     hover: UseStateHandle<Option<Hover>>,
-    /// The replay's picture and outcome.
-    replay: Rc<Option<(Html, Option<String>)>>,
+    /// The replay, or the reason why it cannot be played.
+    replay: Rc<Option<Result<Preview, String>>>,
     listeners: Rc<RefCell<Vec<EventListener>>>,
     sight: Rc<Sight>,
     reach: Reach,
@@ -51,11 +57,17 @@ pub fn use_drag(props: &BoardProps, board: &Rc<Board>, size: Size) -> Drag {
     });
     let replay = use_memo(hover.as_ref().map(|hover| hover.landing.clone()), |landing| {
         let Some(Landing::Changed(change)) = landing else { return None };
-        let past = props.sight.past.with(change)?;
-        let contrast = past.contrast();
-        let sight =
-            Sight { first: past.focus(), past, knowledge: None, settled: usize::MAX, ..props.sight.clone() };
-        Some((sight.draw(size).1, contrast))
+        Some(props.sight.past.with(change).map(|past| {
+            let contrast = past.contrast();
+            let sight = Sight {
+                first: past.focus(),
+                past,
+                knowledge: None,
+                settled: usize::MAX,
+                ..props.sight.clone()
+            };
+            Preview { picture: sight.draw(size).1, contrast }
+        }))
     });
     let dispatch = use_dispatch();
     let drag = Drag {
@@ -74,7 +86,8 @@ pub fn use_drag(props: &BoardProps, board: &Rc<Board>, size: Size) -> Drag {
 
 impl Drag {
     pub fn preview(&self) -> Option<&Html> {
-        self.replay.as_ref().as_ref().map(|(picture, _)| picture)
+        let Some(Ok(preview)) = &*self.replay else { return None };
+        Some(&preview.picture)
     }
 
     /// Returns the listener for a press on an arrival. A finger scrolls the board instead.
@@ -145,17 +158,17 @@ impl Drag {
         let Some(hover) = &*self.hover else { return nothing() };
         let is_open = |place: &&Destination| matches!(place.landing, Landing::Changed(_));
         let places: Vec<_> = hover.destinations.iter().filter(is_open).collect();
-        let message = match (&hover.landing, &*self.replay) {
-            (Landing::Refused(reason), _) => reason.clone(),
-            (_, Some((_, Some(contrast)))) => contrast.clone(),
-            _ => say(if places.is_empty() { "pick-nowhere" } else { "pick-drag" }, &[]),
+        let (message, is_refused) = match (&hover.landing, &*self.replay) {
+            (Landing::Refused(reason), _) | (_, Some(Err(reason))) => (reason.clone(), true),
+            (_, Some(Ok(Preview { contrast: Some(contrast), .. }))) => (contrast.clone(), false),
+            _ => (say(if places.is_empty() { "pick-nowhere" } else { "pick-drag" }, &[]), false),
         };
         html! {
             <>
                 for place in places {
                     <span class="board-place" data-current={flag(place.landing == hover.landing)} style={format!("left:{}px;top:{}px", px(place.mark.x), px(place.mark.y))} />
                 }
-                <p class="board-verdict" role="status" data-refused={flag(matches!(hover.landing, Landing::Refused(_)))}>{ message }</p>
+                <p class="board-verdict" role="status" data-refused={flag(is_refused)}>{ message }</p>
             </>
         }
     }

@@ -26,6 +26,8 @@ pub enum Reach {
     PresentAndPast,
     /// Only the past, inside *What if…*.
     Past,
+    /// Nothing: the board has no controls.
+    Nothing,
 }
 
 impl Reach {
@@ -143,7 +145,7 @@ pub fn BoardView(props: &BoardProps) -> Html {
             <div class="board-track" style={format!("width:calc(100% + {spare_width}px)")}>
                 <div class="board" {style}>
                     { drag.preview().unwrap_or(picture).clone() }
-                    { controls.render() }
+                    if props.reach != Reach::Nothing { { controls.render() } }
                     { scroll::pager(board.scrollback, props.sight.first, &on_turn) }
                     { drag.guides() }
                     { menu.render(props, board, &dispatch) }

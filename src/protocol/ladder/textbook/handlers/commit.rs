@@ -3,7 +3,7 @@
 use super::{Message, Out};
 use crate::protocol::ladder::variants::learner::is_confirmed;
 use crate::protocol::ladder::{self, Accepted, Context, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId, Timer};
+use crate::protocol::{Ballot, Bug, NodeId, Timer};
 
 /// The most slots that a server asks for, or retransmits, at a time.
 pub(super) const BATCH: usize = 8;
@@ -55,6 +55,7 @@ impl Server {
                     self.commits.set(slot, vote);
                 }
                 Some(vote) if ctx.config.textbook().trusts_any_vote => {
+                    out.bug(Bug::LearnsEarly);
                     out.rule(Rule::MarkUnchecked {
                         value: vote.request.value.clone(),
                         slot,

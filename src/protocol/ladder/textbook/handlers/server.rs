@@ -4,7 +4,7 @@ use super::commit::BATCH;
 use super::{Message, Out};
 use crate::protocol::ladder::variants::{acceptor, leader, learner};
 use crate::protocol::ladder::{self, Accepted, Context, Request, Rule, Server};
-use crate::protocol::{self, Act, Input, NodeId, Observation, Timer};
+use crate::protocol::{self, Act, Bug, Input, NodeId, Observation, Timer};
 
 impl Server {
     pub(super) fn handle(&mut self, ctx: Context<'_>, input: Input<'_>, out: &mut Out) {
@@ -125,6 +125,7 @@ impl Server {
             // Deliberate bug: a read from the local state may be stale (*Paxos Made Live* §5.2).
             Some(client) => {
                 let state = self.executed.then(request.value.clone());
+                out.bug(Bug::ReadsLocally);
                 out.rule(Rule::ReadOwnState { value: request.value, result: ctx.config.result(&state) });
                 out.send(client, ladder::Message::Reply(state, ctx.me).into());
             }
@@ -198,6 +199,7 @@ impl Server {
         }
         self.adopt_round(self.round);
         if self.has_retired(ctx) {
+            out.bug(Bug::RetiresEarly);
             out.rule(Rule::Retire {});
         }
     }

@@ -28,6 +28,18 @@ async fn slide_is_three_clicks_from_an_answer_and_escape_returns() -> Result<()>
 }
 
 #[tokio::test]
+async fn lost_disk_leads_with_the_run_that_it_breaks() -> Result<()> {
+    first_visit("#/what-if/wipe=2,12/lesson/paxos-run/13", async |page| {
+        wait_for_text(page, ".what-if-lead", "Unsafe: the search found a run").await?;
+        wait_for_text(page, ".what-if-outcome[data-holds=false]", "Agreement").await?;
+        page.check_light_and_dark("a run that the search found").await?;
+        page.click("button", "Show the replay").await?;
+        wait_for_text(page, ".what-if-conclusion", "the outcome is the same").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn heading_removes_one_of_two_changes() -> Result<()> {
     first_visit("#/what-if/keep-promise=no+reboot=3,15/lesson/two-proposers/45", async |page| {
         wait_for_text(page, ".what-if-outcome[data-holds=false]", "is switched off").await?;

@@ -43,6 +43,19 @@ pub async fn presets(server: &PageServer, title: &str, protocols: &[&str]) -> Re
     Ok(())
 }
 
+/// Times the search that an unsafe change starts, from the question to the drawing of the run that it breaks.
+pub async fn what_if(server: &PageServer, title: &str, answers: &[&str]) -> Result<()> {
+    for answer in answers {
+        let session = Session::start_in(Browser::Chromium).await?;
+        session.open(&server.url("/#/sandbox")).await?;
+        session.wait_for(".card").await?;
+        watch(&session, "document.querySelector('.what-if-lead[data-found=true]')").await?;
+        session.evaluate(&format!("location.hash = '#/what-if/{answer}'")).await?;
+        println!("{title}, {answer}: {}", result(&session).await?);
+    }
+    Ok(())
+}
+
 /// Measures the time from dropping a Multi-Paxos run file on the page until the run is shown.
 pub async fn import(server: &PageServer, title: &str, steps: u32) -> Result<()> {
     const PREPARE: &str = "window.dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[0]], 'run.json'))";

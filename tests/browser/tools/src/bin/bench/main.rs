@@ -22,6 +22,8 @@ struct Row {
 enum Kind {
     /// The duration of the standard check for these protocols.
     Presets(&'static [&'static str]),
+    /// The time until *What if…* shows the result of its search, for each of these answers.
+    WhatIf(&'static [&'static str]),
     /// The duration of the lab's check for each test case.
     Lab,
     /// The time to open a run of this many steps.
@@ -116,6 +118,18 @@ const ROWS: &[Row] = &[
         title: "standard check",
         start: HOME,
         kind: Kind::Presets(&["paxos", "multi-paxos", "pmmc", "raft", "all-to-all-learn", "round-numbers"]),
+    },
+    Row {
+        title: "search for an unsafe change",
+        start: HOME,
+        kind: Kind::WhatIf(&[
+            "wipe=2,12/lesson/paxos-run/13",
+            "adoption=own/lesson/paxos-run/13",
+            "keep-promise=no/lesson/paxos-run/13",
+            "keep-number=no/lesson/paxos-run/13",
+            "counting=stale/lesson/paxos-run/13",
+            "same-ballot/lesson/paxos-run/13",
+        ]),
     },
     Row { title: "lab check", start: HOME, kind: Kind::Lab },
     Row { title: "opening a run of 100,000 steps", start: HOME, kind: Kind::Import(100_000) },
@@ -260,6 +274,7 @@ async fn main() -> Result<()> {
     for Row { title, start, kind } in ROWS.iter().filter(|row| row.title.contains(&pattern)) {
         match *kind {
             Kind::Presets(protocols) => logs::presets(&server, title, protocols).await?,
+            Kind::WhatIf(answers) => logs::what_if(&server, title, answers).await?,
             Kind::Import(steps) => logs::import(&server, title, steps).await?,
             Kind::Lab => logs::lab(&server, title).await?,
             Kind::FirstPaint(visits) => first_paint(&server, title, start.route, visits).await?,
