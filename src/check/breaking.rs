@@ -3,11 +3,12 @@
 //! A class understands a counterexample best if it continues the run that they have just seen. So the search starts at the
 //! end of that run, and moves back to the change and then to the initial state. Only then does it try other clusters.
 
+use super::random::Scope;
 use super::{
     Counterexample, Goal, Invariant, Outcome, Preset, Property, RandomSearch, StandardCheck, Violation,
     checks,
 };
-use crate::protocol::{NodeSet, Setup};
+use crate::protocol::{NodeSet, Set, Setup};
 use crate::sim::{ClockEvent, Event, History, World};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
@@ -89,8 +90,11 @@ impl Stage {
         let runs = if shared == 0 { RUNS_FROM_START } else { RUNS_FROM_MOMENT };
         // Without goals, the random search would check everything.
         let runs = if goals.is_empty() { 0 } else { runs };
-        let search =
-            RandomSearch::new(vec![root], &goals, RandomSearch::SEED, runs).with_disk_loss(unreliable_disks);
+        // A class would blame a proposer that changes its mind, so the rival value comes from a rival if there is one.
+        let values: Set<_> = root.setup().cluster().values().into_iter().collect();
+        let has_fixed_values = root.setup().first_slot().is_none() && values.len() > 1;
+        let scope = Scope { unreliable_disks, has_fixed_values };
+        let search = RandomSearch::new(vec![root], &goals, RandomSearch::SEED, runs).with_scope(scope);
         Stage { opening, shared, search }
     }
 }

@@ -48,6 +48,13 @@ fn lost_disk_leads_to_two_chosen_values_in_the_same_run() {
 }
 
 #[test]
+fn rival_value_comes_from_the_rival_proposer() {
+    let mut state = at("#/what-if/wipe=2,12+crash=4,12/lesson/paxos-run/13");
+    let found = breaking_run(&mut state);
+    assert!(!found.past.run().events().any(|event| matches!(event, Event::Request(..))));
+}
+
+#[test]
 fn every_lost_disk_in_the_lesson_is_shown_to_be_unsafe() {
     for node in 0..=4 {
         for step in 1..=12 {
@@ -66,7 +73,7 @@ fn rule_turned_off_starts_a_search_whose_run_can_be_stepped_through() {
     let before = events(&state);
     assert_eq!(ask(&mut state, "adoption=own").verdict, Verdict::Same);
     let found = breaking_run(&mut state);
-    assert!(found.side.step.contains("replay’s first"), "{}", found.side.step);
+    assert!(found.origin.contains("replay’s first"), "{}", found.origin);
 
     state.handle(WhatIfAction::SwitchRun);
     assert!(state.what_if_view().is_some_and(|view| view.breaking_run().is_none()));

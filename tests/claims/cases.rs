@@ -68,6 +68,7 @@ fn link_with_an_impossible_move_opens_and_explains_it() {
     let state = at("#/what-if/crash=2,0+move=0,8/lesson/paxos-run/13");
     let problem = state.problem.as_ref().expect("an explanation").words();
     assert!(problem.contains("The replay cannot show what would happen if prepare 1"), "{problem}");
+    assert!(problem.ends_with("A₁ is down by then."), "{problem}");
     assert_eq!(state.what_if_view().expect("the question").clauses.len(), 1);
 }
 

@@ -125,7 +125,7 @@ impl Runs {
         let reaches_all = receivers.iter().all(|&node| !messages.deliveries(changed, node).is_empty());
         let place = Some(receivers.first().copied()).filter(|_| receivers.len() == 1).flatten();
         reaches_all
-            && (["after all", "as well"].contains(&moment) && !arrivals.is_empty()
+            && (["after all", "as well", "at another time"].contains(&moment) && !arrivals.is_empty()
                 || arrivals.iter().any(|&position| self.is_at(position, moment, place)))
     }
 
@@ -175,6 +175,9 @@ impl Runs {
 fn arrival(clause: &str) -> Option<[&str; 4]> {
     let (message, rest) = clause.split_once(" had reached ")?;
     let (name, from) = message.rsplit_once(" from ")?;
-    let start = [" before ", " after ", " as well"].iter().filter_map(|word| rest.find(word)).min()?;
+    let start = [" before ", " after ", " as well", " at another time"]
+        .iter()
+        .filter_map(|word| rest.find(word))
+        .min()?;
     Some([name, from, &rest[..start], &rest[start + 1..]])
 }

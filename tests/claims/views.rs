@@ -169,6 +169,8 @@ fn line_fault(trace: &Trace, lines: &[SheetLine], correct: Option<&Rc<Setup>>) -
     lines.iter().find(is_false).map(|line| format!("“{}” is false", line.remark))
 }
 
+type Comparison = (&'static str, fn(&u32, &u32) -> bool);
+
 fn is_remark_true(trace: &Trace, line: &SheetLine, is_broken: bool) -> bool {
     let Some((_, step)) = trace.steps().last() else { return false };
     let Some([_, remark]) = parts(&line.remark, "{}: {}") else { return line.remark.is_empty() };
@@ -176,8 +178,7 @@ fn is_remark_true(trace: &Trace, line: &SheetLine, is_broken: bool) -> bool {
         let [left, right, _] = parts(remark, &format!("{{}} {sign} {{}},{{}}"))?;
         left.parse::<u32>().ok().zip(right.parse::<u32>().ok())
     };
-    let comparisons: [(&str, fn(&u32, &u32) -> bool); 4] =
-        [(">", u32::gt), ("<", u32::lt), ("≥", u32::ge), ("≤", u32::le)];
+    let comparisons: [Comparison; 4] = [(">", u32::gt), ("<", u32::lt), ("≥", u32::ge), ("≤", u32::le)];
     if let Some(holds) =
         comparisons.iter().find_map(|(sign, compare)| numbers(sign).map(|(a, b)| compare(&a, &b)))
     {

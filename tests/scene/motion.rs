@@ -132,8 +132,8 @@ fn told(history: &History, start: usize) -> String {
 fn round_is_narrated_as_a_whole() {
     assert_eq!(
         told(&played(DUEL, PREPARED), 1),
-        "X, Y and Z receive prepare 1 from A. X promises 1: it will accept no lower ballot, and has accepted nothing so \
-         far. The same holds for Y and Z."
+        "X, Y and Z receive prepare 1 from A. X promises 1: it will accept no lower ballot, and has nothing to \
+         report. The same holds for Y and Z."
     );
     assert_eq!(
         told(&played(DUEL, PROMISED), 4),

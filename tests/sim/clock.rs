@@ -123,6 +123,26 @@ fn timeline_line_affects_only_its_own_heartbeat() {
 }
 
 #[test]
+fn timeline_delays_a_message_past_its_own_retransmission() {
+    for time in [245, 255, 265, 290] {
+        let script = format!(
+            "at 200 ms S1 wants x\nat {time} ms deliver AppendEntries 1 x S1 -> S2\nexpect time = {time}"
+        );
+        holds(LED, "delays: 10\nheartbeat: 50\ntimeouts: 900", &script);
+    }
+}
+
+#[test]
+fn timeline_gives_two_lines_on_one_link_a_message_each() {
+    let textbook = "protocol: textbook-multi-paxos\nclients: 0";
+    for first in ["at 330 ms deliver", "at 305 ms drop"] {
+        let script =
+            format!("{first} heartbeat S1 -> S2\nat 340 ms deliver heartbeat S1 -> S2\nexpect in flight: 0");
+        holds(textbook, "delays: 10\ntimeouts: 350\nheartbeat: 100", &script);
+    }
+}
+
+#[test]
 fn timeline_line_means_the_latest_of_several_retries() {
     let script = "at 0 ms crash A2; at 0 ms crash A3; at 1 ms A prepares
         at 90 ms deliver prepare A -> A1

@@ -72,7 +72,14 @@ enum Phase {
     Answer,
     /// The answer, with the replay in place of the run that the search found.
     Replay,
-    Stage,
+    Stage(Staged),
+}
+
+/// The run on the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Staged {
+    Replay,
+    BreakingRun,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -97,7 +104,7 @@ pub(super) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
 impl WhatIf {
     /// Whether the question's screen covers the run.
     pub(super) fn is_asking(&self) -> bool {
-        self.detour.as_ref().is_some_and(|detour| detour.phase != Phase::Stage)
+        self.detour.as_ref().is_some_and(|detour| !matches!(detour.phase, Phase::Stage(_)))
     }
 
     /// Takes a request that means something else during the detour. Escape closes an overlay on the stage first.
@@ -185,7 +192,9 @@ impl WhatIf {
             }
             (WhatIfAction::Watch, Some(detour)) => {
                 effects.extend(
-                    self.search.found().map(|(found, shared)| detour.stage(found.run().clone(), shared)),
+                    self.search.found().map(|(found, shared)| {
+                        detour.stage(Staged::BreakingRun, found.run().clone(), shared)
+                    }),
                 );
             }
         }
@@ -278,12 +287,12 @@ impl Detour {
         let replay = self.question.replay()?;
         let difference = replay.first_difference(&self.question.subject.run).filter(|_| is_at_difference);
         let position = difference.map_or(replay.history.position(), |step| step.position);
-        Some(self.stage(replay.history.clone(), position))
+        Some(self.stage(Staged::Replay, replay.history.clone(), position))
     }
 
-    fn stage(&mut self, mut run: History, position: usize) -> Effect {
+    fn stage(&mut self, staged: Staged, mut run: History, position: usize) -> Effect {
         run.seek(position);
-        self.phase = Phase::Stage;
+        self.phase = Phase::Stage(staged);
         Effect::ShowReplay(Box::new(Session::with_history(run, self.question.subject.terms)))
     }
 }

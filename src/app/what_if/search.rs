@@ -28,6 +28,8 @@ pub struct SearchView {
 #[non_exhaustive]
 pub struct FoundView {
     pub past: Past,
+    /// Says how the run relates to the replay.
+    pub origin: String,
     pub side: Side,
 }
 
@@ -122,8 +124,8 @@ impl Search {
             State::AtLimit(runs) => say("what-if-search-limit", &[("runs", grouped(*runs).into())]),
             State::Failed(message) => say("what-if-search-failed", &[("reason", message.as_ref().into())]),
             State::Found(past, Breakage { harm, shared }) => {
-                let side = Side::of_breaking_run(past.run(), past.terms, origin(past, *shared));
-                found = Some(FoundView { past: past.clone(), side });
+                let side = Side::of_breaking_run(past.run(), past.terms);
+                found = Some(FoundView { past: past.clone(), origin: origin(past, *shared), side });
                 match harm {
                     Harm::Unsafe => say("what-if-found-unsafe", &[]),
                     Harm::NoProgress => say("what-if-found-stall", &[]),

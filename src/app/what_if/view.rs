@@ -1,6 +1,6 @@
 //! What the detour's screens show.
 
-use super::{FoundView, Phase, SearchView, WhatIf};
+use super::{FoundView, Phase, SearchView, Staged, WhatIf};
 use crate::app::Locale;
 use crate::scene::what_if::{Answer, OptionRow, Past, Topic, question};
 use crate::sim::History;
@@ -40,7 +40,7 @@ impl WhatIf {
         let detour = self.detour.as_ref()?;
         let question = &detour.question;
         let topic = match detour.phase {
-            Phase::Stage => return None,
+            Phase::Stage(_) => return None,
             Phase::Options(topic) => Some(topic),
             Phase::Answer | Phase::Replay => None,
         };
@@ -64,7 +64,11 @@ impl WhatIf {
     }
 
     pub(crate) fn title(&self) -> Option<String> {
-        let clauses = self.detour.as_ref()?.question.clauses();
+        let detour = self.detour.as_ref()?;
+        if detour.phase == Phase::Stage(Staged::BreakingRun) {
+            return Some(say("what-if-breaking", &[]));
+        }
+        let clauses = detour.question.clauses();
         (!clauses.is_empty()).then(|| question(&clauses))
     }
 

@@ -22,7 +22,7 @@ use super::ballots::stall_after;
 use super::properties::invariants::Monitor;
 use super::shrink::shrink;
 use super::{Counterexample, Goal, Invariant, Violation, checks};
-use crate::protocol::{NodeSet, Setup};
+use crate::protocol::Setup;
 use crate::sim::{Event, SeededRng, World};
 use corpus::Corpus;
 use path::{Move, Path};
@@ -31,6 +31,7 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::rc::Rc;
 use summary::Summary;
+pub(super) use walk::Scope;
 use walk::Walk;
 
 /// The maximum number of steps in a walk.
@@ -43,9 +44,11 @@ const WALKS_PER_RECOVERY: u64 = 100;
 const RECOVERIES: u32 = 3;
 /// A run through a reconfiguration follows one walk in this many.
 const WALKS_PER_RECONFIGURATION: u64 = 8;
-/// A long run on a variant follows one walk in this many, and consists of this many walks.
+/// A long run on a variant follows one walk in this many.
 const WALKS_PER_LONG_RUN: u64 = 32;
-const LONG_RUN_WALKS: u32 = 8;
+/// The number of walks in a long run. A single decree has less to reach than a log.
+const LONG_RUN_WALKS: u32 = 3;
+const LONG_RUN_WALKS_WITH_LOG: u32 = 8;
 /// Progress is checked after this many long runs in a thousand.
 const LONG_RUN_RECOVERIES: u32 = 100;
 
@@ -62,8 +65,7 @@ pub struct RandomSearch {
     runs_max: u64,
     /// Chooses the faults of the progress checks, if there are any. They leave the other runs as they are.
     recovery_rng: Option<SeededRng>,
-    /// The nodes that may lose their stable storage.
-    unreliable_disks: NodeSet,
+    scope: Scope,
     /// Whether a violated invariant is only a lead, and no finding by itself. That is so for a student's code.
     needs_property: bool,
     /// The run that found the latest violated invariant.
@@ -174,7 +176,7 @@ impl RandomSearch {
             rng: SeededRng::for_search(seed),
             progress: RandomProgress::default(),
             recovery_rng: None,
-            unreliable_disks: NodeSet::default(),
+            scope: Scope::default(),
             needs_property,
             last_lead: None,
             suspect: None,
@@ -200,10 +202,9 @@ impl RandomSearch {
         RandomSearch { variants: first..self.targets.len(), ..self }
     }
 
-    /// Lets these nodes lose their disks, which is outside every protocol's failure model.
     #[must_use]
-    pub(crate) fn with_disk_loss(self, nodes: NodeSet) -> Self {
-        RandomSearch { unreliable_disks: nodes, ..self }
+    pub(crate) fn with_scope(self, scope: Scope) -> Self {
+        RandomSearch { scope, ..self }
     }
 
     /// Whether [progress checks](Self::with_progress_checks) apply to a cluster.
@@ -330,16 +331,12 @@ impl RandomSearch {
         let Target { root, goals, checks_invariants, .. } = &self.targets[index];
         let steps = &mut self.progress.steps;
         let mut ending = Ending { world: root.clone(), path: Path::default(), violation: None };
-        for _ in 0..LONG_RUN_WALKS {
+        let walks =
+            if root.setup().first_slot().is_some() { LONG_RUN_WALKS_WITH_LOG } else { LONG_RUN_WALKS };
+        for _ in 0..walks {
             let Ending { world, path, violation: None } = ending else { break };
-            ending = walk(
-                &mut Corpus::new(world, path, None),
-                goals,
-                *checks_invariants,
-                self.unreliable_disks,
-                rng,
-                steps,
-            );
+            ending =
+                walk(&mut Corpus::new(world, path, None), goals, *checks_invariants, self.scope, rng, steps);
         }
         let checks_progress =
             *checks_invariants && self.recovery_rng.is_some() && Self::checks_progress(root.setup());
@@ -369,7 +366,7 @@ impl RandomSearch {
             self.last_lead.is_some_and(|run| self.progress.runs < run + 2 * u64::from(Self::LEAD_RUNS));
         let is_monitored = *checks_invariants && !is_resting;
         let mut ending =
-            walk(corpus, goals, is_monitored, self.unreliable_disks, &mut self.rng, &mut self.progress.steps);
+            walk(corpus, goals, is_monitored, self.scope, &mut self.rng, &mut self.progress.steps);
         if let Some(rng) = &mut self.recovery_rng
             && *checks_invariants
             && walks.is_multiple_of(WALKS_PER_RECOVERY)
@@ -400,7 +397,7 @@ impl RandomSearch {
     fn follow_up(&mut self, mut suspect: Suspect) {
         let goals = &self.targets[suspect.target].goals;
         let corpus = &mut suspect.successors;
-        match walk(corpus, goals, false, self.unreliable_disks, &mut self.rng, &mut self.progress.steps) {
+        match walk(corpus, goals, false, self.scope, &mut self.rng, &mut self.progress.steps) {
             Ending { path, violation: Some(violation), .. } => self.report(suspect.target, &path, violation),
             _ if suspect.runs_left == 0 => {
                 self.dead_ends.push((suspect.target, suspect.path, suspect.invariant));
@@ -435,7 +432,7 @@ fn recover_repeatedly(mut ending: Ending, goals: &[Goal], rng: &mut SeededRng, s
         ending = match goals.iter().find(|goal| goal.is_reached(&world)) {
             Some(goal) => Ending { world, path, violation: Some(Violation::Goal(goal.clone())) },
             None if has_stalled => Ending { world, path: faults, violation: Some(Violation::NoProgress) },
-            None => walk(&mut Corpus::new(world, path, None), goals, true, NodeSet::default(), rng, steps),
+            None => walk(&mut Corpus::new(world, path, None), goals, true, Scope::default(), rng, steps),
         };
     }
     ending
@@ -446,7 +443,7 @@ fn walk(
     corpus: &mut Corpus,
     goals: &[Goal],
     checks_invariants: bool,
-    unreliable_disks: NodeSet,
+    scope: Scope,
     rng: &mut SeededRng,
     steps: &mut u64,
 ) -> Ending {
@@ -454,7 +451,7 @@ fn walk(
     let setup = Rc::clone(world.setup());
     let workload = checks(&setup).workload;
     let mut summary = Summary::of(&world, corpus.slot, workload);
-    let mut walk = Walk::new(&world, workload, unreliable_disks, rng);
+    let mut walk = Walk::new(&world, workload, scope, rng);
     let mut monitor = checks_invariants.then(|| Monitor::new(&world));
     let reached = |world: &World, is_due: &dyn Fn(&Goal) -> bool| {
         goals.iter().find(|goal| is_due(goal) && goal.is_reached(world)).cloned().map(Violation::Goal)

@@ -16,6 +16,15 @@ const ECHO_RATE: u32 = 150;
 /// The rate at which a node with an unreliable disk loses it, per thousand messages that the node handles.
 const DISK_LOSS_RATE: u32 = 150;
 
+/// What a walk may do besides the usual faults.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Scope {
+    /// The nodes that may lose their stable storage, which is outside every protocol's failure model.
+    pub unreliable_disks: NodeSet,
+    /// Whether the proposers stick to their configured values, and get no requests.
+    pub has_fixed_values: bool,
+}
+
 pub(super) struct Walk<'a> {
     workload: &'a dyn Workload,
     /// The rate of each kind of disturbance, per thousand steps.
@@ -30,7 +39,7 @@ pub(super) struct Walk<'a> {
     delivered: Option<Rc<Packet>>,
     /// The remaining moves of an echo or a disk loss, last first.
     planned: Vec<Move>,
-    unreliable_disks: NodeSet,
+    scope: Scope,
 }
 
 /// An event other than a prompt delivery or a follow-up step.
@@ -93,12 +102,7 @@ impl Disturbance {
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(
-        world: &World,
-        workload: &'a dyn Workload,
-        unreliable_disks: NodeSet,
-        rng: &mut SeededRng,
-    ) -> Self {
+    pub fn new(world: &World, workload: &'a dyn Workload, scope: Scope, rng: &mut SeededRng) -> Self {
         let rates = Disturbance::ALL.map(|disturbance| rng.pick(disturbance.rates()).copied().unwrap_or(0));
         let has_echoes = world.setup().script().is_some() && rng.up_to(3) == 0;
         let mut walk = Walk {
@@ -109,7 +113,7 @@ impl<'a> Walk<'a> {
             echo_rate: if has_echoes { ECHO_RATE } else { 0 },
             delivered: None,
             planned: Vec::new(),
-            unreliable_disks,
+            scope,
         };
         for packet in world.in_flight() {
             walk.add_message(packet);
@@ -161,7 +165,7 @@ impl<'a> Walk<'a> {
             if rng.up_to(2) > 0 {
                 events = vec![Event::Crash(node), Event::Restart(node)];
             }
-        } else if self.unreliable_disks.contains(node) && rng.up_to(999) < DISK_LOSS_RATE {
+        } else if self.scope.unreliable_disks.contains(node) && rng.up_to(999) < DISK_LOSS_RATE {
             events.push(Event::Crash(node));
             events.extend(Event::wipe(node));
             events.push(Event::Restart(node));
@@ -230,6 +234,7 @@ impl<'a> Walk<'a> {
                 let timers = world.timers().iter().map(|pending| Event::Fire(pending.node, pending.timer));
                 timers.chain(acts(Act::starts_proposal)).collect()
             }
+            Disturbance::Request if self.scope.has_fixed_values => return None,
             Disturbance::Request => {
                 let commands = self.workload.commands(world);
                 let command = Value::new(rng.pick(&commands)?);

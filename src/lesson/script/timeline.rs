@@ -65,6 +65,7 @@ struct Rehearsal<'a> {
     sent_at: Map<MsgId, Time>,
     /// For each line, the matching messages that have been due so far.
     matches: Plan,
+    held: Vec<Identity>,
 }
 
 impl Appointment {
@@ -87,10 +88,11 @@ impl Appointment {
                 waiting: start.clone(),
                 sent_at: Map::default(),
                 matches: vec![Vec::new(); lines.len()],
+                held: Vec::new(),
             };
             let approach = rehearsal.approach(0);
             let first = approach.map_err(|cutoff| clock::explain(cutoff, &rehearsal.waiting));
-            let first = first.and_then(|()| self.events_after(&rehearsal.waiting, notation));
+            let first = first.and_then(|()| rehearsal.events_of_first_line());
             // If nothing that has been due matches a line, the later lines cannot affect this one.
             let is_settled = rehearsal.matches.iter().all(Vec::is_empty) && first.is_ok();
             if is_settled || rehearsals_left == 0 {
@@ -104,18 +106,63 @@ impl Appointment {
             rehearsals_left -= 1;
         }
     }
-
-    /// Returns the events so far, followed by the line's own.
-    fn events_after(&self, waiting: &Waiting, notation: &Notation<'_>) -> Result<Vec<Event>, String> {
-        if let Some(text) = self.command.unmatched_retry(&waiting.world) {
-            return Err(say("lesson-retries-nothing", &[("text", text.into())]));
-        }
-        let own = waiting.world.all_at(self.time, moves(&self.command, notation, &waiting.world)?);
-        Ok(waiting.events.iter().cloned().chain(own).collect())
-    }
 }
 
 impl Rehearsal<'_> {
+    /// Returns the events so far, followed by the first line's own.
+    fn events_of_first_line(&self) -> Result<Vec<Event>, String> {
+        let (_, command) = self.lines[0];
+        if let Some(text) = command.unmatched_retry(&self.waiting.world) {
+            return Err(say("lesson-retries-nothing", &[("text", text.into())]));
+        }
+        Ok([self.waiting.events.clone(), self.events(0)?].concat())
+    }
+
+    /// Resolves a line in the present state.
+    fn events(&self, line: usize) -> Result<Vec<Event>, String> {
+        let world = &self.waiting.world;
+        match self.lines[line] {
+            (Some(time), _) => Ok(world.all_at(time, self.moves(line)?)),
+            (None, command) => command.events(self.notation, world),
+        }
+    }
+
+    /// Returns a line's events without timestamps.
+    fn moves(&self, line: usize) -> Result<Vec<Event>, String> {
+        let world = &self.waiting.world;
+        let (_, command) = self.lines[line];
+        let selected =
+            || world.in_flight().iter().filter(|packet| selects(command, self.notation, world, packet.id));
+        match command {
+            // Here `every` includes held messages, because the timeline has held them for this line.
+            Command::MoveEvery(..) if selected().next().is_some() => {
+                Ok(selected().map(|packet| Event::Deliver(packet.id)).collect())
+            }
+            Command::Move(verb, _)
+                if let Some(own) = self.own_among(selected().map(|packet| &**packet).collect(), line) =>
+            {
+                Ok(vec![verb.event(own)])
+            }
+            _ => command.bare_events(self.notation, world),
+        }
+    }
+
+    /// Of several matches, a line means the oldest held one, unless the later lines need all of those.
+    fn own_among(&self, matches: Vec<&Packet>, line: usize) -> Option<MsgId> {
+        let (held, moving): (Vec<&Packet>, Vec<&Packet>) =
+            matches.into_iter().partition(|packet| packet.is_held);
+        let oldest = held.first()?.id;
+        let claims_it = |(time, later): &&(Option<Time>, &Command)| {
+            time.is_some() && selects(later, self.notation, &self.waiting.world, oldest)
+        };
+        let claims = self.lines[line + 1..].iter().filter(claims_it).count();
+        match moving[..] {
+            _ if held.len() > claims => Some(oldest),
+            [only] => Some(only.id),
+            _ => None,
+        }
+    }
+
     /// Runs the clock until it is a line's turn.
     fn approach(&mut self, line: usize) -> Result<(), Cutoff> {
         let (Some(end), command) = self.lines[line] else { return Ok(()) };
@@ -126,7 +173,7 @@ impl Rehearsal<'_> {
                     || own == due.bare()
                     || own.message().is_some() && own.message() == due.message()
             };
-            let own = || moves(command, self.notation, &self.waiting.world);
+            let own = || self.moves(line);
             if time == end && own().is_ok_and(|moves| moves.iter().any(comes_first)) {
                 return Ok(());
             }
@@ -153,6 +200,7 @@ impl Rehearsal<'_> {
                 self.matches[line].push(identity.clone());
             }
         }
+        self.held.extend(Some(identity).filter(|_| is_awaited));
         is_awaited
     }
 
@@ -192,31 +240,23 @@ impl Rehearsal<'_> {
         next
     }
 
-    /// Returns the latest match on each link that would have none in flight at the line's time.
+    /// Returns the messages to hold for a line. On a link that has no match in flight, that is the latest one. Otherwise the
+    /// plan stands, because holding a message may be what causes a later match, such as its retransmission.
     fn own_messages(&self, line: usize) -> Vec<Identity> {
         let world = &self.waiting.world;
         let (_, command) = self.lines[line];
-        let mut latest: Map<_, _> = self.matches[line].iter().map(|due| (due.link, due.clone())).collect();
-        for packet in
-            world.in_flight().iter().filter(|packet| selects(command, self.notation, world, packet.id))
-        {
-            let identity = self.identify(packet);
-            if !self.plan[line].contains(&identity) {
-                latest.remove(&identity.link);
-            }
-        }
-        latest.into_values().collect()
+        let in_flight =
+            world.in_flight().iter().filter(|packet| selects(command, self.notation, world, packet.id));
+        let served: Vec<_> = in_flight.map(|packet| (packet.from, packet.to)).collect();
+        let kept = self.plan[line].iter().filter(|own| served.contains(&own.link) && self.held.contains(own));
+        let missing = self.matches[line].iter().filter(|due| !served.contains(&due.link));
+        let latest: Map<_, _> = missing.map(|due| (due.link, due)).collect();
+        kept.chain(latest.into_values()).cloned().collect()
     }
 
     /// Plays a line if that is possible. It may become so once other messages are held.
     fn play(&mut self, line: usize) -> Result<(), Cutoff> {
-        let (time, command) = self.lines[line];
-        let world = &self.waiting.world;
-        let events = match time {
-            Some(time) => moves(command, self.notation, world).map(|moves| world.all_at(time, moves)),
-            None => command.events(self.notation, world),
-        };
-        for event in events.unwrap_or_default() {
+        for event in self.events(line).unwrap_or_default() {
             if self.waiting.world.check(&event).is_err() {
                 break;
             }
@@ -229,18 +269,6 @@ impl Rehearsal<'_> {
         }
         Ok(())
     }
-}
-
-fn moves(command: &Command, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
-    // Here `every` includes held messages, because the timeline has held them for this line.
-    if let Command::MoveEvery(Verb::Deliver, kind) = *command {
-        let selected = world.in_flight().iter().filter(|packet| packet.message.kind() == kind);
-        let deliveries: Vec<Event> = selected.map(|packet| Event::Deliver(packet.id)).collect();
-        if !deliveries.is_empty() {
-            return Ok(deliveries);
-        }
-    }
-    command.bare_events(notation, world)
 }
 
 /// Whether a line says when this message arrives or is lost.

@@ -85,8 +85,8 @@ fn applications(view: &View<'_>, history: &History, position: usize) -> Vec<Appl
 
 /// What a nack means depends on what the proposer is waiting for, so the catalogue can add its phase to a rule's key.
 fn line_key(rule: &Rule, before: &Node) -> String {
-    let in_phase = format!("{}-{}", rule.key(), before.phase().key());
-    if has(&format!("ran-{in_phase}")) { in_phase } else { rule.key().to_owned() }
+    let (key, phase) = (rule.key(), before.phase().key());
+    if has(&format!("ran-{key}-{phase}")) { format!("{key}-{phase}") } else { key.to_owned() }
 }
 
 fn remark(view: &View<'_>, before: &Node, key: &str, mut facts: Vec<(&str, Fact)>) -> Option<String> {

@@ -53,8 +53,8 @@ pub struct Side {
 
 impl Side {
     /// Describes a run that ends with a violation.
-    pub(crate) fn of_breaking_run(run: &History, terms: Terms, step: String) -> Self {
-        let side = Side::new(run, terms, step, run.world());
+    pub(crate) fn of_breaking_run(run: &History, terms: Terms) -> Self {
+        let side = Side::new(run, terms, String::new(), run.world());
         let headline = side.outcome.violation.clone().unwrap_or_else(|| side.headline.clone());
         Side { moment: say("what-if-at-violation", &[]), headline, ..side }
     }

@@ -151,11 +151,11 @@ impl Past {
 
     fn replayed(&self, changes: Changes) -> Option<Past> {
         let completed = if changes.is_empty() { None } else { Some(self.completed().under(&changes)?) };
-        let changed = completed.map(|completed| {
+        let replay = completed.map(|completed| {
             let whole = completed.whole();
             Rc::new(Changed { shown: without_idle_retries(&completed.replay, &whole), whole, completed })
         });
-        Some(Past { changes, changed, ..self.clone() })
+        Some(Past { changes, changed: replay, ..self.clone() })
     }
 
     /// Returns the latest change that the replay has not played, with the reason.

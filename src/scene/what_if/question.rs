@@ -191,6 +191,7 @@ impl Heading<'_> {
             Order::Before(step) => relative("what-if-when-before", step),
             Order::After(step) => relative("what-if-when-after", step),
             Order::AfterAll => say("what-if-when-after-all", &[]),
+            Order::AsWell if !first.is_copy => say("what-if-when-elsewhere", &[]),
             Order::AsWell => say("what-if-when-as-well", &[]),
         };
         let messages: Vec<MsgId> = arrivals.iter().map(|arrival| arrival.original).collect();

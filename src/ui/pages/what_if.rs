@@ -65,6 +65,9 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
                     { options(dispatch, view) }
                 </details>
             }
+            if let Some(breaking) = breaking {
+                <p class="what-if-origin">{ leaf("b", "", localized("what-if-another-run")) }{ " " }{ &breaking.origin }</p>
+            }
             if is_picking || view.answer.is_some() && !has_tables {
                 if let Some(breaking) = breaking {
                     <PastBoard past={breaking.past.clone()} reach={Reach::Nothing} />
@@ -158,11 +161,13 @@ fn option_row(dispatch: &Dispatch, row: &OptionRow) -> Html {
 /// The replay, beside the original or beside the run that breaks.
 fn sides(view: &WhatIfView, answer: &Answer, has_tables: bool) -> Html {
     let original = if view.builds_on_earlier { "what-if-so-far" } else { "what-if-original" };
-    let sides = match view.breaking_run() {
-        Some(breaking) => [("what-if-replay", &answer.changed), ("what-if-breaking", &breaking.side)],
-        None => [(original, &answer.original), ("what-if-changed", &answer.changed)],
+    let sides = if let Some(breaking) = view.breaking_run() {
+        let replay = Side { step: String::new(), ..answer.changed.clone() };
+        [side("what-if-replay", &replay, has_tables), side("what-if-breaking", &breaking.side, has_tables)]
+    } else {
+        [side(original, &answer.original, has_tables), side("what-if-changed", &answer.changed, has_tables)]
     };
-    sides.into_iter().map(|(title, shown)| side(title, shown, has_tables)).collect()
+    Html::from_iter(sides)
 }
 
 fn side(title: &str, side: &Side, has_table: bool) -> Html {

@@ -108,7 +108,7 @@ source-learn-from-quorum = Lamport, Paxos Made Simple §2.3
 rule-know-already = { $node } hat { $value } schon gelernt
 source-know-already = Lamport, Paxos Made Simple §2.3
 rule-learn-contradiction = { $node } hat { $learned } gelernt und hört jetzt auch von einem Quorum für { $value }
-    .unless-full-quorums = { $node } hat { $learned } gelernt und hält nun auch { $value } für gewählt
+    .unless-full-quorums = { $node } hat { $learned } gelernt und lernt nun auch { $value }
 source-learn-contradiction = Lamport, Paxos Made Simple §2.1: Nur ein einziger Wert darf gewählt werden
 
 # Schritte des Netzes, von Abstürzen und von der Person.

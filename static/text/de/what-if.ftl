@@ -147,13 +147,14 @@ what-if-search-failed = Die Suche kam nicht zum Ende, die Änderung kann also un
 what-if-found-unsafe = Unsicher: Die Suche hat einen Lauf gefunden, der eine Sicherheitseigenschaft verletzt.
 what-if-found-stall = Die Suche hat einen Lauf gefunden, der stecken bleibt.
 what-if-found-after = { $steps ->
-    [one] Er beginnt mit dem ersten Schritt der Wiederholung und verläuft dann anders.
-   *[other] Er beginnt mit den ersten { $steps } Schritten der Wiederholung und verläuft dann anders.
+    [one] Er beginnt mit dem ersten Schritt der Wiederholung.
+   *[other] Er beginnt mit den ersten { $steps } Schritten der Wiederholung.
 }
-what-if-found-afresh = Er beginnt auf demselben Cluster von vorn.
-what-if-found-elsewhere = Er hat dieselben Regeln, auf diesem Cluster: { $cluster }.
+what-if-found-afresh = Er beginnt mit denselben Einstellungen von vorn und hat eigene Fehler.
+what-if-found-elsewhere = Er hat dieselben Regeln und eigene Fehler, auf diesem Cluster: { $cluster }.
 what-if-replay = Die Wiederholung mit der Änderung
 what-if-breaking = Der Lauf, der schiefgeht
+what-if-another-run = Die Suche hat einen anderen Lauf gefunden.
 what-if-show-replay = Wiederholung zeigen
 what-if-show-breaking = Lauf zeigen, der schiefgeht
 what-if-copy = Link kopieren
@@ -186,6 +187,7 @@ what-if-when-before = vor { $event }
 what-if-when-after = nach { $event }
 what-if-when-after-all = doch
 what-if-when-as-well = ebenfalls
+what-if-when-elsewhere = zu einer anderen Zeit
 what-if-quoted = „{ $event }“
 what-if-without = { $event } nicht geschehen wäre
 what-if-without-once = { $event } in Schritt { $step } nicht geschehen wäre

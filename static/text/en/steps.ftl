@@ -108,7 +108,7 @@ source-learn-from-quorum = Lamport, Paxos Made Simple §2.3
 rule-know-already = { $node } has already learned { $value }
 source-know-already = Lamport, Paxos Made Simple §2.3
 rule-learn-contradiction = { $node } has learned { $learned }, and now hears of a quorum for { $value } too
-    .unless-full-quorums = { $node } has learned { $learned }, and now takes { $value } for chosen too
+    .unless-full-quorums = { $node } has learned { $learned }, and now learns { $value } too
 source-learn-contradiction = Lamport, Paxos Made Simple §2.1: only a single value may be chosen
 
 # Network events, crashes and user actions.

@@ -147,13 +147,14 @@ what-if-search-failed = The search did not finish, so the change may be unsafe. 
 what-if-found-unsafe = Unsafe: the search found a run that violates a safety property.
 what-if-found-stall = The search found a run that gets stuck.
 what-if-found-after = { $steps ->
-    [one] It has the replay’s first step, and then takes another course.
-   *[other] It has the replay’s first { $steps } steps, and then takes another course.
+    [one] It begins with the replay’s first step.
+   *[other] It begins with the replay’s first { $steps } steps.
 }
-what-if-found-afresh = It starts afresh on the same cluster.
-what-if-found-elsewhere = It has the same rules, on this cluster: { $cluster }.
+what-if-found-afresh = It starts afresh with the same settings, and has faults of its own.
+what-if-found-elsewhere = It has the same rules and faults of its own, on this cluster: { $cluster }.
 what-if-replay = The replay with the change
 what-if-breaking = The run that goes wrong
+what-if-another-run = The search found another run.
 what-if-show-replay = Show the replay
 what-if-show-breaking = Show the run that goes wrong
 what-if-copy = Copy link
@@ -186,6 +187,7 @@ what-if-when-before = before { $event }
 what-if-when-after = after { $event }
 what-if-when-after-all = after all
 what-if-when-as-well = as well
+what-if-when-elsewhere = at another time
 what-if-quoted = “{ $event }”
 what-if-without = { $event } had not happened
 what-if-without-once = { $event } had not happened in step { $step }

@@ -30,7 +30,7 @@ impl Workload for Config {
             "configurations=2&window=2&leaders=2&application=none",
             "configurations=2&window=2&leaders=1&clients=1&keep-decisions=no",
             "collect=yes&gaps=no-op&pvalues=latest&first-slot=0&leaders=2&application=none",
-            "collect=yes&office=ping&replicas=3&leaders=2&clients=1&keep-decisions=no",
+            "collect=yes&office=ping&replicas=3&leaders=2&clients=1",
             "phase-1=every-slot&eager=no&leaders=2&clients=1",
         ];
         variants_of(self.larger_clusters().first(), &changes)
@@ -55,7 +55,10 @@ impl Workload for Config {
             acceptors.intersection(running).len() >= quorum
                 && self.leader_ids(configuration).any(|leader| running.contains(leader))
         };
-        !world.has_lost_disk()
+        // A replica that forgets its decisions cannot get them back once they have been collected.
+        let can_catch_up = self.keeps.decisions || !self.collects;
+        can_catch_up
+            && !world.has_lost_disk()
             && (0..self.configurations).all(can_decide)
             && world.setup().with_role(Role::Replica).any(|replica| running.contains(replica))
     }

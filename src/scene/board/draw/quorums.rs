@@ -56,8 +56,8 @@ impl Pen<'_> {
         self.canvas.is_unknown = layout.story.knowledge.is_some_and(|known| !known.knows_choice(step));
         let mut votes: Vec<Vote> = Vec::new();
         for choice in choices {
-            let voters = layout.rows.nodes.iter().filter(|&&node| choice.quorum.contains(node));
-            let new: Vec<Vote> = voters
+            let lanes = layout.rows.nodes.iter().filter(|&&node| choice.quorum.contains(node));
+            let new: Vec<Vote> = lanes
                 .filter_map(|&node| self.vote(node, choice))
                 .filter(|vote| !votes.contains(vote))
                 .collect();

@@ -39,9 +39,13 @@ impl Replay {
     }
 
     pub fn obstacle_to(&self, run: &History, arrival: &Arrival) -> Option<Obstacle> {
+        let receiver = run.journey(arrival.original)?.0.to;
         let Some(position) = arrival.position else {
-            let is_in_flight = |id| self.history.at(self.history.line().len() - 1).world.packet(id).is_some();
+            let end = &self.history.at(self.history.line().len() - 1).world;
+            let is_in_flight = |id| end.packet(id).is_some();
+            let has_no_receiver = |id| end.packet(id).is_some_and(|packet| end.is_down(packet.to));
             return Some(match (arrival.message, arrival.awaited.first()) {
+                (Some(id), _) if has_no_receiver(id) => Obstacle::Down(receiver),
                 (Some(id), Some(&step)) if is_in_flight(id) => Obstacle::NeverHappens(step),
                 (None, _) if !self.is_lost_at_cut(run, arrival.original) => Obstacle::NeverSent,
                 _ => Obstacle::CutOff,
@@ -52,7 +56,6 @@ impl Replay {
             return Some(Obstacle::SentTooLate);
         }
         // The user may well ask for a message to arrive after its receiver's crash in the original.
-        let receiver = run.journey(arrival.original)?.0.to;
         let is_missed = self.history.at(position).step.as_ref()?.place().is_none();
         (is_missed && !run.at(arrival.after).world.is_down(receiver)).then_some(Obstacle::Down(receiver))
     }
