@@ -75,7 +75,7 @@ fn visible_violations(setup: &Setup) -> Vec<Goal> {
 }
 
 impl Stage {
-    fn new(replay: &History, shared: usize, unreliable_disks: NodeSet) -> Self {
+    fn new(replay: &History, shared: usize, scope: Scope) -> Self {
         let mut opening = replay.clone();
         opening.seek(shared);
         let mut opening = opening.until_cursor();
@@ -90,10 +90,6 @@ impl Stage {
         let runs = if shared == 0 { RUNS_FROM_START } else { RUNS_FROM_MOMENT };
         // Without goals, the random search would check everything.
         let runs = if goals.is_empty() { 0 } else { runs };
-        // A class would blame a proposer that changes its mind, so the rival value comes from a rival if there is one.
-        let values: Set<_> = root.setup().cluster().values().into_iter().collect();
-        let has_fixed_values = root.setup().first_slot().is_none() && values.len() > 1;
-        let scope = Scope { unreliable_disks, has_fixed_values };
         let search = RandomSearch::new(vec![root], &goals, RandomSearch::SEED, runs).with_scope(scope);
         Stage { opening, shared, search }
     }
@@ -104,10 +100,17 @@ impl BreakingSearch {
     pub fn new(replay: &History, changed_at: usize, tries_other_clusters: bool) -> Self {
         let mut starts = vec![replay.position(), changed_at.min(replay.position()), 0];
         starts.dedup();
-        // A run from the initial state has to lose the disks itself.
-        let unreliable_disks = |start| if start == 0 { replay.lost_disks() } else { NodeSet::default() };
-        let stages =
-            starts.into_iter().map(|start| Stage::new(replay, start, unreliable_disks(start))).collect();
+        let stage = |start: usize, has_fixed_values: bool| {
+            // A run from the initial state has to lose the disks itself.
+            let unreliable_disks = if start == 0 { replay.lost_disks() } else { NodeSet::default() };
+            Stage::new(replay, start, Scope { unreliable_disks, has_fixed_values })
+        };
+        // A class would blame a proposer that changes its mind. So if there are rivals, that is the last resort.
+        let setup = replay.world().setup();
+        let values: Set<_> = setup.cluster().values().into_iter().collect();
+        let has_rivals = setup.first_slot().is_none() && values.len() > 1;
+        let last_resort = has_rivals.then(|| stage(0, false));
+        let stages = starts.into_iter().map(|start| stage(start, has_rivals)).chain(last_resort).collect();
         let standard = tries_other_clusters.then(|| {
             let preset = Preset::of(replay.world().setup());
             preset.start().ok().zip(preset.check().ok()).expect("a preset's opening is enabled")

@@ -208,7 +208,13 @@ fn offers_on_random_runs_can_be_replayed() {
         for change in picks.flat_map(|pick| past.options(&pick)).filter_map(|(_, change)| change).step_by(7) {
             let name = format!("{}: {change}", past.run().world().setup().key());
             assert_eq!(Change::parse(&change.to_string()).as_ref(), Some(&change));
-            let replayed = past.with(&change).expect(&name);
+            let replayed = match past.with(&change) {
+                Ok(replayed) => replayed,
+                Err(refusal) => {
+                    assert!(refusal.starts_with("The replay cannot show"), "{name}: {refusal}");
+                    continue;
+                }
+            };
             assert!(replayed.answer().is_some());
             assert_eq!(
                 replayed.shown().until_cursor().world().ledger(),

@@ -5,7 +5,7 @@ use super::pick;
 use super::trace::result;
 use crate::common::fault_profile::Rng;
 use paxoscope::check::lack;
-use paxoscope::protocol::{Act, FieldKey, FieldValue, Link, NodeId, Role};
+use paxoscope::protocol::{Act, FieldKey, FieldValue, Link, NodeId, Role, Timer};
 use paxoscope::sim::{ClockEvent, Event, Schedule, World};
 
 const SCHEDULES: u64 = 4;
@@ -77,12 +77,18 @@ impl Runs {
         };
         let mut world = start.clone();
         if world.time().is_none() {
-            return self.reaches(&world, help, &is_done);
+            return self.reaches(&world, help, stable_leader(start), &is_done);
         }
-        (0..TIMED_STEPS).any(|_| {
+        for _ in 0..TIMED_STEPS {
             let due = Schedule::InOrder.next(&world).filter(|due| !matches!(due, Event::Request(..)));
-            due.is_some_and(|due| world.apply(&due).is_ok()) && is_done(&world)
-        })
+            if due.is_none_or(|due| world.apply(&due).is_err()) || !keeps_leader(&world) {
+                return false;
+            }
+            if is_done(&world) {
+                return true;
+            }
+        }
+        false
     }
 
     /// A cluster without work can show only by its quorum, an election or a new request that it is no longer blocked.
@@ -102,13 +108,24 @@ impl Runs {
         let has_moved = |world: &World| is_ahead(world, start) || has_new_leader(world);
         [Help::Ballots, Help::BallotsAndRequests]
             .into_iter()
-            .any(|help| self.reaches(&world, help, &has_moved))
+            .any(|help| self.reaches(&world, help, None, &has_moved))
     }
 
-    /// Whether one of a few random schedules without faults reaches a goal.
-    fn reaches(&self, start: &World, help: Help, goal: &dyn Fn(&World) -> bool) -> bool {
+    /// Whether one of a few random schedules without faults reaches a goal. Nobody challenges the `leader`.
+    fn reaches(
+        &self,
+        start: &World,
+        help: Help,
+        leader: Option<NodeId>,
+        goal: &dyn Fn(&World) -> bool,
+    ) -> bool {
         let is_initiative = |event: &Event| match event {
             _ if self.omitted.contains(event) && !matches!(event, Event::Fire(..)) => false,
+            Event::Fire(node, Timer::Detector) | Event::Act(node, Act::Prepare { .. })
+                if leader.is_some_and(|leader| leader != *node) =>
+            {
+                false
+            }
             Event::Fire(..) => true,
             Event::Act(_, Act::Prepare { .. } | Act::SendCheck | Act::SendAccept) => help != Help::None,
             Event::Request(..) | Event::Act(_, Act::Ask) => help == Help::BallotsAndRequests,

@@ -85,7 +85,7 @@ impl Runs {
     /// Whether a sentence of the verdict is true.
     pub fn bears_out(&self, sentence: &str) -> bool {
         let judges =
-            [Self::outcome, Self::difference, Self::retry, Self::ending, Self::contention, Self::remark];
+            [Self::outcome, Self::difference, Self::ending, Self::retry, Self::contention, Self::remark];
         judges.iter().find_map(|judge| judge(self, sentence)).unwrap_or(false)
     }
 

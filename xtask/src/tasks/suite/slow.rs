@@ -54,6 +54,8 @@ pub const SLOW: &[&str] = &[
     "check::refinement::every_transition_refines_the_specification",
     "check::textbook::random_search_finds_the_bugs_on_five_servers",
     "check::typed_tables::five_servers_and_eight_terms_get_a_verdict",
+    "claims::views::views_of_every_lesson_step_are_true",
+    "claims::views::views_of_random_runs_are_true_with_each_rule_off",
     "lesson::ballots::stride_makes_the_ballots_of_an_exam_safe",
     "lesson::errors::lesson_with_a_missing_line_does_not_panic",
     "lesson::errors::truncated_lesson_does_not_panic",
