@@ -85,8 +85,7 @@ async fn inspector_buttons_crash_and_restart_a_node() -> Result<()> {
     visit(SANDBOX, async |page| {
         let name = page.card("learner L").await?;
         page.click_on_stage(&name).await?;
-        for (verb, expected) in [("Crash", "L crashes."), ("Restart", "L restarts from its stable storage.")]
-        {
+        for (verb, expected) in [("Crash", "L crashes."), ("Restart", "L restarts.")] {
             let inspector = page.region("Inspector").await?;
             let button = page.by_role_in(&inspector, "button", verb).await?;
             page.press_on(Pointer::Mouse, &button).await?;
