@@ -158,7 +158,7 @@ impl Answer {
         let parting = replay.first_difference(run);
         let [before, after] = match parting {
             Some(step) => describe_both(run, replay, step, terms),
-            None => [String::new(), describe_change(replay, changes, terms).unwrap_or_default()],
+            None => [String::new(), describe_change(run, replay, changes, terms).unwrap_or_default()],
         };
         let [original_end, changed_end] = [without, with].map(Completed::whole);
         let side = |end: &History, step, other: &World| {

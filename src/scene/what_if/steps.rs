@@ -12,7 +12,12 @@ const STEP_CHARS_MAX: usize = 105;
 const SKIPPED_LISTED_MAX: usize = 100;
 
 /// Describes what the changes add to a replay in which no step of the original goes differently.
-pub(super) fn describe_change(replay: &Replay, changes: &Changes, terms: Terms) -> Option<String> {
+pub(super) fn describe_change(
+    run: &History,
+    replay: &Replay,
+    changes: &Changes,
+    terms: Terms,
+) -> Option<String> {
     let fault = |change: &Change| {
         // A node crashes before it loses its disk.
         let steps = if matches!(change, Change::Wipe(..)) { 2 } else { 1 };
@@ -22,6 +27,13 @@ pub(super) fn describe_change(replay: &Replay, changes: &Changes, terms: Terms) 
     let loss =
         || replay.history.steps().find(|(_, step)| matches!(&step.event, Event::Drop(id) if is_lost(id)));
     let arrival = replay.arrivals.iter().find_map(|arrival| arrival.position);
+    // Each link is a step of its own, and the first one does not tell the whole change.
+    if arrival.is_none()
+        && let Some(&Change::Isolate(node, _)) = changes.iter().rev().find(|change| fault(change).is_some())
+    {
+        let name = View::of(run, terms).notation().node(node);
+        return Some(say("what-if-cut-off", &[("node", name.into())]));
+    }
     let position = arrival.or_else(|| changes.iter().rev().find_map(fault)).or_else(|| Some(loss()?.0))?;
     Some(describe(&replay.history, position, None, terms))
 }

@@ -8,7 +8,7 @@ role-leader = Leader
 role-leaders = Leader
 
 # Was am Ende einer Lektion verletzt ist, steht auch im Katalog.
-property-slot-agreement = Was für einen Slot gewählt ist, bleibt
+property-slot-agreement = Höhere Ballots behalten, was für einen Slot gewählt ist
 property-logs-agree = Replikate führen eine einzige Folge aus
 property-linearizable = Ergebnisse der Clients sind linearisierbar
 unchecked-label = Nicht geprüft:

@@ -69,6 +69,7 @@ what-if-skipped = Übersprungen: { $reason }.
 what-if-delayed = Das geschieht erst später. Vorerst gilt: { $reason }.
 what-if-absent = { $node } gibt es nicht
 what-if-node-down = { $node } ist ausgefallen
+what-if-cut-off = { $node } ist abgeschnitten.
 what-if-reply = { $event } (von { $node })
 what-if-never-sent = diese Nachricht wurde nicht gesendet
 what-if-no-quorum = Das Quorum ist jetzt { $need }, also genügt das nicht.

@@ -7,7 +7,7 @@ role-leader = leader
 role-leaders = leaders
 
 # The catalogue also names the properties that a lesson violates.
-property-slot-agreement = A slot’s chosen command never changes
+property-slot-agreement = Higher ballots keep a slot’s chosen command
 property-logs-agree = Replicas execute one sequence
 property-linearizable = Clients’ results are linearizable
 unchecked-label = Not checked:

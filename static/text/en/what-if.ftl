@@ -69,6 +69,7 @@ what-if-skipped = Skipped: { $reason }.
 what-if-delayed = It happens only later. For now, { $reason }.
 what-if-absent = there is no { $node }
 what-if-node-down = { $node } is down
+what-if-cut-off = { $node } is cut off.
 what-if-reply = { $event } (from { $node })
 what-if-never-sent = that message has not been sent
 what-if-no-quorum = The quorum is now { $need }, so that is not enough.
