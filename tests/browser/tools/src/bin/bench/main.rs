@@ -128,7 +128,6 @@ const ROWS: &[Row] = &[
             "keep-promise=no/lesson/paxos-run/13",
             "keep-number=no/lesson/paxos-run/13",
             "counting=stale/lesson/paxos-run/13",
-            "same-ballot/lesson/paxos-run/13",
         ]),
     },
     Row { title: "lab check", start: HOME, kind: Kind::Lab },
