@@ -262,7 +262,10 @@ pub struct Export {
     /// Draw the space–time diagram (default)
     #[arg(long, group = "view")]
     pub diagram: bool,
-    /// Draw the network or grid after this step (default: the lesson's step, or the last)
+    /// Draw the causes of the violation, or else of the latest vote, refusal or result, and explain them
+    #[arg(long, group = "view", conflicts_with_all = ["mermaid", "from", "to"])]
+    pub why: bool,
+    /// Draw the network, grid or causes after this step (default: the lesson's step, or the last)
     #[arg(long, value_name = "N")]
     pub at: Option<usize>,
     /// The first step of the diagram

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::lesson::{self, Entry, Manuscript, library, start_library};
-use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_grid};
+use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_explanation, export_grid};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch, erratum_notice};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
@@ -51,6 +51,10 @@ pub fn run(options: &Export) -> Result<()> {
         Wanted { motif: Motif::Stage(at), theme, .. } if options.grid => {
             export_grid(subject, at, form, theme)
                 .context("--grid needs a protocol with a log or with ballots")
+        }
+        Wanted { motif: Motif::Stage(at), theme, .. } if options.why => {
+            export_explanation(subject, at, None, form, theme)
+                .context("--why needs a run with at least one step")
         }
         wanted => Ok(export(subject, wanted)),
     };
@@ -149,7 +153,7 @@ fn wanted_of(options: &Export, run: &LoadedRun, form: Form) -> Wanted {
     let all_steps = Stretch::all(&run.history);
     let stretch =
         Stretch { from: options.from.unwrap_or(all_steps.from), to: options.to.unwrap_or(all_steps.to) };
-    let motif = if options.stage || options.grid {
+    let motif = if options.stage || options.grid || options.why {
         Motif::Stage(options.at.unwrap_or_else(|| run.history.position()))
     } else {
         Motif::Diagram(stretch)
@@ -225,10 +229,7 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
 fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun> {
     let slug = &lesson.slug;
     let played = lesson::run(lesson)?;
-    let mut history = History::new(Rc::clone(&lesson.setup));
-    for event in &played.events {
-        history.act(event).expect("the event is enabled");
-    }
+    let mut history = played.history(&lesson.setup).expect("the events are enabled");
     let last = played.stops.len() - 1;
     let stop = match stop {
         Some(stop) => stop.parse().with_context(|| format!("step `{stop}` is not a whole number"))?,

@@ -293,6 +293,9 @@ pub enum Transfer {
     ContinueImport,
     /// Download the log grid or ballot table in this picture format, under this title.
     ExportGrid(ExportFormat, Rc<str>),
+    /// The same for the answer to a question.
+    #[doc(hidden)]
+    ExportExplanation(ExportFormat, Rc<str>, crate::scene::causes::Why),
 }
 
 impl Request {

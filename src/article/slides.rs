@@ -151,12 +151,10 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
         }
         let story = Story {
             is_secret: view.is_secret,
+            why: state.why(),
             ..Story::new(&session.history, session.terms, &session.lanes)
         };
-        Some(InlineSvg::board(
-            &Board::new(&story, Window { size, form: Form::Full, zoom: 1.0, first: None, focus: None }),
-            usize::MAX,
-        ))
+        Some(InlineSvg::explained_board(Board::new(&story, Window::new(size, Form::Full))))
     };
     let figure = |drawing: Option<InlineSvg>| drawing.map(|drawing| element("figure").child(drawing));
     let halves = match (slide.backdrop, layout.grid) {

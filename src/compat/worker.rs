@@ -68,7 +68,8 @@ fn released(task: Task<'_>) -> Option<WorkerRequest<'_>> {
         | Task::Calls(_)
         | Task::Measure(_)
         | Task::Break(..)
-        | Task::DrawGrid(..) => return None,
+        | Task::DrawGrid(..)
+        | Task::DrawExplanation(..) => return None,
     })
 }
 

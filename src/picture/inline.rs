@@ -42,6 +42,15 @@ impl InlineSvg {
         Self(svg::inline_after(&board.drawing, &crate::text::say("time-diagram", &[]), settled))
     }
 
+    /// Draws a board for print, with its answer to *Why?* below it.
+    pub fn explained_board(board: crate::scene::board::Board) -> Self {
+        let drawing = match &board.explanation {
+            Some(text) => super::with_lines(board.drawing, text, crate::scene::Ink::CardText),
+            None => board.drawing,
+        };
+        Self(svg::inline(&drawing, &crate::text::say("time-diagram", &[])))
+    }
+
     pub fn chart(chart: &crate::scene::measurement::Chart<'_>) -> Self {
         Self(svg::inline(&chart.drawing(), &chart.title()))
     }

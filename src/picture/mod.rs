@@ -24,7 +24,8 @@ pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};
 pub use tikz::{Fit, tikz};
 
-use crate::scene::board::{Board, Story};
+use crate::scene::board::{self, Board, Story, Window};
+use crate::scene::causes::Why;
 use crate::scene::measurement::{Chart, question};
 use crate::scene::{
     Anchor, Diagram, Drawing, ExportInk, Grid, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size,
@@ -32,7 +33,7 @@ use crate::scene::{
 };
 use crate::sim::{Distribution, History, Measurement};
 use crate::text::{Arg, Notation, Terms, say};
-use warning::{warning, with_warning};
+use warning::{warning, with_lines, with_warning};
 
 /// The run to export, with its display settings.
 #[derive(Clone, Copy)]
@@ -85,6 +86,9 @@ pub enum Form {
 /// The size of an exported stage, in CSS pixels. It matches a slide.
 pub const STAGE_SIZE: Size = Size { width: 960.0, height: 540.0 };
 
+/// The size of the diagram in an exported explanation. With its sentences, it fills a slide.
+const EXPLANATION_SIZE: Size = Size { width: 1280.0, height: 560.0 };
+
 /// The space for the summary below an exported stage.
 const SUMMARY_HEIGHT: f32 = 36.0;
 
@@ -117,6 +121,28 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
 pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) -> Option<String> {
     let (drawing, title) = table(subject, at).filter(|_| form != Form::Mermaid)?;
     Some(render(&drawing, Wanted { motif: Motif::Stage(at), form, theme }, &title))
+}
+
+/// Renders the diagram after `at` steps, with the thread that answers a question and the answer below it. Without a
+/// question, it explains the violation or the latest step. Returns `None` if there is nothing to explain, or if the format
+/// is Mermaid.
+#[doc(hidden)]
+pub fn export_explanation(
+    subject: Subject<'_>,
+    at: usize,
+    why: Option<Why>,
+    form: Form,
+    theme: Theme,
+) -> Option<String> {
+    let mut history = subject.history.clone();
+    history.seek(at);
+    let why = why.or_else(|| Why::at_cursor(&history)).filter(|_| form != Form::Mermaid)?;
+    let story = Story { why: Some(why), ..Story::new(&history, subject.terms, subject.lanes) };
+    let board = Board::new(&story, Window::new(EXPLANATION_SIZE, board::Form::Full));
+    let drawing = with_lines(board.drawing, &board.explanation?, Ink::CardText);
+    let drawing = with_warning(drawing, warning(&history, subject.terms, at));
+    let motif = Motif::Diagram(Stretch { from: 0, to: history.position() });
+    Some(render(&drawing, Wanted { motif, form, theme }, &title(subject, motif)))
 }
 
 fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing<ExportInk> {

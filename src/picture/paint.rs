@@ -34,48 +34,28 @@ pub(super) struct Face {
     pub(super) has_halo: bool,
 }
 
-const OWNERS: [&str; 5] = ["own-0", "own-1", "own-2", "own-3", "own-4"];
-const VALUES: [&str; 6] = ["val-0", "val-1", "val-2", "val-3", "val-4", "val-5"];
-/// A grid has more colours, so that Raft's terms differ.
-const FURTHER_TERMS: [&str; 6] = ["val-6", "val-7", "val-8", "val-9", "val-10", "val-11"];
+const OWNERS: [&str; 9] = ["own-0", "own-1", "own-2", "own-3", "own-4", "own-5", "own-6", "own-7", "own-8"];
+const VALUES: [&str; 12] = [
+    "val-0", "val-1", "val-2", "val-3", "val-4", "val-5", "val-6", "val-7", "val-8", "val-9", "val-10",
+    "val-11",
+];
 
 /// Curves differ in more than their colour.
 const CURVE_DASHES: [&[f32]; 4] = [&[], &[9.0, 5.0], &[2.0, 5.0], &[12.0, 5.0, 2.0, 5.0]];
 
 /// The colour tokens that this module uses, for tests.
 #[cfg(test)]
-pub(super) const TOKENS_USED: [&str; 22] = [
-    "warn-ground",
-    "bg",
-    "panel",
-    "ink",
-    "muted",
-    "line",
-    "hair",
-    "accent",
-    "ok",
-    "warn",
-    "bad",
-    "value-ink",
-    OWNERS[0],
-    OWNERS[1],
-    OWNERS[2],
-    OWNERS[3],
-    OWNERS[4],
-    VALUES[0],
-    VALUES[1],
-    VALUES[2],
-    VALUES[3],
-    VALUES[4],
-];
+pub(super) fn tokens_used() -> impl Iterator<Item = &'static str> {
+    let named = ["bg", "panel", "ink", "muted", "line", "hair", "accent", "ok", "warn", "bad", "value-ink"];
+    named.into_iter().chain(OWNERS).chain(VALUES)
+}
 
 fn owner(slot: usize) -> &'static str {
     OWNERS[slot % OWNERS.len()]
 }
 
-/// Values beyond the palette share its last colour, as on the page.
 fn value(slot: usize) -> &'static str {
-    VALUES[slot.min(VALUES.len() - 1)]
+    VALUES[slot % VALUES.len()]
 }
 
 fn filled(fill: &'static str) -> Paint {
@@ -127,8 +107,7 @@ fn faded() -> Paint {
 }
 
 fn cell_paint(state: CellState, value_slot: usize, owner_slot: Option<usize>) -> Paint {
-    let further = value_slot.checked_sub(VALUES.len()).and_then(|index| FURTHER_TERMS.get(index));
-    let colour = further.copied().unwrap_or(value(value_slot));
+    let colour = value(value_slot);
     match state {
         CellState::Learned | CellState::Executed | CellState::Chosen => filled(colour),
         CellState::Accepted => Paint { opacity: 0.9, ..stroked(colour, 5.0) },
@@ -155,6 +134,7 @@ fn colour(tone: Tone) -> &'static str {
         Tone::Muted => "muted",
         Tone::Good => "ok",
         Tone::Warning => "warn",
+        Tone::Bad => "bad",
         Tone::OnFill => "panel",
         Tone::OnValue => "value-ink",
     }
@@ -177,13 +157,15 @@ fn board_paint(ink: BoardInk) -> Paint {
             Paint { fill: Some(value(slot)), ..stroked(owner(ballot), 1.2) }
         }
         BoardInk::Result(slot) => filled(value(slot)),
-        BoardInk::Refusal => Paint { fill: Some("warn-ground"), ..stroked("warn", 1.2) },
-        BoardInk::Timer => framed("ink", 1.2),
+        BoardInk::Waiting => Paint { dash: vec![4.0, 3.0], ..framed("muted", 1.2) },
+        BoardInk::Thread => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
+        BoardInk::Omission => filled("bg"),
+        BoardInk::Refusal | BoardInk::Timer => framed("ink", 1.2),
         BoardInk::Crash => filled("bad"),
         BoardInk::Restart => framed("ok", 1.2),
         BoardInk::Ghost => Paint { dash: vec![3.0, 3.0], ..framed("muted", 1.2) },
-        BoardInk::Chosen => stroked("ok", 1.3),
-        BoardInk::ChosenArea => Paint { opacity: 0.16, ..filled("ok") },
+        BoardInk::Chosen(tone) => stroked(colour(tone), 1.3),
+        BoardInk::ChosenArea(tone) => Paint { opacity: 0.16, ..filled(colour(tone)) },
         BoardInk::State => framed("line", 1.1),
         BoardInk::Label(tone, weight) => prose(colour(tone), 13.0, weight == Weight::Bold),
     }

@@ -100,7 +100,7 @@ mod tests {
     #[test]
     fn every_colour_has_six_hex_digits() {
         let kinds = MessageKind::ALL.map(MessageKind::key);
-        for name in super::super::paint::TOKENS_USED.iter().chain(&kinds) {
+        for name in super::super::paint::tokens_used().chain(kinds) {
             for theme in [Theme::Light, Theme::Dark] {
                 assert!(property(TOKENS, name).is_some(), "{name}");
                 let colour = Palette::new(theme).colour(name);

@@ -14,13 +14,20 @@ pub(super) fn warning(history: &History, terms: Terms, steps: usize) -> Option<S
     violation_cause(&View { world, before: None, step: None, ..View::of(history, terms) })
 }
 
-pub(super) fn with_warning(mut drawing: Drawing<ExportInk>, warning: Option<String>) -> Drawing<ExportInk> {
-    let Some(warning) = warning else { return drawing };
+pub(super) fn with_warning(drawing: Drawing<ExportInk>, warning: Option<String>) -> Drawing<ExportInk> {
+    match warning {
+        Some(warning) => with_lines(drawing, &warning, Ink::DownText),
+        None => drawing,
+    }
+}
+
+/// Adds a text below a drawing.
+pub(super) fn with_lines(mut drawing: Drawing<ExportInk>, text: &str, ink: Ink) -> Drawing<ExportInk> {
     let line_height = LINE * drawing.unit;
-    for line in Font::STAGE_BOLD.wrapped(&warning, drawing.size.width / drawing.unit - LINE) {
+    for line in Font::STAGE_BOLD.wrapped(text, drawing.size.width / drawing.unit - LINE) {
         drawing.size.height += line_height;
         let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height };
-        drawing.parts.push(Part::inked(Shape::Text(at, Anchor::Middle, line), Ink::DownText));
+        drawing.parts.push(Part::inked(Shape::Text(at, Anchor::Middle, line), ink));
     }
     drawing.size.height += line_height / 2.0;
     drawing

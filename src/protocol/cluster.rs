@@ -50,6 +50,11 @@ pub trait Cluster {
     fn is_filler(&self, _command: &Value) -> bool {
         false
     }
+    /// The operation that a generated command stands for, such as `Put k x` for `A`.
+    #[doc(hidden)]
+    fn written_operation(&self, _command: &Value) -> Option<&str> {
+        None
+    }
     /// Whether the interface reports when a value is chosen.
     fn speaks_of_choices(&self) -> bool {
         true

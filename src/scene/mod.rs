@@ -2,6 +2,9 @@
 
 #[doc(hidden)]
 pub mod board;
+#[doc(hidden)]
+pub mod causes;
+mod colours;
 mod controls;
 mod diagram;
 mod drawing;
@@ -23,6 +26,8 @@ pub(crate) mod typesetting;
 #[doc(hidden)]
 pub mod what_if;
 
+pub(crate) use colours::command_slot;
+pub use colours::{message_slot, node_slot, outcome_slot, owner_slot, value_slot};
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
 #[doc(hidden)]
 pub use controls::round_bar::RoundRow;
@@ -114,8 +119,8 @@ pub use crate::compat::{
     step_diagram::{Metrics, Piece, figure, pieces, sketch},
 };
 
-use crate::protocol::{Ballot, NodeId, NodeSet, Outcome, Setup, Value};
-use crate::sim::{Packet, World};
+use crate::protocol::{NodeId, NodeSet, Setup};
+use crate::sim::World;
 use crate::text::{Notation, Terms};
 
 /// The input to a scene: the current state, the previous state and the terminology.
@@ -179,55 +184,4 @@ impl<'a> View<'a> {
     pub fn setup(&self) -> &'a Setup {
         self.world.setup()
     }
-}
-
-/// Returns a value's palette index. A value keeps its colour for the whole run.
-pub fn value_slot(world: &World, value: &Value) -> usize {
-    /// The last colour of the palette, which few runs need for a command.
-    const NO_OP: usize = 5;
-    if world.setup().cluster().is_filler(value) {
-        return NO_OP;
-    }
-    let configured = world.setup().cluster().values();
-    let mut values: Vec<&Value> = Vec::new();
-    for known in configured.into_iter().chain(&world.ledger().proposed) {
-        if !values.contains(&known) {
-            values.push(known);
-        }
-    }
-    values.iter().position(|&known| known == value).unwrap_or_else(|| {
-        // Log commands come next, in the order in which they were requested.
-        values.len() + world.ledger().slots.asked.iter().position(|asked| asked == value).unwrap_or(0)
-    })
-}
-
-/// Returns the palette index of a transaction's outcome.
-pub fn outcome_slot(outcome: Outcome) -> usize {
-    match outcome {
-        Outcome::Commit => 3,
-        Outcome::Abort => 2,
-    }
-}
-
-/// The number of owner colours before the palette repeats.
-const OWNERS: usize = 5;
-
-/// Returns the palette index of a ballot's owner.
-pub fn owner_slot(ballot: Ballot) -> usize {
-    ballot.proposer.index() % OWNERS
-}
-
-/// Returns a node's palette index, if it owns ballots.
-pub fn node_slot(setup: &Setup, node: NodeId) -> Option<usize> {
-    setup.cluster().owns_numbers(node).then(|| node.index() % OWNERS)
-}
-
-/// Returns the palette index of a message's owner. This is the ballot's owner or, for a message without a ballot, the
-/// proposer that sent it or that it replies to.
-pub fn message_slot(packet: &Packet) -> usize {
-    let is_answer = packet.message.kind().is_answer();
-    packet
-        .message
-        .ballot()
-        .map_or(if is_answer { packet.to } else { packet.from }.index() % OWNERS, owner_slot)
 }

@@ -2,7 +2,8 @@
 
 use super::View;
 use crate::protocol::saturating_u32;
-use crate::protocol::{Act, Ballot, NodeId, NodeSet, Premise, Role, Setup};
+use crate::protocol::store::Operation;
+use crate::protocol::{Act, Ballot, NodeId, NodeSet, Premise, Role, Setup, Value};
 use crate::sim::{Choice, ClockEvent, Event, MsgId, Notice, Packet, Time, World};
 use crate::text::{Arg, Notation, Terms, has, milliseconds, say};
 
@@ -41,7 +42,7 @@ pub fn invitation(setup: &Setup, change: &str) -> String {
     }
 }
 
-/// Describes an event briefly, for a button or menu: "deliver accept (8,A) foo to A₂".
+/// Describes an event briefly, for a button or menu: "deliver accept ((8,A), foo) to A₂".
 pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
     let notation = Notation { setup: world.setup(), terms };
     let node = |id| Arg::Text(notation.node(id));
@@ -180,6 +181,22 @@ pub(super) fn choice_text(notation: &Notation<'_>, choice: &Choice) -> String {
     say(if is_numbered { "notice-chosen" } else { "notice-chosen-unnumbered" }, &args)
 }
 
+/// What a command asks of the replicated application.
+pub(super) fn operation_of(setup: &Setup, command: &Value) -> Operation {
+    Operation::parse(setup.cluster().written_operation(command).unwrap_or(command.as_str()))
+}
+
+/// Words a client's command with its name, if it has one: "A: write k = x".
+pub(super) fn operation_text(setup: &Setup, command: &Value) -> String {
+    let written = setup.cluster().written_operation(command);
+    let text = match operation_of(setup, command) {
+        Operation::Put(key, value) => say("operation-write", &[("key", key.into()), ("value", value.into())]),
+        Operation::Get(key) => say("operation-read", &[("key", key.into())]),
+        _ => written.unwrap_or(command.as_str()).to_owned(),
+    };
+    if written.is_some() { format!("{command}: {text}") } else { text }
+}
+
 /// Describes the messages that were lost on cut links, if any.
 pub(super) fn lost_text(count: usize) -> Option<String> {
     let count = saturating_u32(count);
@@ -254,5 +271,7 @@ pub(super) fn notice_key(notice: Notice) -> &'static str {
         Notice::Wiped => "notice-wiped",
         #[cfg(feature = "full")]
         Notice::Clock => "notice-clock",
+        #[cfg(feature = "full")]
+        Notice::Unsent => "notice-unsent",
     }
 }

@@ -26,6 +26,10 @@ pub struct Run {
     pub cursor: MomentId,
     /// The last moment of the current branch.
     pub end: MomentId,
+    /// The moments whose event drops a copy that a script has left out of a broadcast, in order.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    pub unsent: Vec<MomentId>,
 }
 
 /// An error from replaying a run.
@@ -73,6 +77,7 @@ impl Run {
     ) -> Self {
         let mut number: Vec<Option<MomentId>> = vec![None; history.len()];
         let mut events = Vec::new();
+        let mut unsent = Vec::new();
         for id in moments {
             let moment = history.moment(id);
             match (moment.parent, moment.event()) {
@@ -85,20 +90,39 @@ impl Run {
             }
             let count = u32::try_from(events.len()).expect("fewer than four billion moments");
             number[id.index()] = Some(MomentId(count));
+            if moment.step.as_ref().is_some_and(|step| step.is_unsent()) {
+                unsent.push(MomentId(count));
+            }
         }
         let renumbered = |id: MomentId| number[id.index()];
         let end = history.line().last().copied().and_then(renumbered).unwrap_or(MomentId(0));
-        Run {
-            setup: Rc::clone(history.world().setup()),
-            terms,
+        let run = Run {
             schedule,
-            events,
             names: history
                 .names()
                 .filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned())))
                 .collect(),
             cursor: renumbered(history.cursor()).unwrap_or(end),
             end,
+            ..Run::new(Rc::clone(history.world().setup()), terms, events)
+        };
+        run.with_unsent(unsent)
+    }
+
+    /// Creates a run whose current moment is its last.
+    #[doc(hidden)]
+    pub fn new(setup: Rc<Setup>, terms: Terms, events: Vec<(MomentId, Event)>) -> Self {
+        let end = MomentId(saturating_u32(events.len()));
+        Run {
+            setup,
+            terms,
+            schedule: None,
+            events,
+            names: Vec::new(),
+            cursor: end,
+            end,
+            #[cfg(feature = "full")]
+            unsent: Vec::new(),
         }
     }
 
@@ -136,7 +160,7 @@ impl Run {
     }
 
     /// Returns the moments of the current branch, excluding the initial one.
-    fn path(&self) -> Vec<MomentId> {
+    pub(super) fn path(&self) -> Vec<MomentId> {
         let mut path = Vec::new();
         let mut at = self.end;
         while at != MomentId(0) {
@@ -160,6 +184,30 @@ impl Run {
         }
         let is_on_line = self.cursor == MomentId(0) || self.path().contains(&self.cursor);
         if is_on_line { Ok(()) } else { Err(RunError::Moment(self.cursor.0)) }
+    }
+}
+
+#[cfg(feature = "full")]
+impl Run {
+    pub(super) fn unsent(&self) -> &[MomentId] {
+        &self.unsent
+    }
+
+    pub(super) fn with_unsent(self, unsent: Vec<MomentId>) -> Self {
+        Run { unsent, ..self }
+    }
+}
+
+/// The released `Run` has no field for the marks, so its unsent copies are losses.
+#[cfg(not(feature = "full"))]
+#[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
+impl Run {
+    pub(super) fn unsent(&self) -> &[MomentId] {
+        &[]
+    }
+
+    pub(super) fn with_unsent(self, _: Vec<MomentId>) -> Self {
+        self
     }
 }
 
@@ -201,6 +249,9 @@ impl HistoryBuilder {
         let mut history = self.history;
         for (id, name) in &run.names {
             history.load_name(*id, name);
+        }
+        for &id in run.unsent() {
+            history.mark_unsent_at(id);
         }
         history.travel(run.end);
         history.leave_line();

@@ -35,6 +35,12 @@ impl Step {
         }
     }
 
+    /// Whether the step drops a copy that a script has left out of a broadcast.
+    #[doc(hidden)]
+    pub fn is_unsent(&self) -> bool {
+        self.notice.is_some_and(Notice::is_unsent)
+    }
+
     /// Creates a step with no effects yet.
     pub(super) fn of(event: Event) -> Self {
         Step {
@@ -82,4 +88,20 @@ pub enum Notice {
     #[cfg(feature = "full")]
     #[doc(hidden)]
     Clock,
+    /// A script has left this copy out of a broadcast. The event is a drop, but the message counts as never sent.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Unsent,
+}
+
+impl Notice {
+    /// The notice for a copy that is left out of a broadcast. The released type can only call it a drop.
+    #[cfg(feature = "full")]
+    pub(super) const UNSENT: Notice = Notice::Unsent;
+    #[cfg(not(feature = "full"))]
+    pub(super) const UNSENT: Notice = Notice::Dropped;
+
+    pub(crate) fn is_unsent(self) -> bool {
+        self == Notice::UNSENT && self != Notice::Dropped
+    }
 }

@@ -29,6 +29,7 @@ pub use glossary::{Met, Piece, Term, mentions, terms};
 pub(crate) use label::{Label, labels, plural_role};
 pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
 pub(crate) use language::{SOURCES, in_language, milliseconds, phrase, time_number};
+pub(crate) use notation::pair;
 pub use notation::{Notation, Terms, node_label, state_word};
 pub(crate) use script::lost_change;
 #[doc(hidden)]

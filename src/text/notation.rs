@@ -189,10 +189,7 @@ impl Notation<'_> {
 
     /// Formats a proposal: `(8, foo)` or `((8,A), foo)`, or only the value if it has no ballot.
     pub fn proposal(&self, proposal: &Proposal) -> String {
-        if proposal.ballot == Ballot::UNNUMBERED {
-            return proposal.value.to_string();
-        }
-        format!("({}, {})", self.ballot(proposal.ballot), proposal.value)
+        pair(&self.ballot(proposal.ballot), proposal.value.as_str(), proposal.ballot)
     }
 
     /// Formats a message's payload, without its kind: `(8,A) foo`.
@@ -381,6 +378,11 @@ impl Notation<'_> {
             Fact::Told((state, server)) => Arg::Text(self.executed(state, Some(*server))),
         }
     }
+}
+
+/// Writes a ballot and a value, which may have been shortened, in the one way that every view does: `(8, foo)`.
+pub(crate) fn pair(ballot_text: &str, value: &str, ballot: Ballot) -> String {
+    if ballot == Ballot::UNNUMBERED { value.to_owned() } else { format!("({ballot_text}, {value})") }
 }
 
 /// The name of a state: `READY`.

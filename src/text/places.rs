@@ -59,6 +59,12 @@ impl Notation<'_> {
             Content::Sequence(..) if self.terms != Terms::Meling => {
                 format!("{kind} {}", self.short_content(message))
             }
+            // Scripts and traces keep the shorter `accept 5 foo`, and read both.
+            Content::Proposal(proposal)
+                if matches!(self.terms, Terms::Standard | Terms::Marshall | Terms::Helwer) =>
+            {
+                format!("{kind} {}", self.proposal(proposal))
+            }
             _ if places.is_empty() || matches!(self.terms, Terms::Meling | Terms::Krishnamurthy) => {
                 self.message(message)
             }

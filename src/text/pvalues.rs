@@ -22,6 +22,18 @@ impl Notation<'_> {
         }
     }
 
+    /// The same for a sentence: `(1, m1) in slot 2`.
+    pub(crate) fn vote_in_slot(&self, slot: u32, proposal: &Proposal) -> String {
+        if self.terms.has_pvalues() {
+            return self.pvalue_of(slot, proposal);
+        }
+        format!(
+            "{} {}",
+            self.proposal(proposal),
+            super::say("cause-in-slot", &[("slot", self.slot(slot).into())])
+        )
+    }
+
     /// Formats a list of pvalues: `[<0.1, 1, A>]`.
     pub(super) fn pvalues(&self, entries: &[SlotEntry]) -> String {
         list(entries.iter().map(|entry| self.pvalue(entry.slot, entry.round, &entry.value)))

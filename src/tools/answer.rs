@@ -6,7 +6,7 @@ use super::lab::LabJob;
 use super::measure::MeasurementJob;
 use super::{Job, Picture, Reply, Task, Writing, apply_locale, drafts, read_run, write_reply};
 use crate::lesson;
-use crate::picture::{Subject, Wanted, export, export_grid};
+use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
     LinkError, OWN, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
@@ -80,6 +80,10 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         Task::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
         Task::DrawGrid(picture, at) => draw(picture, |subject, wanted| {
             export_grid(subject, *at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
+        }),
+        Task::DrawExplanation(picture, at, why) => draw(picture, |subject, wanted| {
+            export_explanation(subject, *at, Some(*why), wanted.form, wanted.theme)
+                .ok_or_else(|| say("problem-tools-other", &[]))
         }),
         Task::Record(title, run) => {
             let run = unpack(run)?;

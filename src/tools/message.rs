@@ -4,6 +4,7 @@ use super::breaking::BreakingPlan;
 use super::frame;
 use crate::check::spec::TlcFile;
 use crate::picture::Wanted;
+use crate::scene::causes::Why;
 use crate::text::{speak, spoken};
 use serde::{Deserialize, Serialize};
 
@@ -38,6 +39,8 @@ pub(crate) enum Task<'a> {
     CodeCheck(&'a str),
     /// Draws the log grid or the ballot table at this step.
     DrawGrid(Picture<'a>, usize),
+    /// Draws the answer to a question at this step.
+    DrawExplanation(Picture<'a>, usize, Why),
     /// Makes calls of the student's code for the stage.
     Calls(&'a str),
     /// Plays the runs of the measurement with this code.
@@ -117,6 +120,7 @@ enum RequestKind {
     StandardCheck,
     CodeCheck,
     DrawGrid(Wanted, usize),
+    DrawExplanation(Wanted, usize, Why),
     Calls,
     Measure,
     Break(BreakingPlan),
@@ -148,6 +152,9 @@ impl<'a> Task<'a> {
             Task::Measure(code) => (RequestKind::Measure, &[code]),
             Task::Break(plan, replay) => (RequestKind::Break(plan), &[replay]),
             Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
+            Task::DrawExplanation(ref picture, at, why) => {
+                (RequestKind::DrawExplanation(picture.wanted, at, why), &drawing(picture))
+            }
             Task::Code(text) => (RequestKind::Code, &[text]),
             Task::Open(text) => (RequestKind::Open, &[text]),
             Task::Lesson(text) => (RequestKind::Lesson, &[text]),
@@ -175,6 +182,9 @@ impl<'a> Task<'a> {
             (RequestKind::Break(plan), [replay]) => Task::Break(plan, replay),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
+            }
+            (RequestKind::DrawExplanation(wanted, at, why), [lanes, title, run]) => {
+                Task::DrawExplanation(Picture { wanted, lanes, title, run }, at, why)
             }
             (RequestKind::Code, [text]) => Task::Code(text),
             (RequestKind::Open, [text]) => Task::Open(text),

@@ -43,6 +43,7 @@ use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
     PreferenceChange, Request, Scores, Screen,
 };
+use crate::scene::causes::Why;
 use crate::sim::Restrictions;
 use crate::text::spoken;
 use std::rc::Rc;
@@ -246,7 +247,9 @@ fn dialog_html(state: &Store) -> Html {
             let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
             let preparing = state.requests().words();
             let problem = state.problem.clone();
-            html! { <ShareDialog session={Rc::new(session.clone())} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
+            let why =
+                state.why().or_else(|| Why::at_cursor(&session.history)).filter(|_| state.can_ask_why());
+            html! { <ShareDialog session={Rc::new(session.clone())} {why} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
         }
         _ if state.lectures().dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }

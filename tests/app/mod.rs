@@ -43,3 +43,4 @@ mod what_if_board;
 mod what_if_outcomes;
 mod what_if_properties;
 mod what_if_search;
+mod why;

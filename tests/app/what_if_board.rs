@@ -38,10 +38,10 @@ fn result(past: &Past) -> Vec<String> {
 
 #[test]
 fn earlier_accept_turns_bar_into_foo_and_later_takes_that_back() {
-    let earlier = picked(&overtaken(), "accept 1 foo, A to Y", "Earlier");
+    let earlier = picked(&overtaken(), "accept (1, foo), A to Y", "Earlier");
     assert_eq!(earlier.contrast().as_deref(), Some("before: bar is chosen · now: foo is chosen"));
     assert_eq!((earlier.ghosts().len(), earlier.answer().expect("an answer").skipped_count), (1, 0));
-    assert_eq!(picked(&earlier, "accept 1 foo, A to Y", "Later").changes, Changes::default());
+    assert_eq!(picked(&earlier, "accept (1, foo), A to Y", "Later").changes, Changes::default());
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn drag_refuses_the_place_before_the_message_was_sent() {
 
 #[test]
 fn lost_message_can_arrive_and_a_round_can_stay_unsent() {
-    assert_eq!(result(&picked(&overtaken(), "accept 1 foo, A to Z", "Deliver it after all")), ["foo"]);
+    assert_eq!(result(&picked(&overtaken(), "accept (1, foo), A to Z", "Deliver it after all")), ["foo"]);
     assert_eq!(result(&picked(&overtaken(), "prepare 2", "Never send")), ["foo"]);
 }
 
@@ -171,7 +171,7 @@ fn picked_change_has_a_link_undo_and_escape() {
     let before = events(&state);
     state.handle(WhatIfAction::OpenWith(Change::Move(ACCEPT_AT_Y, 12)));
     let view = state.what_if_view().expect("an answer");
-    assert_eq!(view.title, "What if accept 1 foo from A had reached Y before prepare 2 from B?");
+    assert_eq!(view.title, "What if accept (1, foo) from A had reached Y before prepare 2 from B?");
     assert_eq!(
         at(view.link.as_ref().expect("a link")).what_if_view().expect("an answer").answer,
         view.answer

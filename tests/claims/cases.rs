@@ -99,10 +99,10 @@ fn word_chosen_stands_at_the_vote_that_completes_the_quorum() {
 #[test]
 fn heartbeats_are_counted_for_each_sender() {
     let board = board("heartbeats-1");
-    let mut counts: Vec<&str> =
-        board.texts.iter().map(|(text, _)| text.as_str()).filter(|text| text.ends_with('×')).collect();
+    let headings = board.texts.windows(2).filter(|lines| lines[1].0 == "heartbeats");
+    let mut counts: Vec<&str> = headings.map(|lines| lines[0].0.as_str()).collect();
     counts.sort_unstable();
-    assert_eq!(counts, ["2 ×", "3 ×"]);
+    assert_eq!(counts, ["2", "3"]);
 }
 
 #[test]

@@ -15,7 +15,7 @@ pub struct Runs {
     pub omitted: Vec<Event>,
 }
 
-/// Messages, as in "accept 1 x from A to X, Y".
+/// Messages, as in "accept (1, x) from A to X, Y".
 pub struct Messages<'a> {
     pub name: &'a str,
     pub from: &'a str,
@@ -171,7 +171,7 @@ impl Runs {
     }
 }
 
-/// Splits "accept 1 x from A had reached X, Y before …" into the message, its ends and the moment.
+/// Splits "accept (1, x) from A had reached X, Y before …" into the message, its ends and the moment.
 fn arrival(clause: &str) -> Option<[&str; 4]> {
     let (message, rest) = clause.split_once(" had reached ")?;
     let (name, from) = message.rsplit_once(" from ")?;

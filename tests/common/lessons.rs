@@ -3,14 +3,9 @@
 use paxoscope::lesson::{Lesson, library, parse, run};
 use paxoscope::scene::View;
 use paxoscope::sim::History;
-use std::rc::Rc;
 
 fn history(lesson: &Lesson) -> History {
-    let mut history = History::new(Rc::clone(&lesson.setup));
-    for event in &run(lesson).expect("the lesson passes").events {
-        history.act(event).expect("enabled");
-    }
-    history
+    run(lesson).expect("the lesson passes").history(&lesson.setup).expect("enabled")
 }
 
 /// Plays a script, whose lines may be separated by semicolons.

@@ -26,10 +26,9 @@ pub fn line(schedule: &Schedule, events: usize) -> Vec<Event> {
 /// Builds a run without branches, with the cursor at its end.
 pub fn linear_run(config: Config, terms: Terms, events: &[Event]) -> Run {
     config.validate().expect("a valid cluster");
-    let end = MomentId(u32::try_from(events.len()).expect("the value fits"));
     let events = (0..).map(MomentId).zip(events.iter().cloned()).collect();
     let setup = Rc::new(Setup::Synod(config));
-    Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
+    Run::new(setup, terms, events)
 }
 
 /// Builds a branching history from a random run with faults that occasionally returns to an earlier moment. The seed

@@ -13,8 +13,8 @@ use paxoscope::sim::{Event, History};
 use paxoscope::text::{Terms, speak};
 use std::collections::BTreeSet;
 
-const fn window(width: f32, height: f32, form: Form) -> Window {
-    Window { size: Size { width, height }, form, zoom: 1.0, first: None, focus: None }
+pub const fn window(width: f32, height: f32, form: Form) -> Window {
+    Window::new(Size { width, height }, form)
 }
 
 pub const SLIDE: Window = window(1280.0, 440.0, Form::Full);
@@ -26,7 +26,7 @@ const WINDOWS: [Window; 7] = [
     PHONE,
     window(780.0, 220.0, Form::Full),
     window(1366.0, 130.0, Form::Strip),
-    Window { first: Some(9), focus: Some(9), ..SLIDE },
+    Window { first: Some(9), ..SLIDE },
 ];
 const BALLOT: &str = "A prepares 1; deliver every prepare; deliver every promise; A sends accept";
 
@@ -34,7 +34,7 @@ pub fn drawn(history: &History, window: Window) -> Board {
     Board::new(&Story::new(history, Terms::Standard, &Lanes::default()), window)
 }
 
-fn whole(history: &History) -> Board {
+pub fn whole(history: &History) -> Board {
     Board::figure(&Story::new(history, Terms::Standard, &Lanes::default()), Stretch::all(history))
 }
 
@@ -80,7 +80,7 @@ fn order_fault(board: &Board, history: &History) -> Option<String> {
     backwards.map(|trail| format!("{trail:?} does not point forwards"))
 }
 
-fn fault(board: &Board, history: &History) -> Option<String> {
+pub fn fault(board: &Board, history: &History) -> Option<String> {
     text_fault(board).or_else(|| order_fault(board, history))
 }
 
@@ -181,8 +181,9 @@ fn overtaken_message_crosses_the_rivals_column() {
         "{BALLOT}; B prepares 2; deliver prepare B -> Y; deliver accept A -> X; deliver accept A -> Y"
     );
     let board = drawn(&played(DUEL, &script), SLIDE);
-    assert!(["foo", "2", "late accept"].map(|text| places(&board, text)[0].x).is_sorted());
-    assert_eq!(places(&board, "1 < 2").len(), 1);
+    let leftmost = |text| places(&board, text).iter().map(|place| place.x).reduce(f32::min).expect(text);
+    assert!(["(1, foo)", "2", "late accept"].map(leftmost).is_sorted());
+    assert_eq!(places(&board, "refused: 1 < 2").len(), 1);
 }
 
 #[test]
@@ -193,7 +194,7 @@ fn choice_is_marked_unless_a_question_is_open() {
     let secret = Story { is_secret: true, ..Story::new(&history, Terms::Standard, &lanes) };
     assert_eq!(places(&Board::new(&secret, SLIDE), "chosen"), []);
     history.seek(history.position() - 1);
-    assert_eq!(["chosen", "foo"].map(|text| places(&drawn(&history, SLIDE), text).len()), [0, 1]);
+    assert_eq!(["chosen", "(1, foo)"].map(|text| places(&drawn(&history, SLIDE), text).len()), [0, 1]);
 }
 
 #[test]
@@ -313,7 +314,7 @@ fn crash_takes_the_place_of_the_arrival_that_it_forestalls() {
 fn entry_of_an_older_term_has_a_box_on_every_server_that_stores_it() {
     let state = at("#/lesson/course-raft-figure-8/55");
     let board = whole(&state.session().expect("a run").history.until_cursor());
-    assert_eq!(["b", "c"].map(|entry| places(&board, entry).len()), [3, 4]);
+    assert_eq!(["(2, b)", "(3, c)"].map(|entry| places(&board, entry).len()), [3, 4]);
 }
 
 #[test]
@@ -323,7 +324,7 @@ fn idle_heartbeats_fold_into_one_mark() {
         state.handle(Simulation::Finish(Some(Event::Fire(NodeId(0), timer))));
     }
     let board = whole(&state.session().expect("a run").history);
-    assert_eq!(places(&board, "heartbeat").len(), 1, "{:?}", board.texts);
+    assert_eq!(places(&board, "heartbeats").len(), 1, "{:?}", board.texts);
     assert!(board.trails.len() <= 16);
 }
 
@@ -376,11 +377,11 @@ fn late_reply_is_marked_only_if_it_is_ignored() {
 }
 
 #[test]
-fn latest_reply_is_drawn_even_if_its_round_has_lost_its_arrows() {
+fn old_round_keeps_its_arrows_for_the_latest_reply() {
     let rounds = [1, 3, 5, 7].map(|ballot| format!("A prepares {ballot}; deliver every prepare")).join("; ");
     let history = played(DUEL, &format!("{rounds}; deliver promise 1 Y -> A; deliver promise 1 Z -> A"));
     let ignored =
         |board: Board| board.handles.iter().filter(|handle| handle.name.contains("ignored")).count();
     assert_eq!(ignored(whole(&history)), 2);
-    assert_eq!(ignored(drawn(&history, window(560.0, 440.0, Form::Full))), 1);
+    assert_eq!(ignored(drawn(&history, window(560.0, 440.0, Form::Full))), 2);
 }

@@ -32,10 +32,13 @@ fn buttons(history: &History, node: u8) -> Vec<String> {
 #[test]
 fn proposer_shows_its_reports_and_which_one_wins() {
     let first = after(DUEL, &format!("{SPLIT}; deliver promise X -> A"));
-    assert_eq!(reports(&first.nodes[0]), ["X voted 1 foo"], "no report wins before there is a quorum");
+    assert_eq!(reports(&first.nodes[0]), ["X voted (1, foo)"], "no report wins before there is a quorum");
     assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
     let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo", "Z promised", "Y voted 2 bar *"]);
+    assert_eq!(
+        reports(&after(DUEL, &script).nodes[0]),
+        ["X voted (1, foo)", "Z promised", "Y voted (2, bar) *"]
+    );
     assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
 }
 
@@ -45,14 +48,14 @@ fn only_one_of_two_equal_reports_is_starred() {
         "{SPLIT}; deliver accept B -> Z; A prepares 5; deliver prepare 5 A -> Y, Z; deliver promise Y, Z -> A"
     );
     let script = script.replace("deliver prepare 3 A -> X, Y, Z; ", "");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted 2 bar *", "Z voted 2 bar"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted (2, bar) *", "Z voted (2, bar)"]);
 }
 
 #[test]
 fn winner_follows_the_adoption_rule_in_force() {
     for (rule, expected, button) in [
-        ("first", ["X voted 1 foo *", "Y voted 2 bar"], "Propose foo"),
-        ("own", ["X voted 1 foo", "Y voted 2 bar"], "Propose foo"),
+        ("first", ["X voted (1, foo) *", "Y voted (2, bar)"], "Propose foo"),
+        ("own", ["X voted (1, foo)", "Y voted (2, bar)"], "Propose foo"),
     ] {
         let (settings, script) =
             (format!("{DUEL}\nadoption: {rule}"), format!("{SPLIT}; deliver promise X, Y -> A"));
@@ -65,7 +68,7 @@ fn winner_follows_the_adoption_rule_in_force() {
 fn reports_exclude_duplicates_and_earlier_ballots() {
     let script =
         format!("{SPLIT}; duplicate promise X -> A; deliver promise X -> A; deliver copy promise X -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted 1 foo"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted (1, foo)"]);
     assert_eq!(reports(&after(DUEL, &format!("{script}; A prepares 5")).nodes[0]), Vec::<String>::new());
 }
 
@@ -74,19 +77,24 @@ fn open_question_hides_the_winner_but_not_the_reports() {
     let history = played(DUEL, &format!("{SPLIT}; deliver promise X, Y -> A"));
     let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
     let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
-    assert_eq!(reports(&stage.nodes[0]), ["X voted 1 foo", "Y voted 2 bar"]);
+    assert_eq!(reports(&stage.nodes[0]), ["X voted (1, foo)", "Y voted (2, bar)"]);
     assert_eq!(card_offers(&view, NodeId(0)), []);
 }
 
 #[test]
 fn open_question_hides_how_many_replies_are_needed() {
-    for (senders, count) in [("X", "1×"), ("X, Y", "2×")] {
+    for (senders, count) in [("X", "1"), ("X, Y", "2")] {
         let history =
             played(DUEL, &format!("A prepares 1; deliver every prepare; deliver promise {senders} -> A"));
         let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
         let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
         let card = format!("{:?}", stage.nodes[0]);
-        assert!(card.contains(count) && !card.contains("need: 2") && !card.contains("/2"), "{card}");
+        assert!(
+            card.contains(&format!("label: \"promises\", text: \"{count}\""))
+                && !card.contains("need: 2")
+                && !card.contains("/2"),
+            "{card}"
+        );
     }
 }
 

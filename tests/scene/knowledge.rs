@@ -47,7 +47,7 @@ fn node_knows_the_last_message_from_each_sender() {
         "A has received nothing about B"
     );
     run.play(&["A accepts?", "A>top accept"]);
-    assert_eq!(last_received(&run, "top"), ["A: accept (1,A) foo", "B: prepare (2,B)"]);
+    assert_eq!(last_received(&run, "top"), ["A: accept ((1,A), foo)", "B: prepare (2,B)"]);
 }
 
 /// B's prepare is in A's causal past, but no message to A reports it.

@@ -1,6 +1,8 @@
 //! View models.
 
 mod cards;
+mod causes;
+mod marks;
 pub mod board;
 mod exhibits;
 mod diagram;

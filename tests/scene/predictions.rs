@@ -154,7 +154,8 @@ fn wrong_answers_do_not_describe_the_current_state() {
 #[test]
 fn question_on_a_late_accept_points_to_the_promise_rule() {
     let all = questions_in("duel");
-    let asked = all.iter().find(|asked| asked.question == "What does top do with accept (8,A) foo from A?");
+    let asked =
+        all.iter().find(|asked| asked.question == "What does top do with accept ((8,A), foo) from A?");
     let asked = asked.expect("the decisive message of the lesson");
     assert_eq!(asked.answers[asked.right].words, "nothing: it changes nothing and sends nothing");
     let accepts = asked.answers.iter().find(|answer| answer.words.contains("sends accepted"));

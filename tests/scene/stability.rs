@@ -36,8 +36,8 @@ fn long_values_are_abbreviated_on_cards() {
     for width in [390.0, 1440.0] {
         let (long, short) =
             (values("#/lesson/converge/38", width), values("#/lesson/two-proposers/20", width));
-        assert_eq!(long, ["W $20", "W $20", "D $10", "D $10", "D $10", "D $10", "D $10"]);
-        assert_eq!(short, ["foo", "foo"]);
+        assert_eq!(long, [vec!["((2,S₁), W $20)"; 2], vec!["((4,S₅), D $10)"; 5]].concat());
+        assert_eq!(short, ["((8,A), foo)"; 2]);
     }
 }
 

@@ -58,7 +58,7 @@ fn shared_label_counts_only_senders() {
         let view = View::of(&history, Terms::Standard);
         let (labels, _) =
             labels_and_dots(&StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Slide));
-        let votes = labels.iter().filter(|label| **label == format!("accepted 1 foo {expected}"));
+        let votes = labels.iter().filter(|label| **label == format!("accepted (1, foo) {expected}"));
         assert_eq!(votes.count(), 2, "one for the proposer and one for the learner: {labels:?}");
     }
 }

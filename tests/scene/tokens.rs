@@ -15,9 +15,9 @@ fn labels(stage: &StageLayout) -> Vec<String> {
 #[test]
 fn every_token_of_a_round_says_what_it_is() {
     assert_eq!(labels(&after(DUEL, "A prepares 2")), ["prepare 2"; 3]);
-    assert_eq!(labels(&after(DUEL, VOTED)), ["accept 1 foo", "accept 1 foo", "accepted 1 foo"]);
+    assert_eq!(labels(&after(DUEL, VOTED)), ["accept (1, foo)", "accept (1, foo)", "accepted (1, foo)"]);
     let reported = after(DUEL, &format!("{VOTED}; B prepares 2; deliver prepare B -> X, Y"));
-    assert_eq!(labels(&reported), ["prepare 2", "promise 2 · voted 1 foo", "promise 2"]);
+    assert_eq!(labels(&reported), ["prepare 2", "promise 2 · voted (1, foo)", "promise 2"]);
 }
 
 #[test]

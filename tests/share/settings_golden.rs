@@ -33,10 +33,9 @@ fn events(setup: &Rc<Setup>, schedule: &Schedule, count: usize) -> Vec<Event> {
 }
 
 fn run(setup: &Rc<Setup>, events: &[Event]) -> Run {
-    let end = MomentId(u32::try_from(events.len()).expect("the count fits in a u32"));
     let events = (0..).map(MomentId).zip(events.iter().cloned()).collect();
     let (setup, terms) = (Rc::clone(setup), Terms::usual(setup));
-    Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
+    Run::new(setup, terms, events)
 }
 
 /// Returns the 64-bit FNV-1a digest of the events' `Debug` output.

@@ -44,8 +44,9 @@ fn assert_exactly(prefix: &str, names: impl IntoIterator<Item = &'static str>) {
 }
 
 /// The notices for network events, crashes and manual actions.
-const NOTICES: [&str; 14] = [
+const NOTICES: [&str; 15] = [
     "notice-clock",
+    "notice-unsent",
     "notice-lost-at-crashed-node",
     "notice-dropped",
     "notice-duplicated",

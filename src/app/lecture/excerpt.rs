@@ -62,7 +62,9 @@ impl Excerpt {
         for verdict in whole.run.verdicts.iter().filter(|verdict| parts.contains(&verdict.part)) {
             run.verdicts.push(Verdict { part: verdict.part - first, ..*verdict });
         }
-        run.events = whole.run.events[..run.stops.last().map_or(0, |stop| stop.events)].to_vec();
+        let mut history = whole.history.clone();
+        history.seek(run.stops.last().map_or(0, |stop| stop.events));
+        run.take_events(&history);
         Excerpt { lesson, run }
     }
 
@@ -82,7 +84,7 @@ impl Excerpt {
         excerpt.add_part(vec![Item::Run(Vec::new())]);
         history.seek(*steps.end());
         let run = &mut excerpt.run;
-        run.events = history.events().cloned().collect();
+        run.take_events(&history);
         run.stops[0].events = *steps.start();
         for events in steps.clone().skip(1) {
             history.seek(events);
@@ -119,7 +121,7 @@ impl Excerpt {
         let lesson =
             Lesson { setup: Rc::clone(history.world().setup()), terms, ..Lesson::clone(&slides.lesson) };
         let mut run = slides.run.clone();
-        run.events = history.events().cloned().collect();
+        run.take_events(history);
         run.stops.iter_mut().for_each(|stop| stop.events = history.position());
         Excerpt { lesson, run }
     }

@@ -15,6 +15,8 @@ pub enum ItemView {
     Diagram,
     Algorithm,
     Proof,
+    /// The diagram, with the answer to *Why?* on every slide.
+    Why,
 }
 
 impl ItemView {
@@ -27,7 +29,7 @@ impl ItemView {
     /// Whether the view can show this cluster, or do without one.
     pub(crate) fn suits(self, setup: Option<&Setup>) -> bool {
         match self {
-            ItemView::Stage | ItemView::Diagram => setup.is_some(),
+            ItemView::Stage | ItemView::Diagram | ItemView::Why => setup.is_some(),
             ItemView::Table => setup.and_then(GridKind::of).is_some(),
             ItemView::Algorithm | ItemView::Proof => setup.is_none_or(is_single_decree),
         }

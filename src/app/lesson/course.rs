@@ -41,10 +41,7 @@ impl PlayedLesson {
 
     /// Builds the history by replaying the lesson's run.
     pub fn new(lesson: Rc<Lesson>, run: Run) -> Result<Self, NotEnabled> {
-        let mut history = History::new(Rc::clone(&lesson.setup));
-        for event in &run.events {
-            history.act(event)?;
-        }
+        let mut history = run.history(&lesson.setup)?;
         history.seek(0);
         Ok(PlayedLesson { lesson, run, history, language: "", code: Rc::default() })
     }

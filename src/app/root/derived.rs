@@ -78,6 +78,7 @@ impl AppState {
     /// The slides come last, because their number depends on the caption of the recorded steps.
     fn update_pictures(&mut self, gesture: Gesture) {
         self.kept.extension.round_bar.follow(self.page.session(), gesture.is_from_round_bar);
+        self.follow_why();
         self.time.is_large = self.presentation().is_seen();
         self.time.follow_page(&self.page);
         self.record_advance(gesture.origin, gesture.takes_steps);

@@ -42,6 +42,7 @@ enum Overlay {
     Error,
     ClockPanel,
     Prediction,
+    Why,
     Selection,
 }
 
@@ -78,7 +79,8 @@ impl AppState {
             Mode::Blank => self.presentation_mut().claim_for_blank_screen(request),
             Mode::WhatIf => {
                 let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
-                let has_overlay = has_menu || self.guess.is_some() || self.is_clock_open();
+                let has_overlay =
+                    has_menu || self.layout().asked.is_some() || self.guess.is_some() || self.is_clock_open();
                 self.with_context(|what_if: &mut WhatIf, context| {
                     what_if.claim(request, has_overlay, context)
                 })
@@ -149,6 +151,7 @@ impl AppState {
             Some(Overlay::Error) => self.problem = None,
             Some(Overlay::ClockPanel) => self.extension_mut().is_clock_open = false,
             Some(Overlay::Prediction) => self.guess = None,
+            Some(Overlay::Why) => self.end_why(),
             Some(Overlay::Selection) => self.page.with_session(|session| session.selection = None),
             None => {
                 self.set_search_query(String::new());
@@ -165,6 +168,7 @@ impl AppState {
             (Overlay::Error, self.problem.is_some()),
             (Overlay::ClockPanel, self.is_clock_open()),
             (Overlay::Prediction, self.guess.is_some()),
+            (Overlay::Why, self.layout().asked.is_some()),
             (Overlay::Selection, self.marks().selected.is_some()),
         ];
         overlays.into_iter().find_map(|(overlay, is_open)| is_open.then_some(overlay))

@@ -211,6 +211,9 @@ impl AppState {
             }
             Transfer::ExportBackup(stored) => vec![self.export_backup(&stored)],
             Transfer::ContinueImport => self.errands.continue_import(),
+            Transfer::ExportExplanation(format, title, why) => {
+                self.errands.export_explanation(format, &title, why, self.page.session())
+            }
             Transfer::ExportGrid(format, title) => {
                 self.errands.export_grid(format, &title, self.page.session())
             }

@@ -3,7 +3,8 @@
 use crate::app::lecture::ItemView;
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::lesson::Beside;
-use crate::scene::{GridKind, is_single_decree};
+use crate::scene::causes::Why;
+use crate::scene::{GridKind, Target, is_single_decree};
 use crate::sim::MomentId;
 use crate::text::Terms;
 use serde::{Deserialize, Serialize};
@@ -52,6 +53,7 @@ pub struct Layout {
     /// Whether the diagram takes the stage's place.
     pub(crate) is_board_enlarged: bool,
     pub(crate) exhibit: Option<Exhibit>,
+    pub(crate) asked: Option<super::why::Asked>,
     /// The view that a lecture's item has asked for. It ends with that item.
     pub(crate) item_view: Option<ItemView>,
     /// Where the sandbox's run stood when the tour of the duel began, unless that was its start.
@@ -87,6 +89,12 @@ pub enum LayoutChange {
     ToggleBoard,
     #[doc(hidden)]
     ToggleExhibit(Exhibit),
+    /// Traces the answer to a question on the diagram, or ends that.
+    #[doc(hidden)]
+    Explain(Option<Why>),
+    /// Asks *Why?* about the focused or selected element, or about the run.
+    #[doc(hidden)]
+    ToggleWhy(Option<Target>),
     /// Applies stored preferences.
     Restore(Preferences),
 }
@@ -129,8 +137,8 @@ impl AppState {
 
     pub(crate) fn show_item_view(&mut self, view: ItemView) {
         // The stage has room for its buttons beside the algorithm, and the board has not.
-        let has_board =
-            view == ItemView::Diagram || view == ItemView::Algorithm && self.page.lesson().is_some();
+        let is_diagram = matches!(view, ItemView::Diagram | ItemView::Why);
+        let has_board = is_diagram || view == ItemView::Algorithm && self.page.lesson().is_some();
         self.presentation_mut().view =
             if has_board { PresentationView::Diagram } else { PresentationView::Stage };
         self.time.is_open = true;
@@ -138,12 +146,12 @@ impl AppState {
         self.time.follows = true;
         let layout = &mut self.extension_mut().layout;
         layout.item_view = Some(view);
-        layout.wants_grid = Some(!matches!(view, ItemView::Stage | ItemView::Diagram));
-        layout.is_board_enlarged = view == ItemView::Diagram;
+        layout.wants_grid = Some(view != ItemView::Stage && !is_diagram);
+        layout.is_board_enlarged = is_diagram;
         layout.exhibit = match view {
             ItemView::Algorithm => Some(Exhibit::Algorithm),
             ItemView::Proof => Some(Exhibit::Proof),
-            ItemView::Stage | ItemView::Table | ItemView::Diagram => None,
+            ItemView::Stage | ItemView::Table | ItemView::Diagram | ItemView::Why => None,
         };
     }
 
@@ -218,6 +226,9 @@ impl AppState {
     pub(crate) fn change_layout(&mut self, change: LayoutChange) {
         let mut layout = self.layout();
         match change {
+            LayoutChange::Explain(Some(why)) => return self.ask_why(why),
+            LayoutChange::Explain(None) => return self.end_why(),
+            LayoutChange::ToggleWhy(focused) => return self.toggle_why(focused),
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
             LayoutChange::ToggleTerms if matches!(self.page, Page::Sandbox(_)) => {
@@ -252,6 +263,7 @@ impl AppState {
 
     /// Opens the companion view that the lesson requests, or reverts the previous lesson's request.
     pub(crate) fn open_companion(&mut self, left: &Page) {
+        self.end_why();
         self.extension_mut().layout.moved_by_hand = None;
         self.extension_mut().layout.is_duel_guided = false;
         self.extension_mut().layout.is_board_enlarged = false;

@@ -7,3 +7,4 @@ mod labels;
 pub(crate) mod layout;
 pub(crate) mod locale;
 pub(crate) mod time_view;
+mod why;

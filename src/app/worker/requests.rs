@@ -6,6 +6,7 @@
 use super::import::Import;
 use crate::app::storage::runs::SavedRun;
 use crate::app::{Alert, Effect, ExportFormat, Problem, Session};
+use crate::scene::causes::Why;
 use crate::share::{FILE_MAX, Qr, STATES_MAX};
 use crate::text::say;
 use crate::tools::Task;
@@ -178,13 +179,27 @@ impl RequestQueue {
         })
     }
 
+    /// Exports the answer to a question at the current step.
+    pub(crate) fn export_explanation(
+        &mut self,
+        format: ExportFormat,
+        title: &str,
+        why: Why,
+        session: Option<&Session>,
+    ) -> Vec<Effect> {
+        self.export(format, title, session, |request, at| match request {
+            Task::Draw(picture) => Task::DrawExplanation(picture, at, why),
+            other => other,
+        })
+    }
+
     /// Asks the worker for a file. `task` is given the format's request and the current step.
     fn export(
         &mut self,
         format: ExportFormat,
         title: &str,
         session: Option<&Session>,
-        task: fn(Task<'_>, usize) -> Task<'_>,
+        task: impl Fn(Task<'_>, usize) -> Task<'_>,
     ) -> Vec<Effect> {
         let Some(session) = session else { return Vec::new() };
         let run = session.packed(format);

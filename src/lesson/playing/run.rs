@@ -11,7 +11,8 @@ use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line::Order;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
-use crate::sim::{BallotLog, Event, SharedBallot, Step, World};
+use crate::protocol::Setup;
+use crate::sim::{BallotLog, Event, History, NotEnabled, SharedBallot, Step, World};
 use crate::text::{Notation, say};
 use std::rc::Rc;
 
@@ -33,9 +34,34 @@ pub struct Run {
     pub verdicts: Vec<Verdict>,
     /// The runs that demonstrate the consequences of wrong answers.
     pub trials: Vec<Tried>,
+    /// The numbers of the events, from 1, that drop the copies which a line such as `P prepares 1 to A1, A2` leaves out.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    pub unsent: Vec<usize>,
 }
 
 impl Run {
+    /// Plays the events. The cursor is at their end.
+    #[doc(hidden)]
+    pub fn history(&self, setup: &Rc<Setup>) -> Result<History, NotEnabled> {
+        let mut history = History::new(Rc::clone(setup));
+        for event in &self.events {
+            history.act(event)?;
+        }
+        #[cfg(feature = "full")]
+        history.mark_unsent(self.unsent.iter().copied());
+        Ok(history)
+    }
+
+    /// Takes the events of a history, up to its cursor.
+    pub(crate) fn take_events(&mut self, history: &History) {
+        self.events = history.events().cloned().collect();
+        #[cfg(feature = "full")]
+        {
+            self.unsent = history.unsent().collect();
+        }
+    }
+
     /// Returns the first stop at which an item is visible.
     pub(crate) fn stop_showing(&self, part: usize, item: usize) -> Option<usize> {
         self.stops.iter().position(|stop| stop.part == part && stop.items > item)
@@ -244,6 +270,10 @@ impl Player<'_> {
                 self.warnings.push(shared_ballot(&self.world, shared, place));
             }
             self.steps.push(step);
+            #[cfg(feature = "full")]
+            if command.names_receivers() && self.steps.len() > 1 && matches!(event.bare(), Event::Drop(_)) {
+                self.run.unsent.push(self.run.events.len() + 1);
+            }
             self.run.events.push(event);
         }
         Ok(())

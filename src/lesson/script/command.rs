@@ -240,6 +240,12 @@ impl Command {
         }
     }
 
+    /// Whether the command's drops only take copies out of broadcasts.
+    #[cfg(feature = "full")]
+    pub(in crate::lesson) fn names_receivers(&self) -> bool {
+        matches!(self, Command::Multicast(..))
+    }
+
     /// Resolves a command that has exactly one event.
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {

@@ -122,6 +122,11 @@ impl Config {
 }
 
 impl Cluster for Config {
+    #[cfg(feature = "full")]
+    fn written_operation(&self, command: &Value) -> Option<&str> {
+        Config::written_operation(self, command)
+    }
+
     fn key(&self) -> &'static str {
         if self.is_textbook() { textbook::KEY } else { self.rung.key() }
     }

@@ -178,6 +178,10 @@ impl Cluster for Config {
         }
     }
 
+    fn written_operation(&self, command: &Value) -> Option<&str> {
+        crate::protocol::store::written(self.application, &self.operations, command)
+    }
+
     fn is_eager(&self) -> bool {
         self.is_eager
     }

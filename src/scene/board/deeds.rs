@@ -1,8 +1,11 @@
 //! What a node did in a step, according to its report and its rules. The board shows it as a box on the node's lane.
 
 use super::Story;
-use crate::protocol::{Ballot, MessageKind, NodeId, Observation, Outcome, Value, saturating_u32};
+use crate::protocol::{
+    Ballot, Bug, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32,
+};
 use crate::scene::View;
+use crate::scene::causes::Record;
 use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::scene::stage::refusals::{Severity, refusal};
 use crate::sim::{Event, Packet, Report, Step};
@@ -12,8 +15,9 @@ pub(super) enum Deed {
     Promised(Ballot),
     Accepted {
         slot: Option<u32>,
-        value: Value,
-        /// The ballot of the request. In Raft, the entry's own term may be older.
+        /// In Raft, the entry with its own term.
+        vote: Proposal,
+        /// The ballot of the request, which gives the box its colour.
         ballot: Ballot,
     },
     Refused {
@@ -27,6 +31,8 @@ pub(super) enum Deed {
         count: u32,
     },
     Decided(Outcome),
+    /// A server answers a read from its own state.
+    ReadAlone,
     Elected,
     TimedOut,
     Crashed,
@@ -42,6 +48,7 @@ pub(super) struct Turn<'a> {
     pub step: &'a Step,
     view: View<'a>,
     report: &'a Report,
+    promised: Option<Ballot>,
     achievements: Vec<Achievement>,
 }
 
@@ -55,6 +62,7 @@ impl<'a> Turn<'a> {
             step,
             view,
             report,
+            promised: Record::new(story.history).promised(position),
             achievements: achievements(view.setup(), step).collect(),
         })
     }
@@ -71,6 +79,7 @@ impl<'a> Turn<'a> {
                 self.result(),
                 self.promise(),
                 self.answer(),
+                self.report.bugs.contains(&Bug::ReadsLocally).then_some(Deed::ReadAlone),
             ]
             .into_iter()
             .flatten()
@@ -102,25 +111,19 @@ impl<'a> Turn<'a> {
     /// The vote that answers a request.
     fn acceptance(&self, Packet { message, .. }: &Packet) -> Option<Deed> {
         let stored = self.achievements.iter().find_map(|achievement| match achievement {
-            Achievement::Stored { slot, value } => Some((Some(*slot), value.clone(), message.ballot()?)),
+            Achievement::Stored { slot, .. } => {
+                let entry = self.view.world.node(self.node).accepted_in(*slot)?;
+                Some(Deed::Accepted { slot: Some(*slot), vote: entry, ballot: message.ballot()? })
+            }
             _ => None,
         });
         let mut votes = self.report.votes().filter(|_| !depiction(self.view.setup()).repeats_votes());
         let vote = votes.find(|(slot, _)| *slot == message.slot());
-        let vote = vote.map(|(slot, proposal)| (slot, proposal.value.clone(), proposal.ballot));
-        stored.or(vote).map(|(slot, value, ballot)| Deed::Accepted { slot, value, ballot })
+        stored.or(vote.map(|(slot, vote)| Deed::Accepted { slot, vote: vote.clone(), ballot: vote.ballot }))
     }
 
     fn promise(&self) -> Option<Deed> {
-        let observed = self.report.observations.iter().find_map(|observation| match observation {
-            Observation::Promised(ballot) => Some(*ballot),
-            _ => None,
-        });
-        let achieved = self.achievements.iter().find_map(|achievement| match achievement {
-            Achievement::Promised(ballot) => Some(*ballot),
-            _ => None,
-        });
-        observed.or(achieved).map(Deed::Promised)
+        self.promised.map(Deed::Promised)
     }
 
     fn answer(&self) -> Option<Deed> {

@@ -3,7 +3,7 @@
 use super::Form;
 use super::lanes::Rows;
 use super::wording::Wording;
-use crate::protocol::{NodeId, Role};
+use crate::protocol::{NodeId, Numbering, Role};
 use crate::scene::stage::card::content;
 use crate::scene::stage::fit::short_label;
 use crate::scene::typesetting::Font;
@@ -14,6 +14,8 @@ pub(super) const EDGE: f32 = 8.0;
 pub(super) const STATE_PADDING: f32 = 5.0;
 /// Most states fit this width, so it seldom changes during a run.
 const USUAL_STATE_WIDTH: f32 = 104.0;
+/// The same, if a ballot names its owner.
+const PAIRED_STATE_WIDTH: f32 = 136.0;
 const STATE_WIDTH_MAX: f32 = 190.0;
 const LOG_WIDTH_MAX: f32 = 124.0;
 /// No more entries of a log fit that width.
@@ -37,7 +39,8 @@ pub(super) struct Ends {
 }
 
 impl Ends {
-    pub fn new(wording: &Wording<'_>, rows: &Rows, width: f32, form: Form) -> Self {
+    pub fn new(wording: &Wording<'_>, rows: &Rows, width: f32) -> Self {
+        let form = rows.form;
         let room = (0.27 * width).min(STATE_WIDTH_MAX);
         let line_count = match form {
             Form::Strip => 0,
@@ -61,6 +64,8 @@ impl Ends {
             lanes.iter().flat_map(|lane| &lane.state).map(|line| Font::STAGE.width(line)).reduce(f32::max);
         let usual = if wording.view.setup().first_slot().is_some() {
             LOG_WIDTH_MAX.min(room)
+        } else if wording.view.setup().numbering() == Numbering::Pairs {
+            PAIRED_STATE_WIDTH.min(room)
         } else {
             USUAL_STATE_WIDTH
         };

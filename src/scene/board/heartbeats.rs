@@ -54,7 +54,7 @@ fn is_quiet(plot: &Plot<'_>, column: usize) -> bool {
         // The class is still looking at the last one.
         Topic::Round(packet) => packet.message.is_heartbeat() && column + 1 < plot.columns.len(),
         Topic::Late(_) => true,
-        Topic::Local | Topic::Network => false,
+        Topic::Local | Topic::Network | Topic::Skipped => false,
     };
     // A crash or a partition is marked on the lane, but a drop only on its arrow.
     let is_routine = |arrow: &Arrow<'_>| match arrow.fate {

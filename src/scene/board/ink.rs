@@ -10,6 +10,7 @@ pub(crate) enum Tone {
     Muted,
     Good,
     Warning,
+    Bad,
     OnFill,
     OnValue,
 }
@@ -25,7 +26,7 @@ pub(crate) enum BoardInk {
     Reply(Tone),
     InFlight(Tone),
     Held(Tone),
-    /// A stroke of the cross at the end of a lost message.
+    /// The bar at which a lost message stops.
     Lost(Tone),
     /// A stroke of the sign in a box.
     Sign(Tone),
@@ -39,13 +40,21 @@ pub(crate) enum BoardInk {
     },
     /// What a node has learned, executed or decided, with its palette index.
     Result(usize),
+    /// The octagon around a refused message.
     Refusal,
+    /// A client's operation that has no reply yet.
+    Waiting,
+    /// The highlight along a cause.
+    Thread,
+    /// The patch that interrupts a lane where steps are left out.
+    Omission,
     Timer,
     Crash,
     Restart,
     Ghost,
-    Chosen,
-    ChosenArea,
+    /// The outline of a quorum, and its inside.
+    Chosen(Tone),
+    ChosenArea(Tone),
     State,
     Label(Tone, Weight),
 }

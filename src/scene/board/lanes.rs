@@ -3,6 +3,7 @@
 use super::{Form, Story};
 use crate::protocol::{Link, NodeId, NodeSet, Role};
 use crate::scene::bounded;
+use crate::scene::causes::{Causes, Record};
 use crate::scene::typesetting::count;
 use crate::sim::World;
 
@@ -12,8 +13,12 @@ const STRIP_MARGIN: f32 = 34.0;
 /// The room below the last lane, where there are no labels.
 const STRIP_FOOT: f32 = 16.0;
 const PITCH_MIN: f32 = 24.0;
+/// It leaves room for a word between two boxes.
+const ROOMY_PITCH: f32 = 41.0;
 const USUAL_PITCH: f32 = 52.0;
 const PITCH_MAX: f32 = 100.0;
+/// A node that has had no part in this many steps is idle.
+const IDLE_STEPS: usize = 64;
 
 /// A row of labels. No arrow leaves the lanes, so none crosses these.
 #[derive(Clone, Copy, PartialEq)]
@@ -26,13 +31,14 @@ pub(super) struct Rows {
     pub nodes: Vec<NodeId>,
     pub pitch: f32,
     pub height: f32,
+    pub form: Form,
     top: f32,
-    form: Form,
+    foot: f32,
 }
 
 impl Rows {
-    /// Spreads the lanes over a height, or else gives them their usual distance.
-    pub fn new(story: &Story<'_>, form: Form, height: Option<f32>) -> Self {
+    /// Gives the lanes their usual distance.
+    pub fn new(story: &Story<'_>, form: Form) -> Self {
         let setup = story.history.world().setup();
         let shown = story.lanes.on_board(setup).into_iter().filter(|(_, is_shown)| *is_shown);
         let mut nodes: Vec<NodeId> = shown.map(|(node, _)| node).collect();
@@ -41,11 +47,36 @@ impl Rows {
             nodes.retain(votes);
         }
         let (top, foot) = if form == Form::Strip { (STRIP_MARGIN, STRIP_FOOT) } else { (MARGIN, MARGIN) };
-        let gaps = count(nodes.len().saturating_sub(1));
-        let pitch = height.map_or(USUAL_PITCH, |height| {
-            bounded((height - top - foot) / gaps.max(1.0), PITCH_MIN, PITCH_MAX)
-        });
-        Rows { nodes, pitch, height: top + gaps * pitch + foot, top, form }
+        let rows = Rows { nodes, pitch: USUAL_PITCH, height: 0.0, form, top, foot };
+        Rows { height: rows.height_at(USUAL_PITCH), ..rows }
+    }
+
+    /// Spreads the lanes over a height.
+    pub fn spread(&mut self, height: f32) {
+        self.pitch = bounded((height - self.top - self.foot) / self.gaps().max(1.0), PITCH_MIN, PITCH_MAX);
+        self.height = self.height_at(self.pitch);
+    }
+
+    /// The height below which the type gets smaller.
+    pub fn least_height(&self) -> f32 {
+        1.15 * self.tightest_height()
+    }
+
+    pub fn tightest_height(&self) -> f32 {
+        self.height_at(PITCH_MIN)
+    }
+
+    /// The height above which the type may grow.
+    pub fn roomy_height(&self) -> f32 {
+        self.height_at(ROOMY_PITCH)
+    }
+
+    fn height_at(&self, pitch: f32) -> f32 {
+        self.top + self.gaps() * pitch + self.foot
+    }
+
+    fn gaps(&self) -> f32 {
+        count(self.nodes.len().saturating_sub(1))
     }
 
     pub fn y(&self, node: NodeId) -> Option<f32> {
@@ -70,6 +101,23 @@ impl Rows {
         let from_edge = if self.form == Form::Strip { 10.0 } else { 17.0 };
         if side == Side::Above { from_edge } else { self.height - from_edge }
     }
+}
+
+/// The nodes whose lanes may give way on a board that is too low. Voters stay, so that a reader can count a quorum.
+pub(super) fn idle_lanes(story: &Story<'_>, causes: &Causes) -> impl Iterator<Item = NodeId> {
+    let record = Record::new(story.history);
+    let now = story.history.position();
+    let mut busy = NodeSet::default();
+    for step in (now.saturating_sub(IDLE_STEPS)..=now).chain(causes.steps.iter().copied()) {
+        let messages = record.sent(step).chain(record.consumed(step));
+        for node in messages.flat_map(|packet| [packet.from, packet.to]).chain(record.node(step)) {
+            busy.insert(node);
+        }
+    }
+    let setup = record.setup();
+    let idle =
+        setup.nodes().filter(|&node| !busy.contains(node) && setup.role(node) != setup.replicated_role());
+    idle.collect::<Vec<_>>().into_iter().rev()
 }
 
 pub(super) enum Separation {

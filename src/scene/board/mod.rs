@@ -1,26 +1,35 @@
 //! The board: a run as a lecturer would draw it, with a lane for each node and a column for each round.
 //!
-//! `plot` sorts the steps into columns, `layout` gives them coordinates, and `draw` makes the shapes. The page, articles
-//! and exports all show those shapes. The page lays its controls over them, one for each [`Handle`].
+//! `focus` says which steps matter, `plot` sorts the steps into columns, `layout` gives them coordinates, and `draw` makes
+//! the shapes. The page, articles and exports all show those shapes. The page lays its controls over them, one for each
+//! [`Handle`].
 
+mod badges;
 mod columns;
 mod deeds;
 mod draw;
 mod ends;
+mod fit;
+mod focus;
+mod folding;
 mod heartbeats;
 mod ink;
 mod lanes;
 mod layout;
+mod operations;
 mod plot;
+mod ruler;
 mod time_axis;
 mod wording;
 
 pub(crate) use ink::{BoardInk, Tone};
 
+use super::causes::Why;
 use super::{Drawing, ExportInk, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};
 use crate::protocol::NodeId;
 use crate::sim::{History, MsgId};
 use crate::text::Terms;
+use focus::Focus;
 use layout::Layout;
 
 /// A run, and what the audience may know of it.
@@ -30,6 +39,10 @@ pub struct Story<'a> {
     pub terms: Terms,
     pub lanes: &'a Lanes,
     pub ghosts: &'a [Ghost],
+    /// In a replay, the steps that make its changes, and their first consequence.
+    pub changes: &'a [usize],
+    /// What the reader has asked about.
+    pub why: Option<Why>,
     /// What this node cannot know is faded.
     pub knowledge: Option<&'a Knowledge>,
     /// Whether an open question hides what is chosen.
@@ -38,7 +51,16 @@ pub struct Story<'a> {
 
 impl<'a> Story<'a> {
     pub fn new(history: &'a History, terms: Terms, lanes: &'a Lanes) -> Self {
-        Story { history, terms, lanes, ghosts: &[], knowledge: None, is_secret: false }
+        Story {
+            history,
+            terms,
+            lanes,
+            ghosts: &[],
+            changes: &[],
+            why: None,
+            knowledge: None,
+            is_secret: false,
+        }
     }
 
     fn at(&self, position: usize) -> View<'a> {
@@ -73,8 +95,14 @@ pub struct Window {
     pub zoom: f32,
     /// The step that the user has scrolled back to.
     pub first: Option<usize>,
-    /// The step whose round must keep its arrows, if that is not the latest one.
-    pub focus: Option<usize>,
+    pub is_playing: bool,
+}
+
+impl Window {
+    /// A window that follows a paused run.
+    pub const fn new(size: Size, form: Form) -> Self {
+        Window { size, form, zoom: 1.0, first: None, is_playing: false }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +133,8 @@ pub enum Subject {
     State(NodeId),
     Button(Offer),
     Past(Pick),
+    /// A mark that can only be asked about.
+    Mark,
 }
 
 /// An area that the user can press.
@@ -113,6 +143,8 @@ pub struct Handle {
     pub subject: Subject,
     pub rect: Rect,
     pub name: String,
+    /// The question that a press asks.
+    pub why: Option<Why>,
 }
 
 /// The line of a message.
@@ -140,6 +172,10 @@ pub struct Board {
     pub texts: Vec<(String, Rect)>,
     /// The outlines around the votes that chose a value, each with its tooltip.
     pub outlines: Vec<(String, Rect)>,
+    /// The clients' operations, each with its text.
+    pub bars: Vec<(String, Rect)>,
+    /// The answer to the story's question.
+    pub explanation: Option<String>,
     /// The number of steps that do not fit before the latest rounds.
     pub scrollback: usize,
 }
@@ -147,30 +183,39 @@ pub struct Board {
 impl Board {
     /// Draws the run up to its cursor.
     pub fn new(story: &Story<'_>, window: Window) -> Self {
-        let (layout, scrollback) = Board::layout(story, window);
-        Board { scrollback, ..draw::board(&layout) }
+        let focus = Focus::new(story);
+        let (layout, scrollback) = Board::layout(story, window, &focus);
+        let thread = focus.thread.as_ref().filter(|_| window.form != Form::Strip && !window.is_playing);
+        Board { scrollback, explanation: focus.explanation.clone(), ..draw::board(&layout, thread) }
     }
 
-    fn layout<'a>(story: &'a Story<'a>, window: Window) -> (Layout<'a>, usize) {
-        let latest = Layout::window(story, window, None);
+    fn layout<'a>(story: &'a Story<'a>, window: Window, focus: &Focus) -> (Layout<'a>, usize) {
+        let latest = Layout::window(story, window, None, focus);
         let scrollback = latest.first_step;
-        let earlier = window
-            .first
-            .filter(|&first| first < scrollback)
-            .map(|first| Layout::window(story, window, Some(first.max(1))));
-        (earlier.unwrap_or(latest), scrollback)
+        let first = window.first.filter(|&first| first < scrollback && focus.explanation.is_none());
+        (first.map_or(latest, |first| Board::page_from(story, window, first)), scrollback)
+    }
+
+    fn page_from<'a>(story: &'a Story<'a>, window: Window, first: usize) -> Layout<'a> {
+        Layout::window(story, window, Some(first.max(1)), &Focus::default())
+    }
+
+    /// Returns the [`Window::first`] at which a time axis shows all these steps, if there is one.
+    pub fn start_showing(history: &History, first: usize, steps: &[usize]) -> Option<usize> {
+        let shown = time_axis::TimeAxis::window(history, Some(first.max(1)), 1.0)?.steps;
+        steps.iter().all(|step| (shown.from..=shown.to).contains(step)).then_some(first)
     }
 
     /// Returns the [`Window::first`] of the next or the previous windowful. Neighbours share a column if they have room.
     pub fn turned(story: &Story<'_>, window: Window, page: Page) -> Option<usize> {
-        let (layout, scrollback) = Board::layout(story, window);
+        let (layout, scrollback) = Board::layout(story, window, &Focus::new(story));
         let shown = layout.page();
         let first = match page {
             Page::Later => shown.to.max(shown.from + 1),
             Page::Earlier => {
                 let candidates: Vec<usize> =
                     (shown.from.saturating_sub(layout::STEPS_MAX)..shown.from).collect();
-                let page_from = |first: usize| Layout::window(story, window, Some(first.max(1))).page();
+                let page_from = |first: usize| Board::page_from(story, window, first).page();
                 let reaching = candidates.partition_point(|&first| page_from(first).to < shown.from);
                 let earlier = candidates.partition_point(|&first| page_from(first).from < shown.from);
                 candidates.get(reaching.min(earlier.saturating_sub(1))).copied().unwrap_or(0)
@@ -182,7 +227,7 @@ impl Board {
     /// Draws some steps of the run as a picture, which is as wide as they need.
     pub fn figure(story: &Story<'_>, steps: Stretch) -> Self {
         let to = steps.to.min(story.history.line().len() - 1);
-        draw::board(&Layout::figure(story, Stretch { from: steps.from.min(to), to }))
+        draw::board(&Layout::figure(story, Stretch { from: steps.from.min(to), to }), None)
     }
 
     /// Finds a step: on its lane, at its message, or at its heading.

@@ -5,10 +5,12 @@
 
 use super::deeds::{Deed, Turn};
 use super::{Ghost, Story};
-use crate::protocol::{Map, MessageKind, NodeId, Timer};
+use crate::protocol::{Map, MessageKind, NodeId, NodeSet, Role, Timer};
 use crate::scene::Stretch;
+use crate::scene::causes::Causes;
 use crate::scene::stage::emphasis::is_reply;
 use crate::sim::{Event, MsgId, Packet, Step};
+use std::collections::BTreeSet;
 
 /// The parts of a column, from left to right.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,12 +70,16 @@ pub(super) enum Topic<'a> {
     Local,
     /// Links are cut or healed.
     Network,
+    /// The steps up to the column's own are left out.
+    Skipped,
 }
 
 pub(super) struct Column<'a> {
     pub topic: Topic<'a>,
     /// The step that opened it.
     pub step: usize,
+    /// Whether its first arrival was overtaken on its lane. Other late ones only had to wait for another lane.
+    pub is_overtaken: bool,
     pub stops: Vec<usize>,
     /// The messages that start in it.
     pub sent: Vec<MsgId>,
@@ -84,25 +90,90 @@ pub(super) struct Plot<'a> {
     pub columns: Vec<Column<'a>>,
     pub stops: Vec<Stop>,
     pub arrows: Map<MsgId, Arrow<'a>>,
+    /// The number of steps before the first one.
+    pub start: usize,
     /// The last place on each lane.
     lane_ends: Map<NodeId, Place>,
     /// A change to the network concerns all lanes, so nothing later may be drawn before it.
     first_open_column: usize,
+    clients: NodeSet,
+    /// The column of the latest request. A later reply comes after it, or two operations would seem not to overlap.
+    latest_request: usize,
 }
 
 impl<'a> Plot<'a> {
-    pub fn new(story: &Story<'a>, steps: Stretch) -> Self {
-        let mut plot = Plot::default();
-        if steps.from == 0 {
-            plot.broadcast(0, story.at(0).world.in_flight().iter().map(AsRef::as_ref).collect());
-        }
-        for position in steps.from.max(1)..=steps.to {
-            plot.take(story, position);
-            for ghost in story.ghosts.iter().filter(|ghost| ghost.after == position) {
-                plot.haunt(*ghost);
+    /// Plots some stretches of a run, which must be in order.
+    pub fn new(story: &Story<'a>, stretches: &[Stretch]) -> Self {
+        let start = stretches.first().map_or(0, |first| first.from.saturating_sub(1));
+        let clients = story.history.world().setup().with_role(Role::Client).collect();
+        let mut plot = Plot { start, clients, ..Plot::default() };
+        for (index, steps) in stretches.iter().enumerate() {
+            if index > 0 {
+                plot.first_open_column = plot.open(Topic::Skipped, steps.from - 1);
+            }
+            if steps.from == 0 {
+                plot.broadcast(0, story.at(0).world.in_flight().iter().map(AsRef::as_ref).collect());
+            }
+            for position in steps.from.max(1)..=steps.to {
+                plot.take(story, position);
+                for ghost in story.ghosts.iter().filter(|ghost| ghost.after == position) {
+                    plot.haunt(*ghost);
+                }
             }
         }
+        // The other messages have ended in a step that is left out.
+        let world = story.at(stretches.last().map_or(0, |last| last.to)).world;
+        let is_known =
+            |arrow: &Arrow<'_>| arrow.fate != Fate::InFlight || world.packet(arrow.packet.id).is_some();
+        plot.arrows = plot
+            .arrows
+            .values()
+            .filter(|arrow| is_known(arrow))
+            .map(|&arrow| (arrow.packet.id, arrow))
+            .collect();
         plot
+    }
+
+    /// Whether a message gets a column of its own, as a request does and a reply does not.
+    pub fn starts_round(packet: &Packet) -> bool {
+        leg_of(packet) == Leg::Arrive
+    }
+
+    pub fn latest_round(&self) -> Option<usize> {
+        self.columns.iter().rposition(|column| matches!(column.topic, Topic::Round(_)))
+    }
+
+    pub fn is_heartbeat(&self, column: usize) -> bool {
+        self.columns.get(column).is_some_and(|column| match column.topic {
+            Topic::Round(packet) | Topic::Late(Arrow { packet, .. }) => packet.message.is_heartbeat(),
+            _ => false,
+        })
+    }
+
+    /// Whether a stop is among some causes. Of the rounds that one step starts, only those about their slots are.
+    pub fn is_cause(&self, stop: &Stop, causes: &Causes) -> bool {
+        let column = &self.columns[stop.place.column];
+        let is_about_them = match column.topic {
+            Topic::Round(first) if column.step == stop.step => {
+                let is_other_slot = |slot| !causes.slots.is_empty() && !causes.slots.contains(&slot);
+                !first.message.slot().is_some_and(is_other_slot)
+                    || column.sent.iter().any(|id| causes.messages.contains(id))
+            }
+            _ => true,
+        };
+        causes.steps.contains(&stop.step) && is_about_them && stop.deed != Some(Deed::Ghost)
+    }
+
+    /// The columns that show some causes.
+    pub fn columns_of(&self, causes: &Causes) -> BTreeSet<usize> {
+        let stops =
+            self.stops.iter().filter(|stop| self.is_cause(stop, causes)).map(|stop| stop.place.column);
+        let homes = causes.messages.iter().filter_map(|id| self.home_column(self.arrows.get(id)?));
+        let is_change = |&index: &usize| {
+            matches!(self.columns[index].topic, Topic::Network)
+                && causes.steps.contains(&self.columns[index].step)
+        };
+        stops.chain(homes).chain((0..self.columns.len()).filter(is_change)).collect()
     }
 
     pub fn sent_in(&self, column: usize) -> impl Iterator<Item = &Arrow<'a>> {
@@ -134,15 +205,25 @@ impl<'a> Plot<'a> {
     }
 
     fn admits(&self, node: NodeId, place: Place) -> bool {
+        let keeps_real_order = !self.clients.contains(node) || place.column >= self.latest_request;
+        place.column >= self.first_open_column && keeps_real_order && self.is_next_on_lane(node, place)
+    }
+
+    fn is_next_on_lane(&self, node: NodeId, place: Place) -> bool {
         // The replies of a round converge in one point.
         let follows = |&end: &Place| end < place || end == place && place.leg == Leg::Return;
-        place.column >= self.first_open_column && self.lane_ends.get(&node).is_none_or(follows)
+        self.lane_ends.get(&node).is_none_or(follows)
     }
 
     fn take(&mut self, story: &Story<'a>, position: usize) {
         let view = story.at(position);
         let Some(step) = view.step else { return };
+        // The heading of *What if…* places its crash among the steps of all lanes.
+        if matches!(step.event, Event::Crash(_)) && story.changes.contains(&position) {
+            self.first_open_column = self.columns.len();
+        }
         match (&step.event, step.consumed.as_deref()) {
+            (_, Some(packet)) if step.is_unsent() => _ = self.arrows.remove(&packet.id),
             _ if let Some(turn) = Turn::at(story, position) => self.take_turn(position, &turn),
             (Event::Drop(_), Some(packet)) => self.arrow_of(packet).fate = Fate::Lost { step: position },
             (Event::Deliver(_), Some(packet)) if self.has_crashed_under(packet) => {
@@ -215,6 +296,9 @@ impl<'a> Plot<'a> {
         let place = self.last_place(first.from, Leg::Send, is_same_reply);
         let place = place
             .unwrap_or_else(|| Place { column: self.open(Topic::Round(first), position), leg: Leg::Send });
+        if self.clients.contains(first.from) {
+            self.latest_request = place.column;
+        }
         let stop = self.stop(first.from, place, position, None);
         for packet in packets {
             self.send(stop, packet);
@@ -272,8 +356,13 @@ impl<'a> Plot<'a> {
         };
         let places = [self.timely_place(&arrow), self.last_place(packet.to, arrow.leg, is_of_same_round)];
         let place = places.into_iter().flatten().find(has_room);
-        let place = place
-            .unwrap_or_else(|| Place { column: self.open(Topic::Late(arrow), position), leg: arrow.leg });
+        let place = place.unwrap_or_else(|| {
+            let timely = self.home_column(&arrow).map(|column| Place { column, leg: arrow.leg });
+            let column = self.open(Topic::Late(arrow), position);
+            self.columns[column].is_overtaken =
+                timely.is_none_or(|timely| !self.is_next_on_lane(packet.to, timely));
+            Place { column, leg: arrow.leg }
+        });
         self.stop(packet.to, place, position, deed)
     }
 
@@ -306,7 +395,7 @@ impl<'a> Plot<'a> {
     }
 
     fn open(&mut self, topic: Topic<'a>, step: usize) -> usize {
-        self.columns.push(Column { topic, step, stops: Vec::new(), sent: Vec::new() });
+        self.columns.push(Column { topic, step, is_overtaken: false, stops: Vec::new(), sent: Vec::new() });
         self.columns.len() - 1
     }
 

@@ -14,6 +14,8 @@ const STEPS_MAX: usize = 1_000;
 pub(super) struct TimeAxis {
     start: Time,
     span: Time,
+    /// The time before which the axis has given way to older causes.
+    visible_start: Time,
     pub steps: Stretch,
 }
 
@@ -52,7 +54,7 @@ impl TimeAxis {
         };
         let from = (0..=anchor).rev().take(STEPS_MAX).take_while(is_inside).last()?;
         let to = (anchor..=history.position()).take(STEPS_MAX).take_while(is_inside).last()?;
-        Some(TimeAxis { start, span, steps: Stretch { from, to } })
+        Some(TimeAxis { start, span, visible_start: start, steps: Stretch { from, to } })
     }
 
     /// The axis of an exported picture. Returns `None` unless time passes in these steps, and stays on.
@@ -60,7 +62,18 @@ impl TimeAxis {
         let start = time_at(history, steps.from);
         let end = history.at(steps.to).world.time().filter(|end| *end > start)?;
         let is_one_clock = (steps.from..=steps.to).map(|at| time_at(history, at)).is_sorted();
-        is_one_clock.then_some(TimeAxis { start, span: end - start, steps })
+        is_one_clock.then_some(TimeAxis { start, span: end - start, visible_start: start, steps })
+    }
+
+    /// Returns the axis without a first share of it, or `None` if no step would be left.
+    pub fn without_start(self, history: &History, share: f32) -> Option<Self> {
+        let visible_start = self.start + Time::from_ticks(self.span.ticks() * f64::from(share));
+        let from = (self.steps.from..=self.steps.to).find(|&at| time_at(history, at) >= visible_start)?;
+        Some(TimeAxis { visible_start, steps: Stretch { from, ..self.steps }, ..self })
+    }
+
+    pub fn visible_start(self) -> Time {
+        self.visible_start
     }
 
     /// How far along the axis a time is, from 0 to 1.
@@ -71,7 +84,7 @@ impl TimeAxis {
 
     /// The part of a message's flight that lies before the axis, from 0 to 1.
     pub fn hidden_share(self, sent: Time, arrived: Time) -> f32 {
-        TimeAxis { start: sent, span: (arrived - sent).max(Time(1)), ..self }.share(self.start)
+        TimeAxis { start: sent, span: (arrived - sent).max(Time(1)), ..self }.share(self.visible_start)
     }
 
     /// The times to label on an axis of this width. The first has the unit.
@@ -79,7 +92,7 @@ impl TimeAxis {
         let stride =
             Time::from_ticks(self.span.ticks() * f64::from(LABEL_DISTANCE / width.max(LABEL_DISTANCE)))
                 .rounded_up();
-        let first = self.start.0.next_multiple_of(stride.0);
+        let first = self.visible_start.0.next_multiple_of(stride.0);
         let times = (0..).map(move |index| Time(first) + stride.times(index));
         let label =
             move |time: Time| if time.0 == first { milliseconds(time.0) } else { time_number(time.0) };

@@ -1,21 +1,25 @@
-//! The text in the boxes and above the columns.
+//! The text above the columns and on the clients' bars.
 
 use super::Story;
-use super::deeds::Deed;
 use super::heartbeats::Fold;
-use super::ink::{BoardInk, Tone};
+use super::ink::Tone;
 use super::lanes::{Separation, separation};
+use super::operations::Operation;
 use super::plot::{Arrow, Fate, Leg, Plot, Topic};
-use crate::protocol::{Content, Map, MessageKind, NodeId, NodeSet, Outcome, Value};
+use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
+use crate::scene::board::deeds::Deed;
+use crate::scene::causes::{Causes, proposal_of};
+use crate::scene::narration::operation_text;
 use crate::scene::typesetting::{Font, ShortForms};
-use crate::scene::{View, hue, outcome_slot, owner_slot, value_slot};
+use crate::scene::{View, hue};
 use crate::sim::Packet;
 use crate::text::say;
 use std::collections::BTreeSet;
 
 /// The number of letters above which a name or a value is shortened.
 const LENGTH: usize = 9;
-const DETAIL_WIDTH_MAX: f32 = 130.0;
+const DETAIL_WIDTH_MAX: f32 = 150.0;
+const BAR_WIDTH_MAX: f32 = 190.0;
 
 /// A column's label. Without room for one line, the detail goes below the name.
 pub(super) struct Heading {
@@ -32,31 +36,19 @@ impl Heading {
     }
 }
 
-/// The look of a deed's box. A refusal and a timeout have a sign instead of text.
-pub(super) struct Badge {
-    pub text: String,
-    pub tone: Tone,
-    pub ink: BoardInk,
-}
-
-impl Badge {
-    pub fn width(&self) -> f32 {
-        if self.ink == BoardInk::Timer { 14.0 } else { box_width(&self.text) }
-    }
-}
-
-fn box_width(text: &str) -> f32 {
-    (Font::STAGE_BOLD.width(text) + 9.0).max(28.0)
-}
-
 pub(super) struct Wording<'a> {
+    pub story: &'a Story<'a>,
+    /// The state in which the lanes end.
     pub view: View<'a>,
     pub short_forms: ShortForms,
+    /// A promise that is one of these shows its report for their slots.
+    pub causes: Causes,
 }
 
 impl<'a> Wording<'a> {
-    pub fn new(view: View<'a>) -> Self {
-        Wording { short_forms: ShortForms::new(&view), view }
+    pub fn new(story: &'a Story<'a>, position: usize, causes: Causes) -> Self {
+        let view = story.at(position);
+        Wording { story, short_forms: ShortForms::new(&view), view, causes }
     }
 
     pub fn short(&self, text: &str) -> String {
@@ -71,61 +63,27 @@ impl<'a> Wording<'a> {
         hue(self.view.setup(), packet).map_or(Tone::Muted, Tone::Owner)
     }
 
-    pub fn badge(&self, deed: &Deed) -> Badge {
-        let word = |key, tone, ink| Badge { text: say(key, &[]), tone, ink };
-        let sign = |tone, ink| Badge { text: String::new(), tone, ink };
-        let result = |text, slot| Badge { text, tone: Tone::OnValue, ink: BoardInk::Result(slot) };
-        let slot_of = |value| value_slot(self.view.world, value);
-        match deed {
-            Deed::Promised(ballot) => {
-                let tone = Tone::Owner(owner_slot(*ballot));
-                Badge {
-                    text: self.short(&self.view.notation().ballot(*ballot)),
-                    tone,
-                    ink: BoardInk::Promise(tone),
-                }
-            }
-            Deed::Accepted { value, ballot, .. } => Badge {
-                text: self.value(value),
-                tone: Tone::OnValue,
-                ink: BoardInk::Accepted { owner: owner_slot(*ballot), value: slot_of(value) },
-            },
-            Deed::Answered(text) => {
-                Badge { text: self.short(text), tone: Tone::Ink, ink: BoardInk::Frame(Tone::Muted) }
-            }
-            Deed::Learned(value) => {
-                result(say("board-learns", &[("value", self.value(value).into())]), slot_of(value))
-            }
-            Deed::Executed { last, count } => {
-                let key = if *count > 1 { "board-executes-several" } else { "board-executes" };
-                result(say(key, &[("value", self.value(last).into())]), slot_of(last))
-            }
-            Deed::Decided(outcome) => {
-                let name = if *outcome == Outcome::Commit { "COMMIT" } else { "ABORT" };
-                result(name.to_owned(), outcome_slot(*outcome))
-            }
-            Deed::Elected => word("board-elected", Tone::Good, BoardInk::Frame(Tone::Good)),
-            Deed::Crashed => word("board-crash", Tone::OnFill, BoardInk::Crash),
-            Deed::Wiped => word("board-wipe", Tone::OnFill, BoardInk::Crash),
-            Deed::Restarted => word("board-restart", Tone::Good, BoardInk::Restart),
-            Deed::Refused { .. } => sign(Tone::Warning, BoardInk::Refusal),
-            Deed::TimedOut => sign(Tone::Ink, BoardInk::Timer),
-            Deed::Ghost => word("board-ghost", Tone::Muted, BoardInk::Ghost),
-        }
+    pub fn ballot(&self, ballot: Ballot) -> String {
+        self.short(&self.view.notation().ballot(ballot))
     }
 
-    /// The width of the box that a message will get if it is granted. Its column keeps that free.
-    pub fn expected_width(&self, Packet { message, .. }: &Packet) -> f32 {
-        let value = message.proposal().map(|proposal| &proposal.value).or(message.request());
-        let ballot = || message.ballot().map(|ballot| self.short(&self.view.notation().ballot(ballot)));
-        box_width(&value.map(|value| self.value(value)).or_else(ballot).unwrap_or_default())
+    pub fn proposal(&self, Proposal { ballot, value }: &Proposal) -> String {
+        crate::text::pair(&self.ballot(*ballot), &self.value(value), *ballot)
     }
 
-    pub fn heading(&self, story: &Story<'_>, plot: &Plot<'_>, column: usize, fold: Fold) -> Option<Heading> {
+    /// The text on a client's bar, such as "B: read k → x".
+    pub fn operation(&self, operation: &Operation) -> String {
+        let text = operation_text(self.view.setup(), &operation.command);
+        let result =
+            operation.result.as_ref().map(|result| format!(" → {}", self.short(result))).unwrap_or_default();
+        Font::STAGE_BOLD.truncated(&text, BAR_WIDTH_MAX) + &result
+    }
+
+    pub fn heading(&self, plot: &Plot<'_>, column: usize, fold: Fold) -> Option<Heading> {
         match plot.columns[column].topic {
             Topic::Round(packet) if let Fold::Mark(count) = fold => Some(Heading {
-                name: format!("{count} ×"),
-                detail: say("board-heartbeat", &[]),
+                name: count.to_string(),
+                detail: say("board-heartbeats", &[("count", count.into())]),
                 tone: Tone::Muted,
                 owner: Some(packet.from),
             }),
@@ -141,16 +99,17 @@ impl<'a> Wording<'a> {
             Topic::Late(Arrow { packet, leg, .. }) => {
                 let key = match packet.copy_of {
                     Some(_) => "board-duplicate",
-                    None if leg == Leg::Arrive => "board-late",
-                    None => return None,
+                    None if leg == Leg::Return => return None,
+                    None if plot.columns[column].is_overtaken => "board-late",
+                    None => return Some(self.message(packet)),
                 };
                 let heading = self.message(packet);
                 let name = say(key, &[("message", heading.name.as_str().into())]);
                 let owner = if leg == Leg::Return { packet.to } else { packet.from };
                 Some(Heading { name, owner: Some(owner), ..heading })
             }
-            Topic::Network => Some(self.network(story.at(plot.columns[column].step))),
-            Topic::Local => None,
+            Topic::Network => Some(self.network(self.story.at(plot.columns[column].step))),
+            Topic::Local | Topic::Skipped => None,
         }
     }
 
@@ -173,17 +132,15 @@ impl<'a> Wording<'a> {
     pub fn message(&self, packet: &Packet) -> Heading {
         let notation = self.view.notation();
         let message = &packet.message;
-        let value = message
-            .proposal()
-            .map(|proposal| &proposal.value)
-            .or(message.request())
-            .map(|value| self.value(value));
-        let ballot = message.ballot().map(|ballot| self.short(&notation.ballot(ballot))).unwrap_or_default();
-        let detail = match (value, message.slot()) {
+        let ballot = message.ballot().map(|ballot| self.ballot(ballot)).unwrap_or_default();
+        let detail = match (proposal_of(packet), message.slot()) {
             _ if matches!(message.content(), Content::Report(..)) => ballot,
             _ if matches!(message.content(), Content::Nothing) => String::new(),
-            (Some(value), Some(slot)) => format!("{value}, {}", notation.slot(slot)),
-            (Some(value), None) => format!("{ballot} {value}"),
+            // The boxes below have the ballot.
+            (Some(proposal), Some(slot)) => {
+                format!("{}, {}", self.value(&proposal.value), notation.slot(slot))
+            }
+            (Some(proposal), None) => self.proposal(&proposal),
             (None, _) if ballot.is_empty() => self.short(&notation.short_content(message)),
             (None, _) => ballot,
         };
@@ -226,30 +183,29 @@ impl<'a> Wording<'a> {
                 say("board-replies", &[])
             });
         }
+        // Beside a late arrival, its own count would pass for that of the whole round.
+        if matches!(plot.columns[column].topic, Topic::Late(_)) {
+            return None;
+        }
         let mut counts: Map<MessageKind, u32> = Map::default();
         for packet in &arrived {
             *counts.get_or_insert(packet.message.kind(), 0) += 1;
         }
-        let counted = counts.iter().map(|(&kind, &count)| match notation.kind(kind) {
-            name if name == say("kind-promise", &[]) && count > 1 => {
-                say("board-promises", &[("count", count.into())])
+        // A server answers itself without a message.
+        let own = plot
+            .stops_in(column)
+            .filter(|stop| stop.node == request.from && stop.step == request.sent_at as usize);
+        for stop in own {
+            match stop.deed {
+                Some(Deed::Promised(_)) => *counts.get_or_insert(MessageKind::Promise, 0) += 1,
+                Some(Deed::Accepted { .. }) => *counts.get_or_insert(MessageKind::Accepted, 0) += 1,
+                _ => {}
             }
-            name if count > 1 => format!("{count} × {name}"),
+        }
+        let counted = counts.iter().map(|(&kind, &count)| match notation.kind(kind) {
+            name if count > 1 => say("board-several", &[("count", count.into()), ("kind", name.into())]),
             name => format!("{count} {name}"),
         });
-        Some(self.highest_report(&arrived).unwrap_or_else(|| counted.collect::<Vec<_>>().join(", ")))
-    }
-
-    fn highest_report(&self, replies: &[&Packet]) -> Option<String> {
-        let reports = replies.iter().filter_map(|packet| match packet.message.content() {
-            Content::Report(_, vote) => Some((packet.from, vote?)),
-            _ => None,
-        });
-        let (node, vote) = reports.rev().max_by_key(|(_, vote)| vote.ballot)?;
-        let notation = self.view.notation();
-        Some(self.short(&say(
-            "board-reports",
-            &[("node", notation.node(node).into()), ("vote", notation.proposal(vote).into())],
-        )))
+        Some(counted.collect::<Vec<_>>().join(", "))
     }
 }

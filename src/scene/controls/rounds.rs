@@ -89,7 +89,7 @@ pub(super) fn pending_in(history: &History, round: RoundId) -> Vec<&Packet> {
     in_flight.filter(|packet| !packet.is_held && history.round_of(packet) == round).collect()
 }
 
-/// Names what the messages of a round have in common, such as "accept 1 foo".
+/// Names what the messages of a round have in common, such as "accept (1, foo)".
 pub fn round_name(view: &View<'_>, packets: &[&Packet]) -> String {
     let Some(Packet { message, .. }) = packets.first() else { return String::new() };
     if packets.iter().all(|packet| packet.message == *message) {

@@ -89,6 +89,10 @@ impl Scope<'_> {
                 found.insert(packet.id, (Rc::clone(packet), End::AcrossCut));
             }
         }
+        let unsent = (self.from..=beyond).filter_map(|at| self.step(at)).filter(|step| step.is_unsent());
+        for packet in unsent.filter_map(|step| step.consumed.as_ref()) {
+            found.remove(&packet.id);
+        }
         let mut flights: Vec<Flight> =
             found.into_values().filter_map(|(packet, end)| self.flight(lanes, &packet, end)).collect();
         mark_repeats(&mut flights);

@@ -43,13 +43,16 @@ impl Lanes {
         nodes.into_iter().map(|node| (node, !self.hidden.contains(node))).collect()
     }
 
-    /// Like [`Lanes::all`], but unless the user has chosen an order, rivals face each other across the acceptors.
+    /// Like [`Lanes::all`], but unless the user has chosen an order, rivals face each other across the acceptors, and
+    /// clients across the servers.
     pub(crate) fn on_board(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
         let mut lanes = self.all(setup);
         if self.order.is_empty() {
             lanes.sort_by_key(|&(node, _)| setup.role(node) != Role::Client);
             let rivals = setup.with_role(Role::Proposer).chain(setup.with_role(Role::Leader));
             let opposite: NodeSet = rivals.skip(1).step_by(2).collect();
+            lanes.sort_by_key(|&(node, _)| opposite.contains(node));
+            let opposite: NodeSet = setup.with_role(Role::Client).skip(1).step_by(2).collect();
             lanes.sort_by_key(|&(node, _)| opposite.contains(node));
         }
         lanes

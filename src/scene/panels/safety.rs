@@ -190,7 +190,7 @@ fn row(view: &View<'_>, property: Property) -> PropertyRow {
 
 /// Explains a violation; empty if the property holds.
 #[expect(clippy::too_many_lines, reason = "one arm per verdict")]
-fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
+pub(crate) fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
     let notation = view.notation();
     match verdict {
         Verdict::Holds => String::new(),
@@ -289,7 +289,7 @@ fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> String {
 /// Describes two proposals that conflict.
 fn ballot_violation_text(notation: &Notation<'_>, property: Property, breach: &NumberBreach) -> String {
     let describe = |proposal| match breach.slot {
-        Some(slot) => notation.pvalue_of(slot, proposal),
+        Some(slot) => notation.vote_in_slot(slot, proposal),
         None => notation.proposal(proposal),
     };
     let args = [("a", Arg::from(describe(&breach.proposal))), ("b", describe(&breach.other).into())];
@@ -299,8 +299,8 @@ fn ballot_violation_text(notation: &Notation<'_>, property: Property, breach: &N
 /// Describes a proposal accepted in a slot for which a different value was chosen.
 fn slot_violation_text(notation: &Notation<'_>, breach: &SlotBreach) -> String {
     let args = [
-        ("chosen", Arg::from(notation.pvalue_of(breach.slot, &breach.chosen))),
-        ("accepted", notation.pvalue_of(breach.slot, &breach.accepted).into()),
+        ("chosen", Arg::from(notation.vote_in_slot(breach.slot, &breach.chosen))),
+        ("accepted", notation.vote_in_slot(breach.slot, &breach.accepted).into()),
     ];
     say("broken-slot-agreement", &args)
 }

@@ -48,6 +48,11 @@ pub(crate) trait Depiction {
         None
     }
 
+    /// Whether a promise reports its sender's votes.
+    fn promises_report(&self) -> bool {
+        true
+    }
+
     /// Whether a node reports a vote again each time that it confirms it, so that only a stored entry is news.
     fn repeats_votes(&self) -> bool {
         false
@@ -123,6 +128,8 @@ pub(crate) enum Achievement {
         value: Value,
     },
     Elected,
+    /// A new leader proposes what phase 1 has found in a slot, or a no-op.
+    Recovers,
     /// The node has executed one command.
     Executed,
 }

@@ -76,7 +76,7 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
         (true, false) => &[UNIT_SMALL_PROJECTOR],
         (false, _) => &[UNIT_LAPTOP],
     };
-    // On the user's own screen, each message has a label, and a gap holds one such as "accepted 1 foo".
+    // On the user's own screen, each message has a label, and a gap holds one such as "accepted (1, foo)".
     let usual_gap = if medium == Medium::Screen { 140.0 } else { 110.0 };
     let above = down(largest, floors[0]).map(move |unit| style(unit, usual_gap, false, false));
     let at_floors = floors.iter().flat_map(move |&floor| {

@@ -1,6 +1,6 @@
 //! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Value};
+use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Proposal, Role, Value};
 use crate::scene::fields::{FieldRow, field_rows, tally};
 use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::{View, node_slot, owner_slot, value_slot};
@@ -62,6 +62,11 @@ pub struct ValuePill {
     pub slot: usize,
 }
 
+/// A ballot and a value in the value's colour, as in a vote's box on the board.
+pub(crate) fn vote_pill(view: &View<'_>, vote: &Proposal) -> ValuePill {
+    ValuePill { text: view.notation().proposal(vote), slot: value_slot(view.world, &vote.value) }
+}
+
 /// A count of replies towards a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dots {
@@ -100,9 +105,10 @@ pub(crate) fn content(view: &View<'_>, node: NodeId) -> (String, Vec<Line>) {
 fn without_quorum(mut line: Line) -> Option<Line> {
     match line.dots.take() {
         Some(Dots { have: 0, .. }) => None,
-        Some(Dots { have, .. }) => {
-            Some(Line { text: format!("{} {have}×", line.text).trim().to_owned(), ..line })
+        Some(Dots { have, .. }) if line.text.is_empty() && line.value.is_none() => {
+            Some(Line { text: have.to_string(), ..line })
         }
+        Some(Dots { have, .. }) => Some(Line { label: format!("{have} {}", line.label), ..line }),
         None => Some(line),
     }
 }
@@ -201,11 +207,9 @@ impl CardBuilder<'_> {
         let line = self.line(key, label);
         match value {
             FieldValue::Value(Some(value)) => Line { value: Some(self.pill(value)), ..line },
-            FieldValue::Proposal(Some(proposal)) => Line {
-                text: self.view.notation().ballot(proposal.ballot),
-                value: Some(self.pill(&proposal.value)),
-                ..line
-            },
+            FieldValue::Proposal(Some(proposal)) => {
+                Line { value: Some(vote_pill(self.view, proposal)), ..line }
+            }
             FieldValue::Count(_) => Line { dots: self.dots(key), ..line },
             value => Line { text: self.view.notation().value(value), ..line },
         }

@@ -65,7 +65,12 @@ impl<'a> Samples<'a> {
     }
 
     pub fn vote(&self, label: &str) -> Line {
-        Line { text: self.ballot.clone(), ..self.value(label) }
+        let text = if self.ballot.is_empty() {
+            self.value.clone()
+        } else {
+            format!("({}, {})", self.ballot, self.value)
+        };
+        Line { value: Some(ValuePill { text, slot: 0 }), ..self.text(label, "") }
     }
 
     /// A reported vote. The star stands for the icon of the winning one.

@@ -73,7 +73,7 @@ impl Fitter {
             line.label = self.short.within(&line.label, brevity.length());
             line.text = self.short.within(&line.text, brevity.length());
             if let Some(value) = &mut line.value {
-                value.text = self.short.value(&value.text, brevity.length());
+                value.text = self.short.pill(&value.text, brevity.length());
             }
         }
         if brevity >= Brevity::Names && self.blanks.contains(&line.text) {
@@ -131,10 +131,6 @@ fn with_tally(mut line: Line, brevity: Brevity) -> Line {
     } else if brevity >= Brevity::Names {
         line.label = format!("{} {}", dots.tally(), line.label);
         line.dots = None;
-        // A line this full has no room for a ballot as well as a value.
-        if line.value.is_some() {
-            line.text.clear();
-        }
     }
     line
 }

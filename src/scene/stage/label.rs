@@ -1,10 +1,10 @@
 //! The text on a message's token, in several forms from the fullest to the shortest.
 
 use super::Size;
-use super::card::ValuePill;
+use super::card::{ValuePill, vote_pill};
 use super::emphasis::is_reply;
 use super::fit::{SHORT_LENGTH, USUAL_LENGTH, pill_width};
-use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Value};
+use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Proposal, Value};
 use crate::scene::typesetting::{Font, ShortForms, count};
 use crate::scene::{View, value_slot};
 use crate::sim::Packet;
@@ -56,7 +56,7 @@ impl Label {
         Label { rows: vec![LabelRow { text, value: None }] }
     }
 
-    /// Returns the label as one line of text, such as "accept 2 x".
+    /// Returns the label as one line of text, such as "accept (2, x)".
     pub fn text(&self) -> String {
         let words =
             self.rows.iter().flat_map(|row| [Some(&row.text), row.value.as_ref().map(|pill| &pill.text)]);
@@ -155,7 +155,10 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
         _ if !message.details().is_empty() => with_details(view, message, &row(&[&kind], message.request())),
         Content::Number(_) if message.commit_index().is_some() => in_log(None),
         Content::Number(_) | Content::Report(_, None) => simple(&ballot, None),
-        Content::Proposal(proposal) => simple(&ballot, Some(&proposal.value)),
+        Content::Proposal(proposal) => {
+            let inline = vec![vote_row(view, &[&kind], proposal)];
+            [inline.clone(), inline, vec![row(&[&kind], None), vote_row(view, &[], proposal)]]
+        }
         Content::Found(Some(value)) | Content::Command(value) => simple("", Some(value)),
         Content::Result(command, result) => with_result(command, Some(result)),
         Content::Sequence(..) if let Some((command, result)) = notation.reply(message) => {
@@ -197,6 +200,10 @@ fn row(view: &View<'_>, words: &[&str], value: Option<&Value>) -> LabelRow {
     LabelRow { text: words.join(" "), value: value.map(|value| pill(view, value)) }
 }
 
+fn vote_row(view: &View<'_>, words: &[&str], vote: &Proposal) -> LabelRow {
+    LabelRow { value: Some(vote_pill(view, vote)), ..row(view, words, None) }
+}
+
 /// Returns the forms of a promise that reports one vote.
 fn with_vote(
     view: &View<'_>,
@@ -207,12 +214,12 @@ fn with_vote(
 ) -> [Vec<LabelRow>; 3] {
     let row = |words: &[&str], value| row(view, words, value);
     let head = row(&[kind, ballot], None);
-    let voted = view.notation().ballot(voted);
-    let vote = row(&[&say("token-voted", &[]), &voted], Some(value));
+    let reported = Proposal { ballot: voted, value: value.clone() };
+    let vote = vote_row(view, &[&say("token-voted", &[])], &reported);
     let whole = if slot.is_empty() {
-        vec![row(&[kind, ballot, "·", &vote.text], Some(value))]
+        vec![vote_row(view, &[kind, ballot, "·", &vote.text], &reported)]
     } else {
-        vec![head.clone(), row(&[slot, "·", &vote.text], Some(value))]
+        vec![head.clone(), vote_row(view, &[slot, "·", &vote.text], &reported)]
     };
     let place = (!slot.is_empty()).then(|| row(&[slot], None));
     let short = vec![row(&[kind], None), vote.clone()];
@@ -249,10 +256,9 @@ fn with_votes(view: &View<'_>, head: &LabelRow, votes: &[(u32, Ballot, &Value)])
     let plain = |text| LabelRow { text, value: None };
     let hidden = if votes.len() > VOTE_ROWS_MAX { votes.len() + 1 - VOTE_ROWS_MAX } else { 0 };
     let more = (hidden > 0).then(|| plain(say("token-more-slots", &[("count", hidden.to_string().into())])));
-    let rows = |words: &dyn Fn(u32, String) -> String| {
-        let vote = |&(slot, ballot, value): &(u32, Ballot, &Value)| LabelRow {
-            text: words(slot, notation.ballot(ballot)),
-            value: Some(pill(view, value)),
+    let rows = |words: &dyn Fn(u32) -> String| {
+        let vote = |&(slot, ballot, value): &(u32, Ballot, &Value)| {
+            vote_row(view, &[&words(slot)], &Proposal { ballot, value: value.clone() })
         };
         [head.clone()].into_iter().chain(votes[hidden..].iter().map(vote)).chain(more.clone()).collect()
     };
@@ -260,8 +266,8 @@ fn with_votes(view: &View<'_>, head: &LabelRow, votes: &[(u32, Ballot, &Value)])
     let summary =
         Some(notation.slots_named(&slots)).filter(|named| named.chars().count() <= 2 * USUAL_LENGTH);
     [
-        rows(&|slot, ballot| format!("{} · {verb} {ballot}", notation.slot(slot))),
-        rows(&|slot, ballot| format!("{} · {ballot}", notation.slot(slot))),
+        rows(&|slot| format!("{} · {verb}", notation.slot(slot))),
+        rows(&|slot| notation.slot(slot)),
         [head.clone()].into_iter().chain(summary.map(plain)).collect(),
     ]
 }
@@ -275,7 +281,7 @@ fn shortened(mut rows: Vec<LabelRow>, short_forms: &ShortForms, length: usize) -
     for row in &mut rows {
         row.text = short_forms.within(&row.text, length);
         if let Some(value) = &mut row.value {
-            value.text = short_forms.value(&value.text, length);
+            value.text = short_forms.pill(&value.text, length);
         }
     }
     Label { rows }

@@ -1,6 +1,6 @@
 //! Short labels explaining why a node rejected or ignored a message.
 
-use crate::protocol::{Fact, NodeId};
+use crate::protocol::{Ballot, Fact, NodeId, Setup};
 use crate::scene::protocols::depiction;
 use crate::sim::Step;
 use crate::text::{Notation, say};
@@ -18,7 +18,45 @@ pub(crate) enum Refusal {
     /// A student's code did nothing, for a reason that only the student knows.
     Unexplained,
     /// The catalogue words the reason under `refusal-<rule>`, with the rule's arguments.
-    Explained,
+    Explained(Ground),
+}
+
+impl Refusal {
+    /// Whether the sender is denied something. Other messages are merely surplus.
+    pub fn denies(&self) -> bool {
+        !matches!(self, Refusal::Stale | Refusal::Late | Refusal::Duplicate | Refusal::Unexplained)
+    }
+}
+
+/// The earlier step of its own because of which a node refuses a message.
+#[derive(Clone, Copy)]
+pub(crate) enum Ground {
+    /// It has promised this ballot.
+    Ballot(Ballot),
+    /// It has entered this term.
+    Term(u32),
+    /// Its latest promise went to another node.
+    Promise,
+    /// It holds another vote in the message's slot.
+    Vote,
+    /// The end of its log does not fit.
+    Log,
+    Other,
+}
+
+/// Returns `None` unless a step refuses a message.
+pub(crate) fn ground(setup: &Setup, step: &Step) -> Option<Ground> {
+    step.rules.iter().find_map(|(_, rule)| match depiction(setup).refusal(rule).filter(Refusal::denies)? {
+        Refusal::Outranked => {
+            let (theirs, own) = compared_ballots(&rule.facts())?;
+            // An acceptor of PMMC also refuses a higher ballot that it has not adopted.
+            let is_lower = setup.numbering().compare(theirs, own).is_lt();
+            (theirs != own).then_some(if is_lower { Ground::Ballot(own) } else { Ground::Promise })
+        }
+        Refusal::Taken => Some(Ground::Vote),
+        Refusal::Explained(ground) => Some(ground),
+        _ => Some(Ground::Other),
+    })
 }
 
 /// Whether ignoring a message denies its sender anything.
@@ -60,7 +98,7 @@ pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag
             Refusal::OutOfOrder => ("refusal-out-of-order", Severity::Refused),
             Refusal::NotAdopted => ("refusal-not-adopted", Severity::Refused),
             Refusal::Unexplained => ("refusal-ignored", Severity::Harmless),
-            Refusal::Explained => {
+            Refusal::Explained(_) => {
                 let text = notation.with_facts(&format!("refusal-{}", rule.key()), &rule.facts());
                 return Some(RefusalTag { text, severity: Severity::Refused });
             }
@@ -71,10 +109,7 @@ pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag
 
 /// Compares a message's ballot with the node's own. A repeat of the very ballot that the node has promised is harmless.
 fn comparison(notation: &Notation<'_>, facts: &[(&str, Fact)]) -> Option<RefusalTag> {
-    let mut ballots = facts
-        .iter()
-        .filter_map(|(_, fact)| if let Fact::Ballot(ballot) = fact { Some(*ballot) } else { None });
-    let (theirs, own) = ballots.next().zip(ballots.next())?;
+    let (theirs, own) = compared_ballots(facts)?;
     let sign = match notation.setup.numbering().compare(theirs, own) {
         Ordering::Less => '<',
         Ordering::Equal => '=',
@@ -84,4 +119,12 @@ fn comparison(notation: &Notation<'_>, facts: &[(&str, Fact)]) -> Option<Refusal
         text: format!("{} {sign} {}", notation.ballot(theirs), notation.ballot(own)),
         severity: if theirs == own { Severity::Harmless } else { Severity::Refused },
     })
+}
+
+/// A message's ballot, and the node's own.
+fn compared_ballots(facts: &[(&str, Fact)]) -> Option<(Ballot, Ballot)> {
+    let mut ballots = facts
+        .iter()
+        .filter_map(|(_, fact)| if let Fact::Ballot(ballot) = fact { Some(*ballot) } else { None });
+    ballots.next().zip(ballots.next())
 }

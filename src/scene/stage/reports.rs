@@ -3,13 +3,13 @@
 //! A proposer stores only the winning report, so the others are read from the promises in the history.
 
 use super::Recent;
-use super::card::{Line, ValuePill};
+use super::card::{Line, ValuePill, vote_pill};
 use super::fit::{Brevity, Fitter};
 use crate::protocol::{
     Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
 };
 use crate::scene::protocols::depiction;
-use crate::scene::{StepGroup, View, value_slot};
+use crate::scene::{StepGroup, View};
 use crate::sim::World;
 use crate::text::say;
 
@@ -22,7 +22,7 @@ pub(super) const LINES_MAX: usize = 5;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct ReportLine {
-    /// The line's content, such as "A₁ voted 1 x".
+    /// The line's content, such as "A₁ voted (1, x)".
     pub line: Line,
     /// Whether the proposer adopts this report's value.
     pub wins: bool,
@@ -263,13 +263,15 @@ pub(super) fn lines(
     let is_by_slot = lists_slots(&reports);
     let format = |report: ReportedVote| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
-        let mut forms = wordings(view, &report, is_by_slot).into_iter().map(|(label, text)| Line {
+        // A line that names a slot has no room for a ballot.
+        let value = report.vote.as_ref().map(|vote| match vote_pill(view, vote) {
+            pill if is_by_slot => ValuePill { text: vote.value.to_string(), ..pill },
+            pill => pill,
+        });
+        let mut forms = labels(view, &report, is_by_slot).into_iter().map(|label| Line {
             label,
-            text,
-            value: report.vote.as_ref().map(|vote| ValuePill {
-                text: vote.value.to_string(),
-                slot: value_slot(view.world, &vote.value),
-            }),
+            text: String::new(),
+            value: value.clone(),
             dots: None,
             is_changed: report.is_new,
         });
@@ -279,22 +281,20 @@ pub(super) fn lines(
     condensed(reports, limit).into_iter().filter_map(format).collect()
 }
 
-/// Returns the labels and texts that can precede a report's value, longest first.
-fn wordings(view: &View<'_>, report: &ReportedVote, is_by_slot: bool) -> Vec<(String, String)> {
+/// Returns the labels that can precede a report's vote, longest first.
+fn labels(view: &View<'_>, report: &ReportedVote, is_by_slot: bool) -> Vec<String> {
     let notation = view.notation();
-    let none = String::new;
     if let Some(slot) = report.slot.filter(|_| is_by_slot) {
-        return vec![(notation.slot(slot), none()), (format!("{slot}:"), none())];
+        return vec![notation.slot(slot), format!("{slot}:")];
     }
     let all = notation.nodes(report.from.iter());
-    let number = report.from.len();
     let with = |key, names: &str| notation.say(key, &[("nodes", names.into())]);
-    let Some(vote) = &report.vote else {
-        let labels =
-            [with("card-no-vote", &all), with("card-no-vote", &format!("{number}×")), format!("{all}: OK")];
-        return labels.map(|label| (label, none())).to_vec();
-    };
-    let voted = say("token-voted", &[]);
-    let labels = [with("card-voted", &all), format!("{all}:"), voted.clone()];
-    labels.map(|label| (label, notation.ballot(vote.ballot))).into_iter().chain([(voted, none())]).collect()
+    if report.vote.is_none() {
+        return vec![
+            with("card-no-vote", &all),
+            with("card-no-vote", &report.from.len().to_string()),
+            format!("{all}: OK"),
+        ];
+    }
+    vec![with("card-voted", &all), format!("{all}:"), say("token-voted", &[])]
 }

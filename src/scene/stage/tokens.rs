@@ -214,6 +214,7 @@ fn finished<'a>(
         delivered.filter_map(|step| Some((step.consumed.as_deref()?, TokenState::Arrived, Stop::AtReceiver)));
     let lost = recent.steps.iter().flat_map(|step| {
         let stop = match (&step.event, step.notice) {
+            _ if step.is_unsent() => None,
             (Event::Drop(_), _) => Some(Stop::Short),
             (_, Some(Notice::LostAtCrashedNode)) => Some(Stop::AtReceiver),
             _ => None,

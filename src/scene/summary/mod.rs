@@ -125,7 +125,11 @@ fn events(view: &View<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
         }
     }
     for (notice, packets) in batches {
-        let weight = if notice.is_some() { Weight::Fault } else { Weight::Implied };
+        let weight = match notice {
+            None => Weight::Implied,
+            Some(notice) if notice.is_unsent() => Weight::Detail,
+            Some(_) => Weight::Fault,
+        };
         sentences.push(weight.of(batch_text(&view.notation(), notice, &packets)));
     }
     sentences
@@ -147,7 +151,7 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     ];
     let key = match notice {
         None => "step-deliver-several",
-        Some(notice) if packets.len() == 1 => notice_key(notice),
+        Some(notice) if packets.len() == 1 || notice.is_unsent() => notice_key(notice),
         Some(Notice::LostAtCrashedNode) => "step-miss-several",
         Some(_) => "step-drop-several",
     };
@@ -259,7 +263,7 @@ fn is_superseded(notation: &Notation<'_>, steps: &[(&Step, Weight)], index: usiz
 }
 
 /// Lists nodes as in a sentence: "A₁, A₂ and A₃".
-fn names(notation: &Notation<'_>, nodes: NodeSet) -> String {
+pub(super) fn names(notation: &Notation<'_>, nodes: NodeSet) -> String {
     match nodes.iter().collect::<Vec<_>>()[..] {
         [ref most @ .., last] if !most.is_empty() => {
             let most = notation.nodes(most.iter().copied());

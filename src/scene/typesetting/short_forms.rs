@@ -34,6 +34,16 @@ impl ShortForms {
         short.unwrap_or_else(|| elided(value, &self.values, length))
     }
 
+    /// Shortens a value, or a pair of a ballot and a value.
+    pub fn pill(&self, text: &str, length: usize) -> String {
+        let in_pair = |value: &String| {
+            let ballot =
+                text.strip_prefix('(')?.strip_suffix(')')?.strip_suffix(value)?.strip_suffix(", ")?;
+            Some(format!("({}, {})", self.within(ballot, length), self.value(value, length)))
+        };
+        self.values.iter().find_map(in_pair).unwrap_or_else(|| self.value(text, length))
+    }
+
     /// Shortens the names and values within a text, such as the proposer in a ballot.
     pub fn within(&self, text: &str, length: usize) -> String {
         let mut text = text.to_owned();

@@ -5,10 +5,10 @@ use super::question::Heading;
 use super::{Answer, Change, Changes, Outcome};
 use crate::check::continuation::Completed;
 use crate::scene::View;
-use crate::scene::board::Ghost;
+use crate::scene::board::{Board, Ghost};
 use crate::scene::panels::departures::{departures, is_within_model};
 use crate::sim::replay::{Arrival, Replay};
-use crate::sim::{Event, History};
+use crate::sim::{Event, History, MsgId, Notice, Step};
 use crate::text::quote::shortened;
 use crate::text::{Terms, say};
 use std::cell::OnceCell;
@@ -200,13 +200,57 @@ impl Past {
         replay.arrivals.iter().filter_map(ghost).collect()
     }
 
-    /// The step of the shown run from which the board must start, if it cannot show everything.
-    pub fn focus(&self) -> Option<usize> {
-        let replay = self.replay()?;
-        let arrival = replay.arrivals.last().and_then(|arrival| arrival.position);
-        let position = arrival.or_else(|| Some(replay.first_difference(self.run())?.position))?;
-        let consumed = self.shown().at(position).step.as_ref()?.consumed.as_ref();
-        Some(consumed.map_or(position, |packet| self.shown().round_of(packet).sent_at() as usize))
+    /// The steps of the shown run that make the changes, and then the first one that goes differently because of them.
+    pub fn changed_steps(&self) -> Vec<usize> {
+        let Some(replay) = self.replay() else { return Vec::new() };
+        let shown = self.shown();
+        let mut steps: Vec<usize> = replay.arrivals.iter().filter_map(|arrival| arrival.position).collect();
+        for change in self.changes.iter() {
+            let Some(before) = replay.fault_position(change) else { continue };
+            let is_cut =
+                |step: &usize| matches!(shown.at(*step).event().map(Event::bare), Some(Event::Cut(_)));
+            match change {
+                // The board draws the cuts of one isolation as a single change, at the last of them.
+                Change::Isolate(..) => {
+                    steps.extend((before + 1..=shown.position()).take_while(is_cut).last());
+                }
+                // A node crashes before it loses its disk.
+                Change::Wipe(..) => steps.extend([before + 1, before + 2]),
+                _ => steps.push(before + 1),
+            }
+        }
+        let is_lost =
+            |id: &MsgId| replay.originals.get(id).is_some_and(|&original| self.changes.loses(original));
+        let losses = shown.steps().filter(|(_, step)| matches!(&step.event, Event::Drop(id) if is_lost(id)));
+        steps.extend(losses.map(|(position, _)| position));
+        steps.extend(self.first_consequence(replay, &steps));
+        steps.retain(|step| (1..=shown.position()).contains(step));
+        steps
+    }
+
+    /// A change shows in a step with another effect, in a message that it loses, or else in a timeout.
+    fn first_consequence(&self, replay: &Replay, changes: &[usize]) -> Option<usize> {
+        let after = changes.iter().min().copied().unwrap_or(0);
+        let first = |is_wanted: fn(&Step) -> bool| {
+            let mut later =
+                self.shown().steps().skip(after).filter(|(position, _)| !changes.contains(position));
+            later.find(|(_, step)| is_wanted(step)).map(|(position, _)| position)
+        };
+        let differing = replay.first_changed_step(self.run(), after);
+        if changes.is_empty() {
+            return differing.or_else(|| Some(replay.first_difference(self.run())?.position));
+        }
+        let loss = || first(|step| step.notice == Some(Notice::LostAtCrashedNode) || !step.lost.is_empty());
+        differing.or_else(loss).or_else(|| first(|step| matches!(step.event, Event::Fire(..))))
+    }
+
+    /// The step from which a time axis shows the changes and their first consequence, if it can show them all.
+    pub fn timed_start(&self) -> Option<usize> {
+        let steps = self.changed_steps();
+        let first = *steps.iter().min()?;
+        let consumed = self.shown().at(first).step.as_ref()?.consumed.as_ref();
+        let start = consumed.map_or(first, |packet| self.shown().round_of(packet).sent_at() as usize);
+        Board::start_showing(self.shown(), start, &steps)
     }
 
     /// Both outcomes in one line.

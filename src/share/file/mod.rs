@@ -84,10 +84,17 @@ impl From<BadMember> for FileError {
     }
 }
 
+/// Marks a drop as a copy that a script has left out of a broadcast.
+const UNSENT_KEY: &str = "unsent";
+
 /// Serializes a run as JSON. The output is byte-identical on every platform.
 pub fn write_file(run: &Run) -> String {
     let event = |(id, (parent, event)): (u32, &(MomentId, _))| {
-        compact(&write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event))
+        let mut json = write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event);
+        if run.unsent().contains(&MomentId(id)) {
+            json[UNSENT_KEY] = true.into();
+        }
+        compact(&json)
     };
     let name = |(moment, name): &(MomentId, String)| compact(&json!({ "moment": moment.0, "name": name }));
     header(run)
@@ -138,15 +145,17 @@ fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
     let moment = |value: &Json| as_number(value).map(MomentId);
     let cursor = optional(json, "cursor", moment)?;
     let end = optional(json, "end", moment)?.or(cursor).unwrap_or(last);
-    Ok(Run {
-        terms: read_terms(json)?,
+    let listed = (1..).zip(member(json, "events", as_list)?);
+    let unsent = listed.filter(|(_, event)| event[UNSENT_KEY] == true).map(|(id, _)| MomentId(id)).collect();
+    let terms = read_terms(json)?;
+    let run = Run {
         schedule: optional(json, "schedule", Some)?.map(read_schedule).transpose()?,
-        events,
         names: read_names(json)?,
         cursor: cursor.unwrap_or(end),
         end,
-        setup: Rc::new(setup),
-    })
+        ..Run::new(Rc::new(setup), terms, events)
+    };
+    Ok(run.with_unsent(unsent))
 }
 
 /// Reads the cluster of a file or a trace, with its nodes in the stored order.

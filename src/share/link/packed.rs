@@ -8,14 +8,15 @@
 //!    event as in a link.
 //! 3. The end of the current branch and the cursor position.
 //! 4. The number of names, then the moment and text of each.
-//! 5. A `0`, which a later version may change to signal more data.
+//! 5. The marks on unsent copies, as in a link.
+//! 6. A `0`, which a later version may change to signal more data.
 //!
 //! Every later version must read this format, because a browser may store a run for years.
 
 use super::bits::{BitReader, BitWriter};
 use super::cluster::{Head, Rules, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
-use super::{read_count, read_end, seal, unseal};
+use super::{read_count, read_unsent, seal, unseal, write_unsent};
 use crate::protocol::Setup;
 use crate::protocol::script::remote;
 use crate::share::migration::read_unmarked;
@@ -63,6 +64,7 @@ pub fn write_packed(run: &Run) -> String {
         bits.below(moment.index(), moments);
         bits.text(name);
     }
+    write_unsent(&mut bits, run, (1..).map(MomentId).take(run.events.len()));
     bits.bit(false);
     seal(bits)
 }
@@ -100,17 +102,8 @@ impl Unpacker {
     fn at(bytes: Vec<u8>, mut position: usize, head: &Head, setup: Setup) -> Result<Self, LinkError> {
         let count = BitReader::resume(&bytes, &mut position, |bits| read_count(bits, 6))?;
         let setup = Rc::new(setup);
-        let start = MomentId(0);
         let builder = HistoryBuilder::new(&setup);
-        let run = Run {
-            setup,
-            terms: head.terms,
-            schedule: head.schedule.clone(),
-            events: Vec::new(),
-            names: Vec::new(),
-            cursor: start,
-            end: start,
-        };
+        let run = Run { schedule: head.schedule.clone(), ..Run::new(setup, head.terms, Vec::new()) };
         Ok(Unpacker { bytes, position, count, run, builder })
     }
 
@@ -160,8 +153,7 @@ fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
         }
         names.push((moment, name));
     }
-    read_end(bits)?;
-    let run = Run { names, cursor, end, ..run };
+    let run = read_unsent(bits, Run { names, cursor, end, ..run })?;
     run.check_moments().map_err(LinkError::Run)?;
     Ok(run)
 }

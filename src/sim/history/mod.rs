@@ -267,6 +267,7 @@ impl History {
         for event in self.events() {
             history.act(event).expect("replay is deterministic");
         }
+        history.mark_unsent(self.unsent());
         let on_path = self.names().filter(|(id, _)| self.is_on_line(*id) && self.depth(*id) <= self.position);
         let names = on_path.map(|(id, name)| (history.line[self.depth(id)], Rc::from(name)));
         history.names = Rc::new(names.collect());
@@ -348,6 +349,24 @@ impl History {
     /// Returns the steps from the root to the cursor, each with the position that it leads to.
     pub(crate) fn steps(&self) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
         (1..=self.position).filter_map(|position| Some((position, self.at(position).step.as_deref()?)))
+    }
+
+    /// Marks the drops at these positions on the line as copies that a script has left out of a broadcast.
+    #[doc(hidden)]
+    pub fn mark_unsent(&mut self, positions: impl IntoIterator<Item = usize>) {
+        for id in positions.into_iter().filter_map(|position| self.line.get(position)) {
+            self.moments.mark_unsent(*id);
+        }
+    }
+
+    /// The same for a moment in any branch.
+    pub(crate) fn mark_unsent_at(&mut self, id: MomentId) {
+        self.moments.mark_unsent(id);
+    }
+
+    /// Returns the positions of those drops, up to the cursor.
+    pub(crate) fn unsent(&self) -> impl Iterator<Item = usize> {
+        self.steps().filter(|(_, step)| step.is_unsent()).map(|(position, _)| position)
     }
 
     /// Returns the events from the root to the cursor.

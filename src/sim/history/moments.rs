@@ -53,6 +53,7 @@ impl Mark {
     pub fn of(step: &Step) -> Self {
         match (&step.event, &step.consumed) {
             _ if step.chosen > 0 => Mark::Chosen,
+            _ if step.is_unsent() => Mark::Act,
             _ if step.notice == Some(Notice::LostAtCrashedNode) => Mark::Fault,
             (Event::Drop(_) | Event::Crash(_) | Event::Cut(_) | Event::Partition(_), _) => Mark::Fault,
             (Event::Deliver(_), Some(packet)) => Mark::Arrival(packet.message.kind()),
@@ -121,6 +122,15 @@ impl Moments {
         self.list.push(moment);
         self.reports.push((report != *Report::EMPTY).then(|| Rc::new(report)));
         self.glances.push(Glance { mark, ..Glance::default() });
+    }
+
+    /// Marks the drop that leads to a moment as a copy that was never sent. Does nothing for any other step.
+    pub(in crate::sim) fn mark_unsent(&mut self, id: MomentId) {
+        let step = self.list.get_mut(id.index()).and_then(|moment| moment.step.as_mut());
+        if let Some(step) = step.filter(|step| step.notice == Some(Notice::Dropped)) {
+            Rc::make_mut(step).notice = Some(Notice::UNSENT);
+            self.glances[id.index()].mark = Mark::of(step);
+        }
     }
 
     /// Detaches a moment from its parent and returns its index among the children. The moment must not already be

@@ -3,6 +3,7 @@
 use super::presentation::blank_screen;
 use crate::app::{WhatIfAction, WhatIfView};
 use crate::protocol::saturating_u32;
+use crate::scene::causes::Why;
 use crate::scene::what_if::{Answer, OptionRow, Past, Side, Topic, Verdict};
 use crate::text::say;
 use crate::ui::components::board::{BoardView, Reach, Sight};
@@ -94,17 +95,25 @@ struct PastProps {
     reach: Reach,
 }
 
-/// The board starts at the first difference, until the user scrolls it.
+/// A time axis starts at the changes, until the user scrolls it.
 #[component]
 fn PastBoard(PastProps { past, reach }: &PastProps) -> Html {
     let scrolled = use_state(|| None::<(Past, Option<usize>)>);
-    let first =
-        scrolled.as_ref().filter(|(then, _)| then == past).map_or_else(|| past.focus(), |(_, first)| *first);
-    let sight = Sight { first, ..Sight::of(past.clone()) };
+    let asked = use_state(|| None::<(Past, Why)>);
+    let first = scrolled
+        .as_ref()
+        .filter(|(then, _)| then == past)
+        .map_or_else(|| past.timed_start(), |(_, first)| *first);
+    let why = asked.as_ref().filter(|(then, _)| then == past).map(|(_, why)| *why);
+    let sight = Sight { first, why, ..Sight::of(past.clone()) };
     let style = format!("--nodes:{}", past.shown().world().setup().size());
+    let on_why = {
+        let past = past.clone();
+        move |why: Option<Why>| asked.set(why.map(|why| (past.clone(), why)))
+    };
     let past = past.clone();
     let on_scroll = move |first| scrolled.set(Some((past.clone(), first)));
-    html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} /></div> }
+    html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} {on_why} /></div> }
 }
 
 fn options(dispatch: &Dispatch, view: &WhatIfView) -> Html {

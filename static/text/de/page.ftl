@@ -366,6 +366,7 @@ share-picture-hint = Ein SVG bringt seine Schrift mit. Für Programme, die sie n
 share-motif = Ansicht
 share-motif-stage = das Netz
 share-motif-diagram = das Diagramm
+share-motif-why = die Antwort auf „Warum?“
 share-form = Format
 share-form-svg = SVG
 share-form-png = PNG

@@ -128,6 +128,7 @@ step-likewise = Dasselbe gilt für { $nodes }
 step-more = Es folgen { $count } weitere Schritte
 notice-lost-at-crashed-node = { $message } erreicht den ausgefallenen Knoten { $to } und geht verloren
 notice-dropped = { $message } von { $from } an { $to } geht verloren
+notice-unsent = { $from } schickt { $message } nicht an { $to }
 notice-duplicated = { $message } von { $from } an { $to } wird verdoppelt
 notice-held = { $message } von { $from } an { $to } wird zurückgehalten
 notice-released = { $message } von { $from } an { $to } wird freigegeben
@@ -147,6 +148,7 @@ notice-lost-across-cut = { $count ->
 }
 source-notice-lost-at-crashed-node = Lamport, Paxos Made Simple §2.1: Teilnehmer können ausfallen, indem sie anhalten, und Nachrichten verloren gehen
 source-notice-dropped = Lamport, Paxos Made Simple §2.1: Nachrichten können verloren gehen
+source-notice-unsent = Lamport, Paxos Made Simple §2.2: Ein Proposer darf eine Anfrage an nur einige Acceptors schicken
 source-notice-duplicated = Lamport, Paxos Made Simple §2.1: Nachrichten können verdoppelt werden
 source-notice-held = Lamport, Paxos Made Simple §2.1: Nachrichten können beliebig lange brauchen
 source-notice-released = Lamport, Paxos Made Simple §2.1: Nachrichten können beliebig lange brauchen
@@ -227,20 +229,40 @@ board-learns = lernt { $value }
 board-executes = führt { $value } aus
 board-executes-several = führt bis { $value } aus
 board-elected = Leader
-board-crash = Absturz
+board-crash = { $bug ->
+    [forgets-promise] Absturz, Versprechen weg
+    [forgets-vote] Absturz, Stimme weg
+    [forgets-ballot] Absturz, Ballot weg
+   *[other] Absturz
+}
 board-wipe = Platte leer
 board-log = Log { $entries }
 board-restart = Neustart
 board-ghost = war hier
-board-heartbeat = Heartbeat
+board-heartbeats = { $count ->
+    [one] Heartbeat
+   *[other] Heartbeats
+}
 board-late = { $message }, spät
 board-duplicate = { $message }, doppelt
 board-healed = verbunden
 board-cut-off = abgetrennt
 board-link-cut = getrennt
-board-promises = { $count } Promises
+board-several = { $count } { $kind ->
+    [promise] Promises
+   *[other] { $kind }
+}
 board-replies = Antworten
-board-reports = { $node } meldet { $vote }
+board-had = hatte { $vote }
+board-no-vote = nichts
+board-refused = abgelehnt: { $reason }
+board-loss = verloren
+board-reads-alone = antwortet allein
+board-chosen-again = erneut { $chosen }
+board-chosen-too = auch { $chosen }
+board-omission = Hier sind Schritte ausgelassen
+operation-write = schreibe { $key } = { $value }
+operation-read = lies { $key }
 board-in-flight = { $message }, unterwegs
 board-arrived = { $message }, angekommen
 board-ignored = { $message }, ignoriert: { $reason }

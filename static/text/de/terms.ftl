@@ -111,6 +111,7 @@ card-accepted = akzept.
     .marshall = highest accepted
 card-voted = { $nodes } stimmte
 card-votes-for = für
+card-proposal = Vorschlag
 card-no-vote = { $nodes }: Zusage
     .marshall = { $nodes }: ready
     .krishnamurthy = { $nodes }: p1b

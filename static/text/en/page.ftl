@@ -346,6 +346,7 @@ share-picture-hint = SVG files embed their fonts. Use PNG for programs that igno
 share-motif = View
 share-motif-stage = the network
 share-motif-diagram = the diagram
+share-motif-why = the answer to “Why?”
 share-form = Format
 share-form-svg = SVG
 share-form-png = PNG

@@ -128,6 +128,7 @@ step-likewise = The same holds for { $nodes }
 step-more = { $count } more steps follow
 notice-lost-at-crashed-node = { $message } reaches { $to }, which is down, and is lost
 notice-dropped = { $message } from { $from } to { $to } is lost
+notice-unsent = { $from } does not send { $message } to { $to }
 notice-duplicated = { $message } from { $from } to { $to } is duplicated
 notice-held = { $message } from { $from } to { $to } is held back
 notice-released = { $message } from { $from } to { $to } is released
@@ -147,6 +148,7 @@ notice-lost-across-cut = { $count ->
 }
 source-notice-lost-at-crashed-node = Lamport, Paxos Made Simple §2.1: agents may fail by stopping, and messages can be lost
 source-notice-dropped = Lamport, Paxos Made Simple §2.1: messages can be lost
+source-notice-unsent = Lamport, Paxos Made Simple §2.2: a proposer may send a request to only some acceptors
 source-notice-duplicated = Lamport, Paxos Made Simple §2.1: messages can be duplicated
 source-notice-held = Lamport, Paxos Made Simple §2.1: messages can take arbitrarily long to be delivered
 source-notice-released = Lamport, Paxos Made Simple §2.1: messages can take arbitrarily long to be delivered
@@ -227,20 +229,44 @@ board-learns = learns { $value }
 board-executes = runs { $value }
 board-executes-several = runs up to { $value }
 board-elected = leader
-board-crash = crash
+board-crash = { $bug ->
+    [forgets-promise] crash, promise lost
+    [forgets-vote] crash, vote lost
+    [forgets-ballot] crash, ballot lost
+   *[other] crash
+}
 board-wipe = disk lost
 board-log = log { $entries }
 board-restart = restart
 board-ghost = was here
-board-heartbeat = heartbeat
+board-heartbeats = { $count ->
+    [one] heartbeat
+   *[other] heartbeats
+}
 board-late = late { $message }
 board-duplicate = duplicate { $message }
 board-healed = healed
 board-cut-off = cut off
 board-link-cut = link cut
-board-promises = { $count } promises
+board-several = { $count } { $kind ->
+    [promise] promises
+    [vote] votes
+    [reject] rejects
+    [success] successes
+    [reply] replies
+   *[other] { $kind }
+}
 board-replies = replies
-board-reports = { $node } reports { $vote }
+board-had = had { $vote }
+board-no-vote = none
+board-refused = refused: { $reason }
+board-loss = lost
+board-reads-alone = answers alone
+board-chosen-again = { $chosen } again
+board-chosen-too = also { $chosen }
+board-omission = Steps are left out here
+operation-write = write { $key } = { $value }
+operation-read = read { $key }
 board-in-flight = { $message }, in flight
 board-arrived = { $message }, arrived
 board-ignored = { $message }, ignored: { $reason }

@@ -111,6 +111,7 @@ card-accepted = accepted
     .marshall = highest accepted
 card-voted = { $nodes } voted
 card-votes-for = for
+card-proposal = proposes
 card-no-vote = { $nodes } promised
     .marshall = { $nodes } ready
     .krishnamurthy = { $nodes } adopted

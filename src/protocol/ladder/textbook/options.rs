@@ -104,6 +104,10 @@ impl Config {
         !self.textbook().operations.is_empty()
     }
 
+    pub(crate) fn written_operation(&self, command: &Value) -> Option<&str> {
+        store::written(Application::Nothing, &self.textbook().operations, command)
+    }
+
     pub(crate) fn operation(&self, command: &Value) -> Operation {
         store::operation(Application::Nothing, &self.textbook().operations, command)
     }
@@ -132,7 +136,7 @@ impl Config {
 
     /// Returns a command's name with its operation, if it has one: `A = Put k v`.
     pub(super) fn in_full(&self, command: &Value) -> Value {
-        let operation = store::written(Application::Nothing, &self.textbook().operations, command);
+        let operation = self.written_operation(command);
         operation.map_or_else(|| command.clone(), |operation| Value::new(&format!("{command} = {operation}")))
     }
 

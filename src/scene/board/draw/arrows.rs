@@ -2,9 +2,9 @@
 
 use super::Pen;
 use super::canvas::point;
-use crate::scene::board::columns::{Extent, SHORT_RUN};
 use crate::scene::board::deeds::Turn;
 use crate::scene::board::plot::{Arrow, Fate, Leg, Stop, Topic};
+use crate::scene::board::ruler::{Extent, SHORT_RUN};
 use crate::scene::board::time_axis::time_at;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::drawing::distance;
@@ -13,8 +13,9 @@ use crate::scene::typesetting::{Font, Placer, count};
 use crate::scene::{Point, Rect};
 use crate::text::say;
 
-/// The room for a tip or a cross.
+/// The room for the end of a message that has not arrived.
 const TIP: f32 = 13.0;
+const STUB: f32 = 14.0;
 /// The least size of a handle.
 const GRIP: f32 = 18.0;
 
@@ -38,10 +39,12 @@ impl Pen<'_> {
             let home = layout.plot.home_column(arrow).and_then(|column| layout.extent(column));
             let tip = home.and_then(|home| self.tip(arrow, home, y, &mut tips));
             match arrow.fate {
-                // It arrives beyond the right edge, so here it is still on its way.
                 Fate::Arrived { stop } | Fate::Missed { stop }
                     if layout.edges(&layout.plot.stops[stop]).is_none() =>
                 {
+                    // If it arrives beyond the right edge, it is still on its way here.
+                    let is_later = layout.is_beyond_edge(layout.plot.stops[stop].place.column);
+                    let tip = tip.filter(|_| is_later && self.start(arrow).is_some());
                     open_ends.extend(tip.map(|tip| (Arrow { fate: Fate::InFlight, ..*arrow }, tip)));
                 }
                 Fate::Arrived { stop } | Fate::Missed { stop } => {
@@ -80,6 +83,45 @@ impl Pen<'_> {
         }
     }
 
+    /// Writes "lost" beside one loss in each column.
+    pub(super) fn losses(&mut self) {
+        let word = say("board-loss", &[]);
+        let mut labelled = Vec::new();
+        for (column, step, rect) in std::mem::take(&mut self.losses) {
+            self.begin(step);
+            self.canvas.is_unknown = self.layout.story.knowledge.is_some();
+            if !labelled.contains(&column)
+                && self.canvas.note(rect, &word, Font::STAGE, Tone::Muted).is_some()
+            {
+                labelled.push(column);
+            }
+        }
+    }
+
+    /// Draws the last bit of a message's line, in a column without arrows. Returns where that starts.
+    fn stub(&mut self, arrow: &Arrow<'_>, tip: Point, ink: BoardInk) -> Point {
+        let is_from_above = self.layout.rows.y(arrow.packet.from).is_none_or(|y| y <= tip.y);
+        let start = point(tip.x - STUB / 2.0, if is_from_above { tip.y - STUB } else { tip.y + STUB });
+        self.canvas.line(start, tip, ink);
+        self.canvas.placer.draw_line(start, tip);
+        start
+    }
+
+    /// Marks the end of a lost message.
+    fn dead_end(&mut self, arrow: &Arrow<'_>, from: Option<Point>, tip: Point, column: usize) {
+        let layout = self.layout;
+        let tone = layout.wording.tone(arrow.packet);
+        let from = from.unwrap_or_else(|| self.stub(arrow, tip, BoardInk::Request(tone)));
+        self.canvas.dead_end(from, tip, BoardInk::Lost(tone));
+        let rect = Rect::around(tip, TIP, TIP);
+        self.canvas.placer.occupy([rect]);
+        // On a time axis, the word could be taken for a neighbour's.
+        let is_timed = layout.extent(column).is_some_and(|extent| extent.is_timed);
+        if !is_timed || layout.causes.messages.contains(&arrow.packet.id) {
+            self.losses.push((column, self.canvas.step.unwrap_or_default(), rect));
+        }
+    }
+
     /// Labels the replies that were ignored. On a time axis, the word could be taken for a neighbour's.
     pub(super) fn ignored_replies(&mut self) {
         if self.layout.axis.is_some() {
@@ -96,7 +138,7 @@ impl Pen<'_> {
     /// Where a message leaves its lane, if its column shows arrows.
     fn start(&self, arrow: &Arrow<'_>) -> Option<Point> {
         let origin = &self.layout.plot.stops[arrow.origin?];
-        self.layout.extent(origin.place.column).filter(|extent| !extent.is_compact)?;
+        self.layout.extent(origin.place.column).filter(|extent| extent.has_arrows())?;
         Some(point(self.layout.edges(origin)?.1, self.layout.rows.y(origin.node)?))
     }
 
@@ -104,7 +146,7 @@ impl Pen<'_> {
     fn tip(&self, arrow: &Arrow<'_>, home: Extent, y: f32, tips: &mut Placer) -> Option<Point> {
         let layout = self.layout;
         let is_original_request = arrow.leg == Leg::Arrive && arrow.packet.copy_of.is_none();
-        if home.is_compact {
+        if !home.has_arrows() {
             let centre = point(f32::midpoint(home.arrive, home.reply), y);
             return Some(centre).filter(|_| {
                 is_original_request && self.canvas.placer.is_free(Rect::around(centre, 1.0, 1.0))
@@ -112,7 +154,8 @@ impl Pen<'_> {
         }
         let start = self.start(arrow)?;
         let last_step = if let Fate::Lost { step } = arrow.fate { step } else { layout.steps.to };
-        let in_time = layout.x_of_step(last_step).map(|x| x.max(start.x + SHORT_RUN));
+        let in_time =
+            layout.x_of_step(last_step).filter(|_| home.is_timed).map(|x| x.max(start.x + SHORT_RUN));
         let aim = point(in_time.unwrap_or(home.edges(arrow.leg).0), y);
         let length = distance(start, aim).max(1.0);
         if is_original_request {
@@ -148,11 +191,19 @@ impl Pen<'_> {
         let tone = self.layout.wording.tone(arrow.packet);
         self.begin_open(arrow);
         if arrow.fate == Fate::InFlight {
+            if self.start(arrow).is_none() {
+                self.stub(arrow, tip, BoardInk::InFlight(tone));
+            }
             self.canvas.circle(tip, if arrow.leg == Leg::Arrive { 6.0 } else { 4.5 }, BoardInk::Frame(tone));
+            self.canvas.placer.occupy([Rect::around(tip, TIP, TIP)]);
         } else {
-            self.canvas.cross(tip, BoardInk::Lost(tone));
+            self.dead_end(
+                arrow,
+                self.start(arrow),
+                tip,
+                self.layout.plot.home_column(arrow).unwrap_or_default(),
+            );
         }
-        self.canvas.placer.occupy([Rect::around(tip, TIP, TIP)]);
         self.message_handle(arrow, Rect::around(tip, GRIP, GRIP));
     }
 
@@ -166,10 +217,11 @@ impl Pen<'_> {
         let mut end = point(f32::midpoint(left, right), y);
         let mut grip = Rect::around(end, (right - left).max(GRIP), layout.rows.box_height());
         self.begin(stop.step);
-        if let Some(route) = self.route(arrow, stop, extent, point(left, y)) {
+        let route = self.route(arrow, stop, extent, point(left, y));
+        if let Some(route) = &route {
             let last_bend = route[route.len() - 2];
             end.x = left;
-            self.shaft(arrow, &route);
+            self.shaft(arrow, route);
             if !is_missed {
                 self.canvas.arrowhead(last_bend, end, if arrow.leg == Leg::Arrive { 7.5 } else { 6.0 }, tone);
             }
@@ -186,11 +238,11 @@ impl Pen<'_> {
             }
         } else if arrow.leg == Leg::Return && arrow.packet.copy_of.is_none() {
             return;
-        } else if stop.deed.is_none() && !is_missed {
+        } else if stop.deed.is_none() && !is_missed && layout.shows_heading(stop.place.column) {
             self.canvas.circle(end, 2.5, BoardInk::Fill(tone));
         }
         if is_missed {
-            self.canvas.cross(end, BoardInk::Lost(tone));
+            self.dead_end(arrow, route.map(|route| route[route.len() - 2]), end, stop.place.column);
         }
         self.message_handle(arrow, grip);
     }
@@ -198,21 +250,21 @@ impl Pen<'_> {
     /// A line is straight if it can be. A late message that would cross a box travels between two lanes instead.
     fn route(&self, arrow: &Arrow<'_>, stop: &Stop, destination: Extent, end: Point) -> Option<Vec<Point>> {
         let layout = self.layout;
-        let from = layout.rows.y(arrow.packet.from).filter(|_| !destination.is_compact)?;
+        let from = layout.rows.y(arrow.packet.from).filter(|_| destination.has_arrows())?;
         let start = self.start(arrow);
         let is_clear = |start: &Point| {
-            layout.axis.is_some()
+            destination.is_timed
                 || start.x >= destination.start
                 || self.canvas.placer.lets_through(*start, end)
         };
         if let Some(start) = start.filter(is_clear) {
             return Some(vec![start, end]);
         }
-        if let Some(axis) = layout.axis {
+        if let Some(axis) = layout.axis.filter(|_| destination.is_timed) {
             let [sent, arrived] =
                 [arrow.packet.sent_at as usize, stop.step].map(|step| time_at(layout.story.history, step));
             let y = from + axis.hidden_share(sent, arrived) * (end.y - from);
-            return Some(vec![point(layout.ruler.left + SHORT_RUN, y), end]);
+            return Some(vec![point(layout.x_of_time(axis.visible_start())?, y), end]);
         }
         // A round without arrows hides its late replies too, except the one that the caption is about.
         if start.is_none() && arrow.leg == Leg::Return && stop.step < layout.steps.to {
@@ -231,7 +283,14 @@ impl Pen<'_> {
                 vec![point(home.reply, from), point(home.reply + 5.0, y)]
             }
             (None, Some(home)) => vec![point(home.start - 6.0, from), point(home.start - 1.0, y)],
-            (None, None) => vec![point(layout.ruler.left, y)],
+            // It was sent in steps that are left out, so it starts at their mark.
+            (None, None) => {
+                let home =
+                    layout.plot.home_column(arrow).map_or(layout.ruler.left, |home| layout.x_of_column(home));
+                let mark =
+                    layout.ellipses.iter().copied().find(|&x| x > home).filter(|&x| x < destination.start);
+                mark.map_or_else(|| vec![point(home, y)], |x| vec![point(x, from), point(x + 5.0, y)])
+            }
         };
         Some([departure, vec![point(destination.start, y), end]].concat())
     }

@@ -2,38 +2,45 @@
 
 use super::Pen;
 use super::canvas::point;
+use crate::scene::board::badges::Badge;
 use crate::scene::board::deeds::Deed;
 use crate::scene::board::plot::{Leg, Stop};
-use crate::scene::board::wording::Badge;
+use crate::scene::board::ruler::Extent;
 use crate::scene::board::{BoardInk, Pick, Subject, Tone};
+use crate::scene::causes::Why;
 use crate::scene::diagram::crash_summary;
 use crate::scene::typesetting::Font;
 use crate::scene::{Point, Rect, event_words};
+use crate::text::say;
 
 /// The size of a box that has no room for its text.
 const DOT: f32 = 9.0;
-const CROSSED_DOT: f32 = 14.0;
+const REFUSAL_DOT: f32 = 14.0;
 
 impl Pen<'_> {
-    pub(super) fn boxes(&mut self) {
+    /// Draws the boxes of some columns. Where they compete for room, the causes come first.
+    pub(super) fn boxes(&mut self, is_wanted: impl Fn(Extent) -> bool) {
         let layout = self.layout;
-        for (index, stop) in layout.plot.stops.iter().enumerate() {
+        let mut stops: Vec<(usize, &Stop)> = layout.plot.stops.iter().enumerate().collect();
+        stops.retain(|(_, stop)| layout.extent(stop.place.column).is_some_and(&is_wanted));
+        stops.sort_by_key(|(_, stop)| {
+            layout.x_of_step(stop.step).is_some() && !layout.plot.is_cause(stop, &layout.causes)
+        });
+        for (index, stop) in stops {
             let Some(((left, right), y)) = layout.edges(stop).zip(layout.rows.y(stop.node)) else { continue };
             let rect =
                 Rect::around(point(f32::midpoint(left, right), y), right - left, layout.rows.box_height());
+            let is_timed = layout.x_of_step(stop.step).is_some();
             self.begin(stop.step);
             if stop.deed != Some(Deed::Ghost) {
                 self.canvas.landmark(stop.node, stop.step, rect);
             }
-            let Some(deed) = &stop.deed else { continue };
-            let badge = layout.wording.badge(deed);
-            let rect = match self.place_box(rect, &badge) {
-                Some(rect) => self.badge(rect, &badge),
-                None => self.dot(point(left, y), &badge),
-            };
+            let Some((deed, badge)) = stop.deed.as_ref().zip(layout.wording.badge(stop)) else { continue };
+            let rect =
+                if is_timed { self.box_in_time(rect, badge) } else { self.box_in_column(rect, &badge) };
             self.boxes.insert(index, rect);
             if let Some(id) = layout.story.at(stop.step).step.and_then(|step| step.event.message())
-                && layout.axis.is_some()
+                && is_timed
                 && stop.place.leg == Leg::Arrive
                 && *deed != Deed::Ghost
             {
@@ -44,6 +51,28 @@ impl Pen<'_> {
                 self.canvas.title(&name);
                 self.canvas.handle(Subject::Past(Pick::Step(stop.step)), rect, name);
             }
+        }
+    }
+
+    /// Lets a press on each box ask why it is there.
+    pub(super) fn questions(&mut self) {
+        let layout = self.layout;
+        for (&index, &rect) in self.boxes.clone().iter() {
+            let stop = &layout.plot.stops[index];
+            let why = match stop.deed {
+                Some(Deed::Ghost) => continue,
+                Some(Deed::Accepted { slot, .. }) => Why::Value { step: stop.step, slot },
+                _ => Why::Step(stop.step),
+            };
+            let text = layout.wording.badge(stop).map(|badge| badge.text).unwrap_or_default();
+            self.ask(why, rect, &format!("{}: {text}", layout.wording.view.notation().node(stop.node)));
+        }
+    }
+
+    /// An explanation could answer an open question.
+    pub(super) fn ask(&mut self, why: Why, rect: Rect, name: &str) {
+        if !self.layout.story.is_secret {
+            self.canvas.question(why, rect, say("why-about", &[("subject", name.into())]));
         }
     }
 
@@ -58,21 +87,32 @@ impl Pen<'_> {
         }
     }
 
-    /// A column has room for its boxes. On a time axis, a box must find some near its moment.
-    fn place_box(&mut self, rect: Rect, badge: &Badge) -> Option<Rect> {
-        if self.layout.axis.is_none() {
-            self.canvas.placer.occupy([rect]);
-            // On a phone, even a single column can be too wide.
-            return Some(rect).filter(|rect| rect.right() <= self.layout.ruler.right);
+    /// A column has room for its boxes, although on a phone even a single one can be too wide.
+    fn box_in_column(&mut self, rect: Rect, badge: &Badge) -> Rect {
+        if rect.right() > self.layout.ruler.right {
+            return self.dot(point(rect.x, rect.centre().y), badge);
         }
-        // A cross needs no room, so it stays at its exact time.
-        if badge.ink == BoardInk::Refusal {
-            return None;
+        self.canvas.placer.occupy([rect]);
+        self.badge(rect, badge)
+    }
+
+    /// On a time axis, a box must find room near its moment. A promise gives up its report before its box.
+    fn box_in_time(&mut self, moment: Rect, mut badge: Badge) -> Rect {
+        loop {
+            let width = badge.width();
+            let beside = [3.0, 8.0, 14.0].into_iter().flat_map(|gap| [gap, -width - gap]);
+            let spots = [-width / 2.0].into_iter().chain(beside).map(|offset| Rect {
+                x: moment.x + offset,
+                width,
+                ..moment
+            });
+            if let Some(spot) = self.canvas.placer.place_among(spots) {
+                return self.badge(spot, &badge);
+            }
+            if badge.report.take().is_none() {
+                return self.dot(moment.centre(), &badge);
+            }
         }
-        let width = badge.width();
-        let beside = [3.0, 8.0, 14.0].into_iter().flat_map(|gap| [gap, -width - gap]);
-        let offsets = [-width / 2.0].into_iter().chain(beside);
-        self.canvas.placer.place_among(offsets.map(|offset| Rect { x: rect.x + offset, width, ..rect }))
     }
 
     fn badge(&mut self, rect: Rect, badge: &Badge) -> Rect {
@@ -85,21 +125,48 @@ impl Pen<'_> {
                 self.canvas.line(centre, point(centre.x + 3.5, centre.y), sign);
             }
             BoardInk::Result(_) => self.canvas.rect(rect, rect.height / 2.0, badge.ink),
+            BoardInk::Refusal => self.refusal(rect),
             _ => self.canvas.rect(rect, 5.0, badge.ink),
         }
-        if badge.ink == BoardInk::Refusal {
-            self.canvas.cross(centre, sign);
-        }
-        self.canvas.text(centre, &badge.text, Font::STAGE_BOLD, badge.tone);
+        let Some(report) = &badge.report else {
+            self.canvas.text(centre, &badge.text, Font::STAGE_BOLD, badge.tone);
+            return rect;
+        };
+        let divider = rect.x + badge.text_width();
+        self.canvas.line(point(divider, rect.y), point(divider, rect.bottom()), BoardInk::Reply(badge.tone));
+        self.canvas.text(
+            point(f32::midpoint(rect.x, divider), centre.y),
+            &badge.text,
+            Font::STAGE_BOLD,
+            badge.tone,
+        );
+        self.canvas.text(
+            point(f32::midpoint(divider, rect.right()), centre.y),
+            report,
+            Font::STAGE,
+            Tone::Ink,
+        );
         rect
     }
 
+    /// A refused message is struck out.
+    fn refusal(&mut self, rect: Rect) {
+        let inner = rect.inset(2.5);
+        self.canvas.octagon(rect, BoardInk::Refusal);
+        self.canvas.line(
+            point(inner.x, inner.bottom()),
+            point(inner.right(), inner.y),
+            BoardInk::Reply(Tone::Ink),
+        );
+    }
+
     fn dot(&mut self, centre: Point, badge: &Badge) -> Rect {
-        let size = if badge.ink == BoardInk::Refusal { CROSSED_DOT } else { DOT };
+        let size = if badge.ink == BoardInk::Refusal { REFUSAL_DOT } else { DOT };
         let rect = Rect::around(centre, size, size);
-        self.canvas.rect(rect, 2.0, badge.ink);
         if badge.ink == BoardInk::Refusal {
-            self.canvas.cross(centre, BoardInk::Sign(badge.tone));
+            self.refusal(rect);
+        } else {
+            self.canvas.rect(rect, 2.0, badge.ink);
         }
         self.canvas.placer.occupy([rect]);
         rect
@@ -114,10 +181,15 @@ impl Pen<'_> {
         let mut given = Vec::new();
         for (stop, rect) in refusals.into_iter().filter(|(stop, _)| stop.place.leg == Leg::Arrive) {
             let Some(Deed::Refused { reason }) = &stop.deed else { continue };
+            if given.contains(&(stop.place, reason)) {
+                continue;
+            }
             self.begin(stop.step);
-            let text = self.layout.wording.short(reason);
-            if !given.contains(&(stop.place, reason))
-                && self.canvas.note(rect.inset(-1.0), &text, Font::STAGE, Tone::Warning)
+            let short = self.layout.wording.short(reason);
+            let forms = [say("board-refused", &[("reason", short.as_str().into())]), short];
+            if forms
+                .iter()
+                .any(|text| self.canvas.note(rect.inset(-1.0), text, Font::STAGE, Tone::Ink).is_some())
             {
                 given.push((stop.place, reason));
             }

@@ -1,7 +1,8 @@
 //! Collects the board's shapes, scales them, and remembers what they cover.
 
 use crate::protocol::NodeId;
-use crate::scene::board::{Board, BoardInk, Handle, Landmark, Subject, Tone, Trail};
+use crate::scene::board::{Board, BoardInk, Handle, Landmark, Pick, Subject, Tone, Trail};
+use crate::scene::causes::Why;
 use crate::scene::drawing::distance;
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Anchor, Drawing, ExportInk, Part, Point, Rect, Shape, Size};
@@ -34,19 +35,21 @@ impl Canvas {
             landmarks: Vec::new(),
             texts: Vec::new(),
             outlines: Vec::new(),
+            bars: Vec::new(),
+            explanation: None,
             scrollback: 0,
         };
         Canvas { board, placer: Placer::new(size), step: None, is_unknown: false }
     }
 
     pub fn finish(mut self) -> Board {
-        let is_backdrop = |ink| {
-            matches!(
-                ink,
-                ExportInk::Board(BoardInk::Lane | BoardInk::LaneDown | BoardInk::Band | BoardInk::ChosenArea)
-            )
+        let layer = |ink| match ink {
+            ExportInk::Board(BoardInk::Lane | BoardInk::LaneDown) => 0,
+            ExportInk::Board(BoardInk::Omission) => 1,
+            ExportInk::Board(BoardInk::Band | BoardInk::ChosenArea(_) | BoardInk::Thread) => 2,
+            _ => 3,
         };
-        self.board.drawing.parts.sort_by_key(|part| !is_backdrop(part.ink));
+        self.board.drawing.parts.sort_by_key(|part| layer(part.ink));
         self.board
     }
 
@@ -88,10 +91,41 @@ impl Canvas {
         self.add(Shape::Circle(self.scaled(centre), radius * self.board.drawing.unit), ink);
     }
 
-    pub fn cross(&mut self, Point { x, y }: Point, ink: BoardInk) {
-        const ARM: f32 = 4.2;
-        self.line(point(x - ARM, y - ARM), point(x + ARM, y + ARM), ink);
-        self.line(point(x - ARM, y + ARM), point(x + ARM, y - ARM), ink);
+    /// A rectangle with its corners cut off, like a stop sign.
+    pub fn octagon(&mut self, rect: Rect, ink: BoardInk) {
+        let cut = 0.3 * rect.height;
+        let [left, right, top, bottom] = [rect.x, rect.right(), rect.y, rect.bottom()];
+        let corners = [
+            (left + cut, top),
+            (right - cut, top),
+            (right, top + cut),
+            (right, bottom - cut),
+            (right - cut, bottom),
+            (left + cut, bottom),
+            (left, bottom - cut),
+            (left, top + cut),
+        ];
+        self.add(Shape::Polygon(corners.map(|(x, y)| self.scaled(point(x, y))).to_vec()), ink);
+    }
+
+    /// The bar across the end of a line, at which a lost message stops.
+    pub fn dead_end(&mut self, from: Point, tip: Point, ink: BoardInk) {
+        const ARM: f32 = 5.5;
+        let share = ARM / distance(from, tip).max(1.0);
+        let arm = |side: f32| point(tip.x - side * (tip.y - from.y), tip.y + side * (tip.x - from.x));
+        self.line(arm(share), arm(-share), ink);
+    }
+
+    /// Highlights the lines of some messages.
+    pub fn highlight(&mut self, is_wanted: impl Fn(MsgId) -> bool) {
+        let trails = self.board.trails.iter().filter(|trail| is_wanted(trail.message));
+        let lines: Vec<Shape> = trails
+            .flat_map(|trail| trail.points.windows(2))
+            .map(|ends| Shape::Line(ends[0], ends[1]))
+            .collect();
+        for line in lines {
+            self.add(line, BoardInk::Thread);
+        }
     }
 
     pub fn arrowhead(&mut self, from: Point, tip: Point, length: f32, tone: Tone) {
@@ -126,16 +160,15 @@ impl Canvas {
     }
 
     /// Encloses votes that chose a value.
-    pub fn outline(&mut self, rect: Rect, title: &str) {
-        self.rect(rect, 7.0, BoardInk::ChosenArea);
-        self.rect(rect, 7.0, BoardInk::Chosen);
+    pub fn outline(&mut self, rect: Rect, tone: Tone, title: &str) {
+        self.rect(rect, 7.0, BoardInk::ChosenArea(tone));
+        self.rect(rect, 7.0, BoardInk::Chosen(tone));
         self.title(title);
-        self.placer.occupy([rect]);
         self.board.outlines.push((title.to_owned(), self.scaled_rect(rect)));
     }
 
-    /// Writes text next to a rectangle, between the lanes. Returns whether it found room.
-    pub fn note(&mut self, near: Rect, text: &str, font: Font, tone: Tone) -> bool {
+    /// Writes text next to a rectangle, between the lanes. Returns its place, if it found one.
+    pub fn note(&mut self, near: Rect, text: &str, font: Font, tone: Tone) -> Option<Rect> {
         let width = font.width(text) + 2.0;
         let half = LINE_HEIGHT / 2.0;
         let xs = [
@@ -158,11 +191,31 @@ impl Canvas {
             [0.0, -half - 1.0].map(|dy| Rect { x: beside.x + dx, y: beside.y + dy, ..beside })
         });
         let spot = self.placer.place_among([beside].into_iter().chain(spots).chain(past_arrows));
-        spot.inspect(|spot| self.text(spot.centre(), text, font, tone)).is_some()
+        spot.inspect(|spot| self.text(spot.centre(), text, font, tone))
     }
 
     pub fn handle(&mut self, subject: Subject, rect: Rect, name: String) {
-        self.board.handles.push(Handle { subject, rect: self.scaled_rect(rect), name });
+        self.board.handles.push(Handle { subject, rect: self.scaled_rect(rect), name, why: None });
+    }
+
+    /// Lets a press on a mark ask a question. A handle that already covers the mark asks it too.
+    pub fn question(&mut self, why: Why, rect: Rect, name: String) {
+        let rect = self.scaled_rect(rect);
+        let covers_it = |handle: &&mut Handle| {
+            let is_past =
+                matches!(handle.subject, Subject::Past(Pick::Message(_) | Pick::Step(_) | Pick::Round(_)));
+            is_past && handle.why.is_none() && handle.rect.overlap(&rect) > 0.7 * rect.area()
+        };
+        match self.board.handles.iter_mut().find(covers_it) {
+            Some(handle) => handle.why = Some(why),
+            None => self.board.handles.push(Handle { subject: Subject::Mark, rect, name, why: Some(why) }),
+        }
+    }
+
+    pub fn bar(&mut self, rect: Rect, ink: BoardInk, text: &str) {
+        self.rect(rect, rect.height / 2.0, ink);
+        self.title(text);
+        self.board.bars.push((text.to_owned(), self.scaled_rect(rect)));
     }
 
     /// Makes a handle cover a box beside it too.

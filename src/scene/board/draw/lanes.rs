@@ -7,6 +7,7 @@ use crate::scene::board::deeds::Deed;
 use crate::scene::board::ends::{BUTTON_WIDTH, EDGE, LaneText, STATE_PADDING};
 use crate::scene::board::lanes::separation;
 use crate::scene::board::plot::Topic;
+use crate::scene::board::ruler::ELLIPSIS_WIDTH;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::offers::buttons::{Edge, card_buttons};
 use crate::scene::typesetting::{Font, count};
@@ -35,8 +36,12 @@ impl Pen<'_> {
             let is_visible = layout.story.knowledge.is_none_or(|known| known.knower == node);
             self.lifeline(node, y, is_visible);
             self.gaps(node, y);
-            if is_visible && layout.ruler.form != Form::Strip {
+            self.ellipses(y);
+            if is_visible && layout.ruler.form != Form::Strip && layout.has_states {
                 self.state(node, y, text);
+            }
+            if is_visible && layout.ends.buttons_width > 0.0 {
+                self.buttons(node, y);
             }
         }
         self.axis();
@@ -45,19 +50,42 @@ impl Pen<'_> {
     fn lifeline(&mut self, node: NodeId, y: f32, shows_crashes: bool) {
         let layout = self.layout;
         let ink = |is_down| if is_down && shows_crashes { BoardInk::LaneDown } else { BoardInk::Lane };
-        let mut is_down = layout.story.at(layout.steps.from.saturating_sub(1)).world.is_down(node);
+        let stops = layout.plot.stops.iter().filter(|stop| stop.node == node);
+        let stops = stops.filter(|stop| matches!(stop.deed, Some(Deed::Crashed | Deed::Restarted)));
+        let stops = stops.map(|stop| {
+            (
+                stop.step,
+                layout.edges(stop).map_or_else(|| layout.x_of_column(stop.place.column), |(left, _)| left),
+            )
+        });
+        let skips = layout
+            .plot
+            .columns
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| matches!(column.topic, Topic::Skipped));
+        let mut changes: Vec<(usize, f32)> =
+            skips.map(|(index, skip)| (skip.step, layout.x_of_column(index))).chain(stops).collect();
+        changes.sort_by_key(|&(step, _)| step);
+        let mut is_down = layout.story.at(layout.plot.start).world.is_down(node);
         let mut x = layout.ruler.left;
-        for stop in layout.plot.stops.iter().filter(|stop| stop.node == node) {
-            if matches!(stop.deed, Some(Deed::Crashed | Deed::Restarted)) {
-                let until = layout
-                    .edges(stop)
-                    .map_or_else(|| layout.x_of_column(stop.place.column), |(left, _)| left);
-                self.canvas.line(point(x, y), point(until, y), ink(is_down));
-                is_down = !is_down;
-                x = until;
+        for (step, until) in changes {
+            self.canvas.line(point(x, y), point(until.max(x), y), ink(is_down));
+            is_down = layout.story.at(step).world.is_down(node);
+            x = until.max(x);
+        }
+        self.canvas.line(point(x, y), point(layout.ruler.right, y), ink(is_down));
+    }
+
+    /// Interrupts a lane wherever steps are left out.
+    fn ellipses(&mut self, y: f32) {
+        for &x in &self.layout.ellipses {
+            self.canvas.rect(Rect::around(point(x, y), ELLIPSIS_WIDTH, 4.0), 0.0, BoardInk::Omission);
+            self.canvas.title(&say("board-omission", &[]));
+            for dx in [-4.5, 0.0, 4.5] {
+                self.canvas.circle(point(x + dx, y), 1.2, BoardInk::Fill(Tone::Muted));
             }
         }
-        self.canvas.line(point(x, y), point(layout.ruler.right + layout.ends.buttons_width, y), ink(is_down));
     }
 
     /// Makes a handle of each stretch between two stops.
@@ -85,8 +113,8 @@ impl Pen<'_> {
     fn bands(&mut self) {
         let layout = self.layout;
         let columns = layout.plot.columns.iter().enumerate();
-        let changes = columns.filter(|(_, column)| matches!(column.topic, Topic::Network));
-        let mut edges = vec![(layout.ruler.left, layout.steps.from.saturating_sub(1))];
+        let changes = columns.filter(|(_, column)| matches!(column.topic, Topic::Network | Topic::Skipped));
+        let mut edges = vec![(layout.ruler.left, layout.plot.start)];
         edges.extend(changes.map(|(index, column)| (layout.x_of_column(index), column.step)));
         let ends = edges.iter().skip(1).map(|&(x, _)| x).chain([layout.ruler.right]);
         for (&(start, step), end) in edges.iter().zip(ends).filter(|((start, _), end)| start < end) {
@@ -108,8 +136,7 @@ impl Pen<'_> {
         let view = &layout.wording.view;
         let width = layout.ends.states_width - EDGE;
         let height = count(text.state.len().max(1)) * LINE_HEIGHT + 5.0;
-        let card =
-            Rect { x: layout.ruler.width - layout.ends.states_width, y: y - height / 2.0, width, height };
+        let card = Rect { x: layout.ruler.right, y: y - height / 2.0, width, height };
         let name = view.notation().node(node);
         let args = [
             ("role", view.setup().role(node).label().into()),
@@ -126,13 +153,21 @@ impl Pen<'_> {
             );
             self.canvas.anchored_text(at, Anchor::Start, line, Font::STAGE, Tone::Ink);
         }
+    }
+
+    /// The buttons are at the very end, where they stay even if the states give way.
+    fn buttons(&mut self, node: NodeId, y: f32) {
+        let layout = self.layout;
+        let view = &layout.wording.view;
+        let name = view.notation().node(node);
         let room = layout.ends.buttons_width;
-        for button in card_buttons(view, node).into_iter().filter(|button| button.is_natural && room > 0.0) {
+        let end = layout.ruler.width - EDGE + STATE_PADDING;
+        for button in card_buttons(view, node).into_iter().filter(|button| button.is_natural) {
             let rise = if room > BUTTON_WIDTH { 0.0 } else { BUTTON_HEIGHT / 2.0 + 0.5 };
             let (x, middle) = if button.edge == Edge::Top {
-                (card.x - room, y - rise)
+                (end - room + STATE_PADDING / 2.0, y - rise)
             } else {
-                (card.x - BUTTON_WIDTH, y + rise)
+                (end - BUTTON_WIDTH + STATE_PADDING / 2.0, y + rise)
             };
             let rect = Rect {
                 x,

@@ -2,19 +2,22 @@
 //! notes, which avoid both.
 
 mod arrows;
+mod bars;
 mod boxes;
 mod canvas;
 mod headings;
 mod lanes;
 mod quorums;
+mod thread;
 
 use super::Board;
 use super::layout::Layout;
 use super::plot::Place;
 use crate::protocol::{Map, NodeId};
 use crate::scene::Rect;
+use crate::scene::causes::Causes;
 use arrows::Arrowhead;
-use canvas::Canvas;
+use canvas::{Canvas, point};
 
 struct Pen<'a> {
     layout: &'a Layout<'a>,
@@ -22,28 +25,39 @@ struct Pen<'a> {
     /// The box of each stop that has one.
     boxes: Map<usize, Rect>,
     arrowheads: Map<(Place, NodeId), Arrowhead>,
+    /// Where each lost message ends, with its column and the step that lost it.
+    losses: Vec<(usize, usize, Rect)>,
 }
 
-pub(super) fn board(layout: &Layout<'_>) -> Board {
+pub(super) fn board(layout: &Layout<'_>, thread: Option<&Causes>) -> Board {
     let mut pen = Pen {
         layout,
         canvas: Canvas::new(layout.size(), layout.unit),
         boxes: Map::default(),
         arrowheads: Map::default(),
+        losses: Vec::new(),
     };
     pen.lanes();
     pen.headings();
-    // In a timed run it is the arrows that have fixed places.
-    if layout.axis.is_some() {
-        pen.arrows();
-        pen.boxes();
-    } else {
-        pen.boxes();
-        pen.arrows();
+    let bars = pen.bars();
+    // On a time axis it is the arrows that have fixed places.
+    pen.boxes(|extent| !extent.is_timed);
+    pen.arrows();
+    pen.boxes(|extent| extent.is_timed);
+    let unlabelled_bars = pen.texts_in_bars(bars);
+    pen.questions();
+    // From here on, text goes between the lanes.
+    for (_, y) in layout.rows.iter() {
+        pen.canvas.placer.draw_line(point(layout.ruler.left, y), point(layout.ruler.right, y));
     }
     pen.quorums();
+    pen.texts_beside_bars(unlabelled_bars);
     pen.reasons();
+    pen.losses();
     pen.ignored_replies();
+    if let Some(thread) = thread {
+        pen.thread(thread);
+    }
     pen.canvas.finish()
 }
 

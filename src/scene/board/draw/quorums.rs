@@ -7,9 +7,11 @@ use crate::scene::Rect;
 use crate::scene::board::Tone;
 use crate::scene::board::deeds::Deed;
 use crate::scene::board::lanes::Side;
+use crate::scene::causes::{Record, Why};
 use crate::scene::narration::choice_text;
 use crate::scene::typesetting::Font;
 use crate::sim::Choice;
+use crate::text::say;
 
 /// The margin of a quorum's outline.
 const ENCLOSURE: f32 = 3.5;
@@ -21,41 +23,43 @@ struct Vote {
     step: usize,
 }
 
+/// How a choice relates to the earlier ones in its slot.
+#[derive(Clone, Copy, PartialEq)]
+enum Novelty {
+    First,
+    Repeat,
+    Conflict,
+}
+
+impl Novelty {
+    fn tone(self) -> Tone {
+        if self == Novelty::Conflict { Tone::Bad } else { Tone::Good }
+    }
+}
+
 impl Pen<'_> {
     pub(super) fn quorums(&mut self) {
         let layout = self.layout;
         let view = &layout.wording.view;
-        // From here on, text goes between the lanes.
-        for (_, y) in layout.rows.iter() {
-            self.canvas.placer.draw_line(point(layout.ruler.left, y), point(layout.ruler.right, y));
-        }
         let choices = view.world.ledger().choices().iter().rev().filter(|_| !view.is_secret);
         let mut recent: Vec<&Choice> =
-            choices.take_while(|choice| choice.step as usize >= layout.steps.from).collect();
+            choices.take_while(|choice| choice.step as usize > layout.plot.start).collect();
         recent.retain(|choice| choice.step as usize <= layout.steps.to);
-        recent.reverse();
-        // A later ballot only confirms the value.
-        let is_new = |&(index, choice): &(usize, &&Choice)| {
-            let is_same =
-                |other: &&Choice| other.slot == choice.slot && other.proposal.value == choice.proposal.value;
-            !recent[..index].iter().any(is_same)
-        };
-        let new: Vec<&Choice> = recent.iter().enumerate().filter(is_new).map(|(_, choice)| *choice).collect();
         // One message can complete the quorums of several entries. The latest choice gets the best place for its word.
-        for batch in new.chunk_by(|a, b| a.step == b.step).rev() {
-            self.quorum(batch);
+        let mut outlines = Vec::new();
+        for batch in recent.chunk_by(|a, b| a.step == b.step) {
+            outlines.extend(self.quorum(batch));
         }
+        self.canvas.placer.occupy(outlines);
     }
 
-    /// Outlines the choices of one step.
-    fn quorum(&mut self, choices: &[&Choice]) {
+    /// Outlines the choices of one step, the latest first. Returns the outlines.
+    fn quorum(&mut self, choices: &[&Choice]) -> Vec<Rect> {
         let layout = self.layout;
-        let Some(last) = choices.last() else { return };
+        let Some(&last) = choices.first() else { return Vec::new() };
         let step = last.step as usize;
-        self.begin(step);
-        self.canvas.is_unknown = layout.story.knowledge.is_some_and(|known| !known.knows_choice(step));
         let mut votes: Vec<Vote> = Vec::new();
-        for choice in choices {
+        for choice in choices.iter().rev() {
             let lanes = layout.rows.nodes.iter().filter(|&&node| choice.quorum.contains(node));
             let new: Vec<Vote> = lanes
                 .filter_map(|&node| self.vote(node, choice))
@@ -63,34 +67,93 @@ impl Pen<'_> {
                 .collect();
             votes.extend(new);
         }
+        if votes.is_empty() {
+            return Vec::new();
+        }
+        self.begin(step);
+        self.canvas.is_unknown = layout.story.knowledge.is_some_and(|known| !known.knows_choice(step));
         let outlines = self.outlines(&votes);
         let notation = layout.wording.view.notation();
-        let title: Vec<String> = choices.iter().map(|choice| choice_text(&notation, choice)).collect();
+        let title: Vec<String> = choices.iter().rev().map(|choice| choice_text(&notation, choice)).collect();
+        let novelty = self.novelty(last);
         for outline in &outlines {
-            self.canvas.outline(outline.rect, &title.join(". "));
+            self.canvas.outline(outline.rect, novelty.tone(), &title.join(". "));
         }
         // Beside an earlier vote, the word would say that the value was chosen too soon.
-        if let Some(completing) = outlines.iter().find(|outline| outline.step == step) {
-            self.label(completing.rect, last);
+        let completing = votes.iter().find(|vote| vote.step == step);
+        let outline = completing
+            .and_then(|vote| outlines.iter().find(|outline| outline.rect.contains(vote.rect.centre())));
+        if let Some((vote, outline)) = completing.zip(outline)
+            && let Some(rect) = self.label(vote.rect, outline.rect, last, novelty)
+        {
+            let why = if novelty == Novelty::Conflict {
+                Why::Violation
+            } else {
+                Why::Choice { step, slot: last.slot }
+            };
+            self.ask(why, rect, &choice_text(&notation, last));
+        }
+        outlines.into_iter().map(|outline| outline.rect).collect()
+    }
+
+    fn novelty(&self, choice: &Choice) -> Novelty {
+        let ledger = self.layout.story.at(choice.step as usize - 1).world.ledger();
+        let first = match choice.slot {
+            Some(slot) => {
+                ledger.slots.page(slot).and_then(|page| page.chosen.first()).map(|first| &first.value)
+            }
+            None => ledger.chosen_value(),
+        };
+        match first {
+            None => Novelty::First,
+            Some(first) if *first == choice.proposal.value => Novelty::Repeat,
+            Some(_) => Novelty::Conflict,
         }
     }
 
-    fn label(&mut self, outline: Rect, choice: &Choice) {
+    /// Writes the word next to the vote that completes a choice. Returns its place.
+    fn label(&mut self, vote: Rect, outline: Rect, choice: &Choice, novelty: Novelty) -> Option<Rect> {
         let layout = self.layout;
-        let word = layout.wording.view.setup().say("cell-chosen", &[]);
-        if self.canvas.note(outline, &word, Font::STAGE_BOLD, Tone::Good) {
-            return;
+        let setup = layout.wording.view.setup();
+        let word = setup.say("cell-chosen", &[]);
+        let phrase = match novelty {
+            Novelty::First => word.clone(),
+            Novelty::Repeat => say("board-chosen-again", &[("chosen", word.as_str().into())]),
+            Novelty::Conflict => say("board-chosen-too", &[("chosen", word.as_str().into())]),
+        };
+        let around = |text: &str, x: f32, y: f32| {
+            Rect::around(point(x, y), Font::STAGE_BOLD.width(text) + 2.0, LINE_HEIGHT)
+        };
+        let margin = ENCLOSURE + LINE_HEIGHT / 2.0 + 0.5;
+        let mut spots: Vec<(String, Rect)> = Vec::new();
+        for text in [&phrase, &word] {
+            let beside = outline.right() + 3.0 + Font::STAGE_BOLD.width(text) / 2.0;
+            let centre = vote.centre().x;
+            let inwards =
+                vote.centre().y + (LINE_HEIGHT / 2.0 + 1.0).copysign(outline.centre().y - vote.centre().y);
+            let [below, above] = [vote.bottom() + margin, vote.y - margin];
+            let places =
+                [(centre, below), (centre, above), (beside, inwards), (beside, below), (beside, above)];
+            spots.extend(places.map(|(x, y)| (text.clone(), around(text, x, y))));
+        }
+        // A word must not lie across the edge of its outline.
+        spots.retain(|(_, spot)| outline.overlap(spot) <= 0.0 || outline.overlap(spot) >= spot.area() - 1.0);
+        let near = self.canvas.placer.place(spots);
+        if let Some((text, spot)) = &near {
+            self.canvas.text(spot.centre(), text, Font::STAGE_BOLD, novelty.tone());
+            return Some(*spot);
+        }
+        if let Some(spot) = self.canvas.note(outline, &word, Font::STAGE_BOLD, novelty.tone()) {
+            return Some(spot);
         }
         // Arrows are all round it, but the row opposite its label is usually free. It may then follow a rival's label, so
         // it names the value.
-        let word = format!("{} {word}", layout.wording.value(&choice.proposal.value));
-        let centres =
-            [Side::Above, Side::Below].map(|side| point(outline.centre().x, layout.rows.label_y(side)));
-        let spots =
-            centres.map(|centre| Rect::around(centre, Font::STAGE_BOLD.width(&word) + 6.0, LINE_HEIGHT));
-        if let Some(spot) = self.canvas.placer.place_among(spots) {
-            self.canvas.text(spot.centre(), &word, Font::STAGE_BOLD, Tone::Good);
-        }
+        let text = format!("{} {word}", layout.wording.value(&choice.proposal.value));
+        let rows = [Side::Above, Side::Below].map(|side| layout.rows.label_y(side));
+        let spot =
+            self.canvas.placer.place_among(rows.map(|y| around(&text, outline.centre().x, y).inset(-2.0)))?;
+        self.canvas.text(spot.centre(), &text, Font::STAGE_BOLD, novelty.tone());
+        Some(spot)
     }
 
     /// Votes share an outline if they are neighbours in one column. An outline has the step of its latest vote.
@@ -115,15 +178,8 @@ impl Pen<'_> {
 
     /// Finds the first box whose step reported a node's vote for a choice.
     fn vote(&self, node: NodeId, choice: &Choice) -> Option<Vote> {
-        let story = self.layout.story;
-        let numbering = story.history.world().setup().numbering();
-        let reports_it = |step: usize| {
-            story.history.report_at(step).votes().any(|(slot, proposal)| {
-                slot == choice.slot
-                    && proposal.value == choice.proposal.value
-                    && numbering.compare(proposal.ballot, choice.proposal.ballot).is_eq()
-            })
-        };
+        let record = Record::new(self.layout.story.history);
+        let reports_it = |step: usize| record.casts(step, choice.slot, &choice.proposal);
         self.boxes.iter().find_map(|(&index, &rect)| {
             let stop = &self.layout.plot.stops[index];
             let is_vote = stop.node == node && matches!(stop.deed, Some(Deed::Accepted { .. }));

@@ -75,6 +75,9 @@ impl Depiction for Config {
             Rule::TakeOver { round } | Rule::Promise { round } | Rule::PromiseWithReport { round } => {
                 Some(Achievement::Promised(*round))
             }
+            Rule::ResendReported { .. } => Some(Achievement::Recovers),
+            #[cfg(feature = "full")]
+            Rule::FillGap { .. } => Some(Achievement::Recovers),
             Rule::StartLeading {} | Rule::Lead { .. } => Some(Achievement::Elected),
             Rule::ExecuteFirst { .. }
             | Rule::ExecuteAlone { .. }
@@ -102,6 +105,10 @@ impl Depiction for Config {
             Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } => Some(Refusal::Late),
             _ => None,
         }
+    }
+
+    fn promises_report(&self) -> bool {
+        self.promise_carries
     }
 
     fn is_aftereffect(&self, rule: &protocol::Rule) -> bool {

@@ -11,6 +11,7 @@ use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Styl
 use crate::protocol::raft::{Config, KEY, Rule};
 use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
+use crate::scene::stage::refusals::Ground;
 use crate::text::say;
 
 impl Depiction for Config {
@@ -91,19 +92,23 @@ impl Depiction for Config {
         }
     }
 
+    fn promises_report(&self) -> bool {
+        false
+    }
+
     fn repeats_votes(&self) -> bool {
         true
     }
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
         match Rule::of(rule)? {
-            Rule::RejectOldTerm { .. }
-            | Rule::AlreadyVoted { .. }
-            | Rule::OlderLog { .. }
+            Rule::RejectOldTerm { own, .. } => Some(Refusal::Explained(Ground::Term(*own))),
+            Rule::AlreadyVoted { .. } => Some(Refusal::Explained(Ground::Promise)),
+            Rule::OlderLog { .. }
             | Rule::ShorterLog { .. }
             | Rule::MissingEntry { .. }
-            | Rule::OtherEntry { .. }
-            | Rule::KnowNoLeader { .. } => Some(Refusal::Explained),
+            | Rule::OtherEntry { .. } => Some(Refusal::Explained(Ground::Log)),
+            Rule::KnowNoLeader { .. } => Some(Refusal::Explained(Ground::Other)),
             Rule::IgnoreOldReply { .. } => Some(Refusal::Stale),
             Rule::IgnoreLateReply { .. } => Some(Refusal::Late),
             Rule::KnowCommand { .. } => Some(Refusal::Duplicate),

@@ -1,7 +1,7 @@
 //! The cards of proposers, acceptors, learners, and servers that combine these roles.
 
-use crate::protocol::{FieldKey, FieldValue, Phase};
-use crate::scene::stage::card::{CardBuilder, Dots, Line};
+use crate::protocol::{Ballot, FieldKey, FieldValue, Phase, Proposal};
+use crate::scene::stage::card::{CardBuilder, Dots, Line, vote_pill};
 use crate::scene::stage::card_size::{Samples, Template};
 use crate::text::{Arg, say};
 
@@ -28,14 +28,14 @@ impl CardBuilder<'_> {
             Some(FieldValue::Phase(phase)) => *phase,
             _ => Phase::Idle,
         };
-        let proposing = match self.field(FieldKey::Proposing) {
-            Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
-            _ => None,
-        };
-        let mut lines = vec![Line {
-            text: ballot,
-            value: proposing,
-            ..self.line(FieldKey::Number, self.label("card-number"))
+        let line = self.line(FieldKey::Number, self.label("card-number"));
+        let mut lines = vec![match self.proposal() {
+            Some(proposal) => Line {
+                label: self.label("card-proposal"),
+                value: Some(vote_pill(self.view, &proposal)),
+                ..line
+            },
+            None => Line { text: ballot, ..line },
         }];
         let (key, label) = match phase {
             Phase::Idle => return lines,
@@ -48,6 +48,16 @@ impl CardBuilder<'_> {
         lines
     }
 
+    /// What a proposer has asked the acceptors to accept.
+    fn proposal(&self) -> Option<Proposal> {
+        let FieldValue::Value(Some(value)) = self.field(FieldKey::Proposing)? else { return None };
+        let ballot = match self.field(FieldKey::Number) {
+            Some(FieldValue::Ballot(Some(ballot))) => *ballot,
+            _ => Ballot::UNNUMBERED,
+        };
+        Some(Proposal { ballot, value: value.clone() })
+    }
+
     pub(crate) fn acceptor_lines(&self) -> Vec<Line> {
         let notation = self.view.notation();
         let promised = self.field(FieldKey::Promised).map(|value| notation.value(value)).unwrap_or_default();
@@ -58,16 +68,14 @@ impl CardBuilder<'_> {
         vec![
             Line { text: promised, ..self.line(FieldKey::Promised, self.label("card-promised")) },
             Line {
-                text: accepted
-                    .map_or_else(|| self.view.terms.nothing(), |proposal| notation.ballot(proposal.ballot)),
-                value: accepted.map(|proposal| self.pill(&proposal.value)),
+                text: if accepted.is_some() { String::new() } else { self.view.terms.nothing() },
+                value: accepted.map(|proposal| vote_pill(self.view, proposal)),
                 ..self.line(FieldKey::Accepted, self.label("card-accepted"))
             },
         ]
     }
 
     pub(crate) fn learner_lines(&self) -> Vec<Line> {
-        let notation = self.view.notation();
         let learned = match self.field(FieldKey::Learned) {
             Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
             _ => None,
@@ -81,9 +89,8 @@ impl CardBuilder<'_> {
         if let (None, Some(FieldValue::Tally(tally))) = (learned, self.field(FieldKey::Votes)) {
             // Show the entry that matters most to the audience: the highest-numbered proposal.
             lines.extend(tally.last().map(|(proposal, count)| Line {
-                text: notation.ballot(proposal.ballot),
                 dots: Some(Dots { have: count.have, need: count.need, of: count.of }),
-                value: Some(self.pill(&proposal.value)),
+                value: Some(vote_pill(self.view, proposal)),
                 ..self.line(FieldKey::Votes, self.label("card-votes-for"))
             }));
         }
@@ -141,13 +148,10 @@ impl CardBuilder<'_> {
             Phase::Accepting | Phase::Chosen => (FieldKey::Acceptances, "card-prepares"),
         };
         let ballot = self.field(FieldKey::Number).map(|ballot| self.view.notation().value(ballot));
-        let value = match self.field(FieldKey::Proposing) {
-            Some(FieldValue::Value(Some(value))) => Some(self.pill(value)),
-            _ => None,
-        };
+        let value = self.proposal().map(|proposal| vote_pill(self.view, &proposal));
         let label = say(if value.is_some() { "card-votes-for" } else { label }, &[]);
         Some(Line {
-            text: ballot.unwrap_or_default(),
+            text: ballot.filter(|_| value.is_none()).unwrap_or_default(),
             value,
             dots: self.dots(counts),
             ..self.line(counts, label)

@@ -6,15 +6,12 @@ use crate::check::first_violation;
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
-use crate::scene::{Dots, ValuePill, View};
-use crate::sim::{Event, History, World};
+use crate::scene::{Dots, ValuePill, View, command_slot};
+use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::say;
 
 const SLOTS_SHOWN: usize = 4;
-
-/// The number of colours that commands cycle through.
-const COLOURS: usize = 6;
 
 pub(super) fn log_grid(
     history: &History,
@@ -232,15 +229,6 @@ impl Cells<'_> {
     }
 
     pub fn pill(&self, command: &Value) -> ValuePill {
-        let pill = super::pill(self.view, command);
-        // The bank keeps no list of its commands.
-        let requested = || {
-            let mut requests = self.history.events().filter_map(|event| {
-                if let Event::Request(_, requested) = event { Some(requested) } else { None }
-            });
-            requests.position(|requested| requested == command)
-        };
-        let colour = self.has_style(LogStyle::Requests).then(requested).flatten();
-        ValuePill { slot: colour.unwrap_or(pill.slot) % COLOURS, ..pill }
+        ValuePill { text: command.to_string(), slot: command_slot(self.history, self.view.world, command) }
     }
 }

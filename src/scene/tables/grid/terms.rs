@@ -3,7 +3,7 @@
 use super::{CellState, Emphasis, Grid, GridCell, GridWindow, slots};
 use crate::protocol::{Map, NodeId, Phase, Role, Set, Setup};
 use crate::scene::protocols::{LogStyle, depiction};
-use crate::scene::{ValuePill, View};
+use crate::scene::{ValuePill, View, value_slot};
 use crate::sim::History;
 
 /// Figure 7 of the Raft paper has 12 entries.
@@ -79,8 +79,12 @@ fn relabel(cell: &mut GridCell, view: &View<'_>, server: Option<NodeId>, index: 
         *cell = GridCell::default();
         return;
     };
-    let text = if shows_command { format!("t{term} {command}") } else { term.to_string() };
-    cell.value = Some(ValuePill { text, slot: term as usize - 1 });
+    // A command has the same colour as in the other views. A cell without one takes its term's.
+    cell.value = Some(if shows_command {
+        ValuePill { text: format!("t{term} {command}"), slot: value_slot(world, &command) }
+    } else {
+        ValuePill { text: term.to_string(), slot: term as usize - 1 }
+    });
     if server.is_some() || cell.state != CellState::Chosen {
         cell.lines.clear();
     }

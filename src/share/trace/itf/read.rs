@@ -1,7 +1,6 @@
 //! Imports a trace by searching for the events that connect its states.
 
 use super::{CONTENTS, tagged, to_itf, variable, variables};
-use crate::protocol::saturating_u32;
 use crate::protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::read_setup;
@@ -75,9 +74,8 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
     // The states may be possible only under a rule that has since been corrected.
     let (setup, events) = explain(listed.clone().ranked())
         .or_else(|error| listed.as_released().and_then(|released| explain(released).ok()).ok_or(error))?;
-    let end = MomentId(saturating_u32(events.len()));
     let events = (0..).map(MomentId).zip(events).collect();
-    let run = Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end };
+    let run = Run::new(setup, terms, events);
     run.history().map_err(TraceError::Run)?;
     Ok(run)
 }

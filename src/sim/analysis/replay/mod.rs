@@ -83,6 +83,25 @@ impl Replay {
         Replayer::on(run, setup).finish()
     }
 
+    /// A copy that the original run never sent is not lost in the replay either.
+    fn mark_unsent(&mut self, run: &History) {
+        let unsent: Set<MsgId> =
+            run.unsent().filter_map(|position| run.at(position).event()?.message()).collect();
+        let is_unsent =
+            |packet: &Rc<Packet>| self.originals.get(&packet.id).is_some_and(|id| unsent.contains(id));
+        let steps = self.history.steps().filter(|(_, step)| step.consumed.as_ref().is_some_and(is_unsent));
+        let positions: Vec<usize> = steps.map(|(position, _)| position).collect();
+        self.history.mark_unsent(positions);
+    }
+
+    /// The first position after another one at which the replay repeats an original step with another effect.
+    pub fn first_changed_step(&self, run: &History, after: usize) -> Option<usize> {
+        let mut taken = self.steps.iter().filter(|step| step.fate == Fate::Taken && step.position > after);
+        let changed =
+            taken.find(|step| behaviour(run, step.original) != behaviour(&self.history, step.position));
+        changed.map(|step| step.position)
+    }
+
     /// The replay's position before a fault, if that was played.
     pub fn fault_position(&self, change: &Change) -> Option<usize> {
         self.faults.iter().find(|(fault, _)| fault == change).map(|&(_, position)| position)

@@ -112,8 +112,10 @@ impl<'a> Replayer<'a> {
         if self.lenders.iter().any(|lender| !lender.draws.0.is_empty()) {
             self.replay.history = self.with_stated_draws();
         }
-        self.replay.history.seek(self.end);
-        Replay { originals: self.counterparts.into_originals(), ..self.replay }
+        let mut replay = Replay { originals: self.counterparts.into_originals(), ..self.replay };
+        replay.mark_unsent(self.run);
+        replay.history.seek(self.end);
+        replay
     }
 
     /// Returns the history with the borrowed draws in the events that turn time on, so that its events alone repeat it.

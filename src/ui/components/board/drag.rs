@@ -60,7 +60,8 @@ pub fn use_drag(props: &BoardProps, board: &Rc<Board>, size: Size) -> Drag {
         Some(props.sight.past.with(change).map(|past| {
             let contrast = past.contrast();
             let sight = Sight {
-                first: past.focus(),
+                first: past.timed_start(),
+                why: None,
                 past,
                 knowledge: None,
                 settled: usize::MAX,

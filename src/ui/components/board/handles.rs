@@ -38,12 +38,18 @@ fn key(index: usize, handle: &Handle) -> String {
         Subject::Name(node) => format!("name {}", node.0),
         Subject::Past(Pick::Step(step)) => format!("step {step}"),
         Subject::Button(_) => handle.name.clone(),
+        Subject::Mark => format!("{:?} {}", handle.why, handle.name),
         Subject::Round(_) | Subject::Past(_) => index.to_string(),
     }
 }
 
 impl Controls<'_> {
     pub fn render(&self) -> Html {
+        if self.props.reach == Reach::Nothing {
+            let marks = self.board.handles.iter().filter(|handle| handle.why.is_some());
+            let marks = marks.map(|handle| self.handle(&Handle { subject: Subject::Mark, ..handle.clone() }));
+            return html! { <div class="board-handles">{ for marks }</div> };
+        }
         html! {
             <div class="board-handles">
                 <svg aria-hidden="true">{ for self.board.trails.iter().filter_map(|trail| self.trail(trail)) }</svg>
@@ -61,7 +67,7 @@ impl Controls<'_> {
         let points: Vec<String> = points.iter().flat_map(|at| [px(at.x), px(at.y)]).collect();
         let target = Target::Message(*message);
         Some(html! {
-            <polyline points={points.join(" ")} data-target={target_attribute(target)} data-lit={self.lit(target)} onclick={self.menu.opener(handle, self.board)} />
+            <polyline points={points.join(" ")} data-target={target_attribute(target)} data-lit={self.lit(target)} onclick={self.menu.opener(&Handle { why: None, ..handle.clone() }, self.board)} />
         })
     }
 

@@ -3,11 +3,12 @@
 use super::{BoardProps, Reach, Sight, pointer_x};
 use crate::app::{Playback, Request};
 use crate::picture::{decimal, number as px};
-use crate::scene::board::{Board, Handle, Pick, Subject};
+use crate::scene::board::{Board, Form, Handle, Pick, Subject};
+use crate::scene::causes::Why;
 use crate::scene::{Rect, Target, View, offers};
 use crate::text::say;
 use crate::ui::components::common::offers::buttons;
-use crate::ui::components::common::words::{flag, leaf, nothing};
+use crate::ui::components::common::words::{button, flag, leaf, localized, nothing};
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, target_attribute};
 use std::rc::Rc;
@@ -16,62 +17,107 @@ use yew::prelude::*;
 
 const ENTRIES: &str = ".board .menu button:enabled";
 
-/// The open menu's handle, and the element that had the focus.
-pub struct Menu(UseStateHandle<Option<(Handle, Option<HtmlElement>)>>);
+pub struct Menu {
+    /// The open menu's handle, and the element that had the focus.
+    open: UseStateHandle<Option<(Handle, Option<HtmlElement>)>>,
+    on_why: Callback<Option<Why>>,
+    /// A strip has no room for an answer, so its menus only offer the question.
+    is_strip: bool,
+    why: Option<Why>,
+}
 
 #[hook]
-pub fn use_menu(sight: &Sight) -> Menu {
-    let open = use_state_eq(|| None);
+pub fn use_menu(props: &BoardProps) -> Menu {
+    let BoardProps { sight, on_why, .. } = props;
+    let open = use_state_eq(|| None::<(Handle, Option<HtmlElement>)>);
     let close = open.setter();
     use_effect_with((sight.past.clone(), sight.first), move |_| close.set(None));
-    use_effect_with(open.is_some(), |&is_open| {
-        if is_open {
+    let menu = Menu { open, on_why: on_why.clone(), is_strip: sight.form == Form::Strip, why: sight.why };
+    let focused =
+        menu.shown().filter(|(handle, opener)| opener.is_some() || menu.question_of(handle).is_none());
+    use_effect_with(focused.map(|(handle, _)| handle.subject), |subject| {
+        if subject.is_some() {
             dom::focus_first(".board .menu");
             dom::focus_first(ENTRIES);
             dom::reveal(".board .menu");
         }
     });
-    Menu(open)
+    menu
 }
 
 impl Menu {
+    /// A press on a box also asks why it is there. Its menu then lies beside the answer, where it covers no thread.
     pub fn opener(&self, handle: &Handle, board: &Rc<Board>) -> Callback<MouseEvent> {
-        let open = self.0.setter();
+        let open = self.open.setter();
+        let why = self.question_of(handle);
+        let on_why = self.on_why.clone();
+        let is_asked = why.is_some() && why == self.why;
         let handle = handle.clone();
         let board = Rc::clone(board);
         Callback::from(move |event: MouseEvent| {
             event.prevent_default();
+            if why.is_some() {
+                on_why.emit(why.filter(|_| !is_asked));
+            }
             let is_on_lane = matches!(handle.subject, Subject::Past(Pick::Lane(..)));
             let rect = if is_on_lane {
                 Rect { x: pointer_x(&event, &board), width: 0.0, ..handle.rect }
             } else {
                 handle.rect
             };
-            open.set(Some((Handle { rect, ..handle.clone() }, dom::focused())));
+            // After a click for an answer, Space must not press one of the menu's entries.
+            let takes_focus = why.is_none() || event.detail() == 0;
+            open.set(Some((Handle { rect, ..handle.clone() }, dom::focused().filter(|_| takes_focus))));
         })
     }
 
-    pub fn render(&self, props: &BoardProps, board: &Board, dispatch: &Dispatch) -> Html {
-        let Some((handle, opener)) = (*self.0).clone() else { return nothing() };
-        let open = self.0.setter();
-        let close = Callback::from(move |()| {
+    fn question_of(&self, handle: &Handle) -> Option<Why> {
+        handle.why.filter(|_| !self.is_strip || handle.subject == Subject::Mark)
+    }
+
+    /// A menu beside an answer ends with that answer.
+    fn shown(&self) -> Option<(Handle, Option<HtmlElement>)> {
+        let is_current = |handle: &Handle| self.question_of(handle).is_none_or(|why| Some(why) == self.why);
+        (*self.open).clone().filter(|(handle, _)| handle.subject != Subject::Mark && is_current(handle))
+    }
+
+    /// Closes the menu, and returns the focus to the element that opened it.
+    fn closer(&self, handle: &Handle, opener: Option<HtmlElement>) -> Callback<()> {
+        let open = self.open.setter();
+        let on_why = self.question_of(handle).map(|_| self.on_why.clone());
+        Callback::from(move |()| {
             _ = opener.as_ref().map(HtmlElement::focus);
             open.set(None);
-        });
-        let onclick = close.reform(|_| ());
-        let onkeydown = move |event: KeyboardEvent| {
-            let entries = dom::all(ENTRIES);
-            let current =
-                entries.iter().position(|entry| dom::focused().as_deref() == Some(entry)).unwrap_or(0);
-            match event.key().as_str() {
-                "Escape" => close.emit(()),
-                "ArrowLeft" => _ = dom::focus_nth(ENTRIES, current.saturating_sub(1)),
-                "ArrowRight" => _ = dom::focus_nth(ENTRIES, current + 1),
-                _ => return,
+            if let Some(on_why) = &on_why {
+                on_why.emit(None);
             }
-            event.prevent_default();
-            event.stop_propagation();
+        })
+    }
+
+    /// Renders the menu of the box that the user has asked about.
+    pub fn below(&self, props: &BoardProps, dispatch: &Dispatch) -> Html {
+        let Some((handle, opener)) = self.shown().filter(|(handle, _)| self.question_of(handle).is_some())
+        else {
+            return nothing();
         };
+        let Subject::Past(pick) = &handle.subject else { return nothing() };
+        let close = self.closer(&handle, opener);
+        html! {
+            <div class="menu" role="toolbar" tabindex="-1" aria-label={handle.name.clone()} onclick={close.reform(|_| ())} onkeydown={keys(close)}>
+                { changes(props, pick, dispatch) }
+            </div>
+        }
+    }
+
+    /// Renders any other menu, beside its handle.
+    pub fn render(&self, props: &BoardProps, board: &Board, dispatch: &Dispatch) -> Html {
+        let Some((handle, opener)) = self.shown().filter(|(handle, _)| self.question_of(handle).is_none())
+        else {
+            return nothing();
+        };
+        let close = self.closer(&handle, opener);
+        let onclick = close.reform(|_| ());
+        let onkeydown = keys(close);
         let Sight { past, is_secret, .. } = &props.sight;
         let (target, pick) = match handle.subject {
             Subject::Tip(id) => (Some(Target::Message(id)), Pick::Message(id)),
@@ -80,7 +126,7 @@ impl Menu {
             }
             Subject::Round(messages) => (None, Pick::Round(messages)),
             Subject::Past(pick) => (None, pick),
-            Subject::Button(_) => return nothing(),
+            Subject::Button(_) | Subject::Mark => return nothing(),
         };
         let target = target.filter(|_| props.reach != Reach::Past);
         let entries = match target {
@@ -105,10 +151,27 @@ impl Menu {
                 <div class="menu" role="toolbar" tabindex="-1" aria-label={handle.name.clone()} data-above={flag(is_above)} data-target={target.map(target_attribute)} {style}>
                     { leaf("p", "", handle.name.split(". ").next().unwrap_or_default()) }
                     { entries }
+                    if let Some(why) = handle.why { { button("", localized("command-why"), self.on_why.reform(move |_| Some(why))) } }
                 </div>
             </div>
         }
     }
+}
+
+/// The arrow keys move through the entries, and Escape closes the menu.
+fn keys(close: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let entries = dom::all(ENTRIES);
+        let current = entries.iter().position(|entry| dom::focused().as_deref() == Some(entry)).unwrap_or(0);
+        match event.key().as_str() {
+            "Escape" => close.emit(()),
+            "ArrowLeft" => _ = dom::focus_nth(ENTRIES, current.saturating_sub(1)),
+            "ArrowRight" => _ = dom::focus_nth(ENTRIES, current + 1),
+            _ => return,
+        }
+        event.prevent_default();
+        event.stop_propagation();
+    })
 }
 
 fn changes(BoardProps { sight, reach, .. }: &BoardProps, pick: &Pick, dispatch: &Dispatch) -> Html {

@@ -1,6 +1,7 @@
 //! The board on the page: the same picture as in an export, with controls on top.
 
 pub mod bar;
+mod answer;
 mod drag;
 mod handles;
 mod menu;
@@ -10,6 +11,7 @@ use crate::app::WhatIfAction;
 use crate::picture::inline::InlineSvg;
 use crate::picture::number as px;
 use crate::scene::board::{Board, Form, Story, Window};
+use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Past};
 use crate::scene::{Knowledge, Lanes, Marks, Rect, Size};
 use crate::text::{say, spoken};
@@ -26,7 +28,7 @@ pub enum Reach {
     PresentAndPast,
     /// Only the past, inside *What if…*.
     Past,
-    /// Nothing: the board has no controls.
+    /// Nothing: the user can only ask *Why?*
     Nothing,
 }
 
@@ -49,6 +51,8 @@ pub struct Sight {
     pub first: Option<usize>,
     /// The steps after this one are animated.
     pub settled: usize,
+    pub is_playing: bool,
+    pub why: Option<Why>,
 }
 
 impl Sight {
@@ -62,20 +66,25 @@ impl Sight {
             zoom: 1.0,
             first: None,
             settled: usize::MAX,
+            is_playing: false,
+            why: None,
         }
     }
 
     fn with_story<T>(&self, size: Size, read: impl Fn(&Story<'_>, Window) -> T) -> T {
         let ghosts = self.past.ghosts();
+        let changes = self.past.changed_steps();
         let story = Story {
             ghosts: &ghosts,
+            changes: &changes,
+            why: self.why,
             knowledge: self.knowledge.as_ref(),
             is_secret: self.is_secret,
             ..Story::new(self.past.shown(), self.past.terms, &self.lanes)
         };
         read(
             &story,
-            Window { size, form: self.form, zoom: self.zoom, first: self.first, focus: self.past.focus() },
+            Window { size, form: self.form, zoom: self.zoom, first: self.first, is_playing: self.is_playing },
         )
     }
 
@@ -110,15 +119,23 @@ pub struct BoardProps {
     #[prop_or(true)]
     pub has_keyboard: bool,
     pub on_scroll: Callback<Option<usize>>,
+    pub on_why: Callback<Option<Why>>,
+    /// Whether a slide has asked the question, so that the user cannot end it.
+    #[prop_or_default]
+    pub is_why_fixed: bool,
 }
 
 #[component]
 pub fn BoardView(props: &BoardProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
-    let size = use_state_eq(|| Size { width: 780.0, height: 260.0 });
-    let resize = size.setter();
+    let window_size = use_state_eq(|| Size { width: 780.0, height: 260.0 });
+    let resize = window_size.setter();
     let window = use_size_callback(move |size| resize.set(size));
+    let answer_height = use_state_eq(|| 0.0);
+    let resize = answer_height.setter();
+    let answer = use_size_callback(move |size| resize.set(size.height));
+    let size = &Size { height: window_size.height - *answer_height, ..*window_size };
     let drawn = use_memo((props.sight.clone(), *size, spoken()), |(sight, size, _)| sight.draw(*size));
     let (board, picture) = &*drawn;
     let (spare_width, onscroll) =
@@ -130,25 +147,32 @@ pub fn BoardView(props: &BoardProps) -> Html {
             .on_scroll
             .reform(move |page| sight.with_story(size, |story, window| Board::turned(story, window, page)))
     };
-    let menu = menu::use_menu(&props.sight);
+    use_effect_with((props.sight.why, *answer_height), |(why, _)| {
+        if why.is_some() {
+            crate::ui::platform::dom::reveal(".board-answer");
+        }
+    });
+    let menu = menu::use_menu(props);
     let drag = drag::use_drag(props, board, *size);
     let controls = handles::Controls { props, board, dispatch: &dispatch, menu: &menu, drag: &drag };
     let label = say("time-diagram-label", &[("at", props.sight.past.shown().position().to_string().into())]);
     let style = format!(
-        "width:{}px;height:{}px;font-size:{}px",
+        "width:{}px;height:{}px;font-size:{}px;margin-bottom:{}px",
         px(size.width),
         px(board.size().height.floor()),
-        px(board.font_size())
+        px(board.font_size()),
+        px(*answer_height)
     );
     html! {
-        <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
+        <div class="time-window" ref={window} {onscroll} onkeydown={answer::escape(props)} tabindex="0" role="group" aria-label={label}>
             <div class="board-track" style={format!("width:calc(100% + {spare_width}px)")}>
                 <div class="board" {style}>
                     { drag.preview().unwrap_or(picture).clone() }
-                    if props.reach != Reach::Nothing { { controls.render() } }
-                    { scroll::pager(board.scrollback, props.sight.first, &on_turn) }
+                    { controls.render() }
+                    if board.explanation.is_none() { { scroll::pager(board.scrollback, props.sight.first, &on_turn) } }
                     { drag.guides() }
                     { menu.render(props, board, &dispatch) }
+                    { answer::band(&answer, props, board, *window_size, menu.below(props, &dispatch)) }
                 </div>
             </div>
         </div>

@@ -108,6 +108,8 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         zoom: time.zoom_factor(),
         first: (!time.follows).then_some(time.first),
         settled: new_steps.map_or(usize::MAX, |steps| steps.start()),
+        is_playing: session.is_playing,
+        why: state.why(),
     };
     // A drag would give away the answer to an open question.
     let reach = if state.context().can_ask_what_if() && !sight.is_secret {
@@ -115,6 +117,11 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
     } else {
         Reach::Present
     };
+    let on_why = {
+        let dispatch = dispatch.clone();
+        move |why| dispatch.dispatch(LayoutChange::Explain(why))
+    };
+    let is_why_fixed = state.layout().asked.is_none();
     let dispatch = dispatch.clone();
     let follows = time.follows;
     let on_scroll = move |first| match first {
@@ -122,7 +129,7 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         None if !follows => dispatch.dispatch(Request::Time(TimeChange::Follow)),
         None => {}
     };
-    html! { <BoardView {sight} {reach} marks={state.marks()} {on_scroll} has_keyboard={state.board_place() == BoardPlace::Alone} /> }
+    html! { <BoardView {sight} {reach} marks={state.marks()} {on_scroll} {on_why} {is_why_fixed} has_keyboard={state.board_place() == BoardPlace::Alone} /> }
 }
 
 /// Scrolls the current step's entry into view.

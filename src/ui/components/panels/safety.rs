@@ -1,6 +1,7 @@
 //! The safety panel: each property's verdict, the chosen values and the quorum intersections.
 
 use crate::app::LayoutChange;
+use crate::scene::causes::Why;
 use crate::scene::{self, Safety};
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
@@ -114,7 +115,9 @@ pub fn SafetyBadge(SafetyBadgeProps { run, is_open }: &SafetyBadgeProps) -> Html
                 <SafetyPanel run={run.clone()} />
             } else {
                 for row in violated {
-                    <p><b>{ &row.label }</b><span class="reason">{ &row.reason }</span></p>
+                    <p data-why="true" title={localized_attr("command-why")} onclick={send(&dispatch, LayoutChange::Explain(Some(Why::Violation)))}>
+                        <b>{ localized("property-broken") }{ " " }{ &row.label }</b><span class="reason">{ &row.reason }</span>
+                    </p>
                 }
             }
         </div>

@@ -4,6 +4,7 @@ use super::problem::problem_html;
 use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{AuthorAction, ExportFormat, Problem, Request, Session, ToolsAction, Transfer};
 use crate::picture::{Form, Motif, Theme, Wanted};
+use crate::scene::causes::Why;
 use crate::scene::{GridKind, Stretch};
 use crate::share::{LinkTooLong, Qr};
 use crate::text::say;
@@ -33,6 +34,8 @@ pub struct ShareProps {
     /// The current error, if any.
     pub problem: Option<Problem>,
     pub can_add_to_lecture: bool,
+    /// The question that a picture can answer.
+    pub why: Option<Why>,
 }
 
 impl PartialEq for ShareProps {
@@ -62,6 +65,7 @@ enum Picture {
     Stage,
     Diagram,
     Grid,
+    Explanation(Why),
 }
 
 /// The key of the PNG format, which the page renders from the SVG.
@@ -107,6 +111,11 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
             localized("share-download"),
             send(&dispatch, Transfer::ExportGrid(format, Rc::clone(&title))),
         ),
+        Picture::Explanation(why) => button(
+            "line",
+            localized("share-download"),
+            send(&dispatch, Transfer::ExportExplanation(format, Rc::clone(&title), why)),
+        ),
         _ => export_button("share-download", format),
     };
     let body = html! {
@@ -138,7 +147,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                 </p>
                 { leaf("h3", "", localized("share-picture")) }
                 { leaf("p", "quiet", localized("share-picture-hint")) }
-                { picture_form(&choice, position, last, GridKind::of(session.history.world().setup()), download) }
+                { picture_form(&choice, position, last, GridKind::of(session.history.world().setup()), props.why, download) }
                 { leaf("h3", "", localized("share-trace")) }
                 <p class="actions">
                     { export_button("share-itf", ExportFormat::Itf) }
@@ -232,13 +241,14 @@ fn link_html(
 }
 
 /// A selector of the picture form: its label key, options, selected index and setter.
-type Options<'a> = (&'a str, &'a [(&'a str, String)], usize, fn(&mut Choice, usize));
+type Options<'a> = (&'a str, &'a [(&'a str, String)], usize, Rc<dyn Fn(&mut Choice, usize)>);
 
 fn picture_form(
     choice: &UseStateHandle<Choice>,
     position: usize,
     last: usize,
     grid: Option<GridKind>,
+    why: Option<Why>,
     download: impl Fn(Picture, ExportFormat) -> Html,
 ) -> Html {
     let chosen = **choice;
@@ -253,19 +263,28 @@ fn picture_form(
     };
     let wanted = Wanted { motif, form, theme: chosen.theme };
     let format = if key == PNG { ExportFormat::Png(wanted) } else { ExportFormat::Picture(wanted) };
-    let mut motifs =
-        vec![("stage", say("share-motif-stage", &[])), ("diagram", say("share-motif-diagram", &[]))];
-    motifs.extend(grid.map(|kind| ("grid", kind.title())));
+    let mut motifs = vec![
+        (Picture::Stage, say("share-motif-stage", &[])),
+        (Picture::Diagram, say("share-motif-diagram", &[])),
+    ];
+    motifs.extend(grid.map(|kind| (Picture::Grid, kind.title())));
+    motifs.extend(why.map(|why| (Picture::Explanation(why), say("share-motif-why", &[]))));
+    let (pictures, motifs): (Vec<Picture>, Vec<_>) =
+        motifs.into_iter().map(|(picture, label)| (picture, ("", label))).unzip();
+    let shown = pictures.iter().position(|&other| other == picture).unwrap_or(0);
     let forms = FORMS.map(|(key, _)| (key, say(&format!("share-form-{key}"), &[])));
     let themes = [("light", say("theme-light", &[])), ("dark", say("theme-dark", &[]))];
     let selects: [Options<'_>; 3] = [
-        ("share-motif", &motifs, picture as usize, |choice, at| {
-            choice.picture = [Picture::Stage, Picture::Diagram, Picture::Grid][at];
-        }),
-        ("share-form", &forms, chosen.form, |choice, at| choice.form = at),
-        ("share-theme", &themes, usize::from(chosen.theme == Theme::Dark), |choice, at| {
-            choice.theme = if at == 1 { Theme::Dark } else { Theme::Light };
-        }),
+        ("share-motif", &motifs, shown, Rc::new(move |choice, at| choice.picture = pictures[at])),
+        ("share-form", &forms, chosen.form, Rc::new(|choice, at| choice.form = at)),
+        (
+            "share-theme",
+            &themes,
+            usize::from(chosen.theme == Theme::Dark),
+            Rc::new(|choice, at| {
+                choice.theme = if at == 1 { Theme::Dark } else { Theme::Light };
+            }),
+        ),
     ];
     html! {
         <div class="picture-form">

@@ -1,16 +1,26 @@
 //! The chips that summarize a state: the chosen value, a violation, the leaders and the quorum sizes.
 
+use crate::app::LayoutChange;
+use crate::scene::causes::Why;
 use crate::scene::{Knowledge, Safety};
 use crate::ui::components::common::words::{localized, unknown};
-use crate::ui::store::slot_attribute;
+use crate::ui::store::{Dispatch, send, slot_attribute};
 use yew::prelude::*;
 
-pub fn choice_chip(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
+/// A press on the chosen value asks why it is chosen.
+pub fn choice_chip(
+    dispatch: &Dispatch,
+    safety: &Safety,
+    why: Option<Why>,
+    knowledge: Option<&Knowledge>,
+) -> Html {
+    let why = if safety.choice_holds { why } else { Some(Why::Violation) };
+    let onclick = why.map(|why| send(dispatch, LayoutChange::Explain(Some(why))));
     let chosen = safety.chosen.last().map(|choice| slot_attribute(choice.slot));
     let state = if safety.choice_holds { "sound" } else { "broken" };
     html! {
         if !safety.chosen_words.is_empty() {
-            <span class="chip" data-unknown={unknown(knowledge, |known| !known.knows_chosen)} data-value={chosen.clone()}
+            <span class="chip" data-why={why.map(|_| "true")} {onclick} data-unknown={unknown(knowledge, |known| !known.knows_chosen)} data-value={chosen.clone()}
                 data-state={if chosen.is_some() { state } else { "open" }}>
                 <i aria-hidden="true"></i>{ &safety.chosen_words }
             </span>
@@ -18,13 +28,14 @@ pub fn choice_chip(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
     }
 }
 
-pub fn status_chips(safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
+pub fn status_chips(dispatch: &Dispatch, safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
     // Leadership and connectivity are visible only to an outside observer.
     let is_unobservable = unknown(knowledge, |_| true);
     html! {
         <>
             if let Some(row) = safety.properties.iter().find(|row| !row.holds) {
-                <span class="chip violated" data-unknown={is_unobservable} data-state="broken" title={row.reason.clone()}>
+                <span class="chip violated" data-unknown={is_unobservable} data-state="broken" title={row.reason.clone()}
+                    data-why="true" onclick={send(dispatch, LayoutChange::Explain(Some(Why::Violation)))}>
                     { localized("property-broken") }{ " " }{ &row.label }
                 </span>
             }

@@ -11,6 +11,7 @@ use super::token::Movement;
 use super::{Buttons, Scene, contents, rect_style};
 use crate::app::{AppState, Page, ViewChange};
 use crate::picture::decimal;
+use crate::scene::causes::Why;
 use crate::scene::{self, Flow, PhaseKind, Target, Verb};
 use crate::sim::Schedule;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
@@ -136,7 +137,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons }: &Canv
     html! {
         <>
             if !state.presentation().is_seen() {
-                <p class="chips">{ choice_chip(safety, knowledge.as_ref()) }{ status_chips(safety, knowledge.as_ref()) }</p>
+                <p class="chips">{ choice_chip(&dispatch, safety, Why::about_choice(view.world), knowledge.as_ref()) }{ status_chips(&dispatch, safety, knowledge.as_ref()) }</p>
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
                 data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>

@@ -10,6 +10,7 @@ use crate::app::{
 use crate::app::{Exhibit, Slide};
 use crate::picture::decimal;
 use crate::scene;
+use crate::scene::causes::Why;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
@@ -94,12 +95,12 @@ fn head(
         <header class="hall-head">
             <div>
                 { leaf("h1", "", prose::title(&title)) }
-                <p class="chips">{ choice_chip(&safety, knowledge.as_ref()) }</p>
+                <p class="chips">{ choice_chip(dispatch, &safety, state.view().and_then(|view| Why::about_choice(view.world)), knowledge.as_ref()) }</p>
                 if state.presentation().is_on && state.context().can_ask_what_if() {
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>
-            <div>{ subtitle }{ phases }<p class="chips">{ status_chips(&safety, knowledge.as_ref()) }</p></div>
+            <div>{ subtitle }{ phases }<p class="chips">{ status_chips(dispatch, &safety, knowledge.as_ref()) }</p></div>
         </header>
     }
 }

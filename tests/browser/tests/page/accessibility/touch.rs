@@ -189,6 +189,11 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         names.extend(control_names(page).await?);
         page.goto_route("#/lesson/multi-paxos/20").await?;
         names.extend(control_names(page).await?);
+        // The diagram's marks are the buttons for *Why?*
+        page.goto_route("#/lesson/paxos-run/13").await?;
+        page.key("v").await?;
+        page.wait_for(".board button[aria-label^='Why?']").await?;
+        names.extend(control_names(page).await?);
         let is_missing = |command: &&paxoscope::app::Command| {
             let button = BUTTON_LABELS.iter().find(|(id, _)| *id == command.id);
             let text = button.map_or_else(|| command.label(), |(_, text)| (*text).to_owned());

@@ -90,7 +90,7 @@ async fn slow_computer_prints_every_step() -> Result<()> {
         let printed = page.client.execute_async(PRINT_WITH_SLOW_CLOCK, Vec::new()).await?;
         let [first, last] = [
             "1. A prepares 1: it asks every acceptor for a promise.",
-            "13. L receives success 1 foo from A. L learns foo.",
+            "13. L receives success (1, foo) from A. L learns foo.",
         ];
         assert_eq!(printed, serde_json::json!([13, 13, first, last]));
         Ok(())

@@ -108,10 +108,10 @@ async fn disjoint_quorums_choose_two_values() -> Result<()> {
             "promise (1,A), A₂ to A",
             "promise (2,B), A₃ to B",
             "promise (2,B), A₄ to B",
-            "accept (1,A) foo, A to A₁",
-            "accept (1,A) foo, A to A₂",
-            "accept (2,B) bar, B to A₃",
-            "accept (2,B) bar, B to A₄",
+            "accept ((1,A), foo), A to A₁",
+            "accept ((1,A), foo), A to A₂",
+            "accept ((2,B), bar), B to A₃",
+            "accept ((2,B), bar), B to A₄",
         ] {
             page.click_in("In flight", "button", message).await?;
             page.key("d").await?;

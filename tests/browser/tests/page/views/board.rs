@@ -9,9 +9,9 @@ use crate::support::{Visit, first_visit};
 const SANDBOX: &str = "?present#/sandbox?numbers=plain&learners=0";
 /// B's prepare overtakes A's accept at A₂.
 const OVERTAKEN: &str = "A: Prepare 1; Deliver: prepare 1, in; Deliver: promise 1, in; A: Propose foo;
-    Deliver: accept 1 foo, A to A₁; Drop: accept 1 foo, A to A₃; B: Prepare 2; Drop: prepare 2, B to A₁;
-    Deliver: prepare 2, in; Deliver: promise 2, in; Deliver: accept 1 foo, A to A₂; B: Propose bar; Deliver: accept 2 bar, in";
-const LATE_ACCEPT: &str = "accept 1 foo, A to A₂";
+    Deliver: accept (1, foo), A to A₁; Drop: accept (1, foo), A to A₃; B: Prepare 2; Drop: prepare 2, B to A₁;
+    Deliver: prepare 2, in; Deliver: promise 2, in; Deliver: accept (1, foo), A to A₂; B: Propose bar; Deliver: accept (2, bar), in";
+const LATE_ACCEPT: &str = "accept (1, foo), A to A₂";
 
 fn control(name: &str) -> String {
     format!(".board button[aria-label^='{name}']")
@@ -38,9 +38,9 @@ async fn drag_before(page: &Visit, other: &str) -> Result<()> {
 }
 
 async fn check_answer_and_return(page: &Visit) -> Result<()> {
-    wait_for_text(page, ".what-if h1", "accept 1 foo from A had reached A₂ before prepare 2").await?;
+    wait_for_text(page, ".what-if h1", "accept (1, foo) from A had reached A₂ before prepare 2").await?;
     wait_for_text(page, ".what-if-conclusion", "foo instead of bar").await?;
-    for text in ["was here", "A₂ reports (1, foo)", "accept 2 foo"] {
+    for text in ["was here", "had (1, foo)", "accept (2, foo)"] {
         wait_for_text(page, ".board-picture", text).await?;
     }
     page.check_accessibility("the answer").await?;
@@ -52,7 +52,7 @@ async fn check_answer_and_return(page: &Visit) -> Result<()> {
 async fn duel_with_a_drop_and_a_crash_takes_twelve_clicks() -> Result<()> {
     const STORY: &str = "A: Prepare 1; Deliver: prepare 1, in; Deliver: promise 1, in;
         B: Prepare 2; Deliver: prepare 2, in; Deliver: promise 2, in;
-        A: Propose foo; Drop: accept 1 foo, in; acceptor A₃; Crash; B: Propose bar; Deliver: accept 2 bar, in";
+        A: Propose foo; Drop: accept (1, foo), in; acceptor A₃; Crash; B: Propose bar; Deliver: accept (2, bar), in";
     ensure!(STORY.split(';').count() == 12);
     first_visit(SANDBOX, async |page| {
         tell(page, STORY).await?;
@@ -70,7 +70,7 @@ async fn dragged_arrival_turns_bar_into_foo() -> Result<()> {
         page.let_go().await?;
         drag_before(page, "prepare 2, B to A₂").await?;
         wait_for_text(page, ".board-verdict", "before: bar is chosen · now: foo is chosen").await?;
-        wait_for_text(page, ".board-picture", "A₂ reports (1, foo)").await?;
+        wait_for_text(page, ".board-picture", "had (1, foo)").await?;
         page.let_go().await?;
         check_answer_and_return(page).await
     })
@@ -83,7 +83,7 @@ async fn keyboard_makes_an_arrival_earlier() -> Result<()> {
         tell(page, OVERTAKEN).await?;
         page.evaluate(&format!(
             "void document.querySelector(\"{}\").focus()",
-            control("accept 1 foo, A to A₁")
+            control("accept (1, foo), A to A₁")
         ))
         .await?;
         page.keys(&["Tab", "Enter", "Escape"]).await?;
@@ -95,6 +95,24 @@ async fn keyboard_makes_an_arrival_earlier() -> Result<()> {
         ensure!(page.focus().await?.contains("Earlier"));
         page.key("Enter").await?;
         check_answer_and_return(page).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn click_on_a_vote_says_where_its_value_came_from() -> Result<()> {
+    first_visit(SANDBOX, async |page| {
+        tell(page, OVERTAKEN).await?;
+        press(page, &control("accept (2, bar), B to A₃")).await?;
+        wait_for_text(page, ".board-answer", "No promise from A₂ and A₃ reports a vote, so B proposes bar")
+            .await?;
+        page.wait_for(".board [data-ink=thread]").await?;
+        page.check_accessibility("the answer to Why?").await?;
+        press(page, &control(LATE_ACCEPT)).await?;
+        wait_for_text(page, ".board-answer", "A₂ had already promised ballot 2").await?;
+        page.key("Escape").await?;
+        page.wait_for(".board-answer:not(:has(p))").await?;
+        wait_for_text(page, ".chips", "bar is chosen").await
     })
     .await
 }

@@ -17,18 +17,18 @@ const BUTTONS: [&str; 13] = [
     "Deliver: prepare 1, in",
     "Deliver: promise 1, in",
     "A: Propose foo",
-    "Deliver: accept 1 foo, A to A₁",
-    "Drop: accept 1 foo, A to A₃",
+    "Deliver: accept (1, foo), A to A₁",
+    "Drop: accept (1, foo), A to A₃",
     "B: Prepare 2",
     "Drop: prepare 2, B to A₁",
     "Deliver: prepare 2, in",
     "Deliver: promise 2, in",
-    "Deliver: accept 1 foo, A to A₂",
+    "Deliver: accept (1, foo), A to A₂",
     "B: Propose bar",
-    "Deliver: accept 2 bar, in",
+    "Deliver: accept (2, bar), in",
 ];
 /// Then that accept is dragged before that prepare, and foo is chosen.
-const ACCEPT: &str = ".board [aria-label^='accept 1 foo, A to A₂']";
+const ACCEPT: &str = ".board [aria-label^='accept (1, foo), A to A₂']";
 const PREPARE: &str = ".board [aria-label^='prepare 2, B to A₂']";
 
 const FRAME_MS: u16 = 50;

@@ -1,0 +1,170 @@
+//! The text and the look of the boxes on the lanes.
+
+use super::deeds::Deed;
+use super::ink::{BoardInk, Tone};
+use super::plot::Stop;
+use super::wording::Wording;
+use crate::protocol::{Ballot, MessageKind, NodeId, Outcome, Proposal};
+use crate::scene::causes::{Record, proposal_of, reports_of};
+use crate::scene::protocols::depiction;
+use crate::scene::typesetting::Font;
+use crate::scene::{command_slot, outcome_slot, owner_slot};
+use crate::sim::Packet;
+use crate::text::say;
+
+const PADDING: f32 = 9.0;
+const WIDTH_MIN: f32 = 28.0;
+/// The word "chosen" fits between the arrows on both sides of a vote that is this wide.
+const VOTE_WIDTH_MIN: f32 = 48.0;
+const TIMER_WIDTH: f32 = 14.0;
+/// The most slots that a promise's box lists.
+const SLOTS_MAX: usize = 2;
+
+/// The look of a deed's box. A timeout has a sign instead of text.
+pub(super) struct Badge {
+    pub text: String,
+    /// What a promise reports, in a compartment after the text.
+    pub report: Option<String>,
+    pub tone: Tone,
+    pub ink: BoardInk,
+}
+
+impl Badge {
+    fn new(text: String, tone: Tone, ink: BoardInk) -> Self {
+        Badge { text, report: None, tone, ink }
+    }
+
+    pub fn text_width(&self) -> f32 {
+        Font::STAGE_BOLD.width(&self.text) + PADDING
+    }
+
+    pub fn width(&self) -> f32 {
+        let report = self.report.as_ref().map_or(0.0, |report| Font::STAGE.width(report) + PADDING);
+        match self.ink {
+            BoardInk::Timer => TIMER_WIDTH,
+            BoardInk::Accepted { .. } => self.text_width().max(VOTE_WIDTH_MIN),
+            _ => (self.text_width() + report).max(WIDTH_MIN),
+        }
+    }
+}
+
+impl Wording<'_> {
+    /// Returns `None` for a stop without a box.
+    pub fn badge(&self, stop: &Stop) -> Option<Badge> {
+        let word = |key, tone, ink| Badge::new(say(key, &[]), tone, ink);
+        let result = |text, slot| Badge::new(text, Tone::OnValue, BoardInk::Result(slot));
+        let slot_of = |value| command_slot(self.story.history, self.view.world, value);
+        let record = Record::new(self.story.history);
+        Some(match stop.deed.as_ref()? {
+            Deed::Promised(ballot) => {
+                let reply =
+                    record.sent(stop.step).find(|packet| packet.message.kind() == MessageKind::Promise);
+                let votes = reply.map_or_else(|| self.held_votes(stop.node, stop.step), reports_of);
+                self.promise(*ballot, votes, stop.step)
+            }
+            Deed::Accepted { vote, ballot, .. } => self.vote(vote, *ballot),
+            Deed::Refused { .. } => {
+                let text =
+                    record.consumed(stop.step).map(|packet| self.subject_of(packet)).unwrap_or_default();
+                Badge::new(text, Tone::Muted, BoardInk::Refusal)
+            }
+            Deed::Answered(text) => Badge::new(self.short(text), Tone::Ink, BoardInk::Frame(Tone::Muted)),
+            Deed::Learned(value) => {
+                result(say("board-learns", &[("value", self.value(value).into())]), slot_of(value))
+            }
+            Deed::Executed { last, count } => {
+                let key = if *count > 1 { "board-executes-several" } else { "board-executes" };
+                result(say(key, &[("value", self.value(last).into())]), slot_of(last))
+            }
+            Deed::Decided(outcome) => {
+                let name = if *outcome == Outcome::Commit { "COMMIT" } else { "ABORT" };
+                result(name.to_owned(), outcome_slot(*outcome))
+            }
+            Deed::ReadAlone => word("board-reads-alone", Tone::Ink, BoardInk::Frame(Tone::Muted)),
+            Deed::Elected => word("board-elected", Tone::Good, BoardInk::Frame(Tone::Good)),
+            Deed::Crashed => {
+                let erased = record.report(stop.step).bugs.last().map_or("", |bug| bug.key());
+                Badge::new(say("board-crash", &[("bug", erased.into())]), Tone::OnFill, BoardInk::Crash)
+            }
+            Deed::Wiped => word("board-wipe", Tone::OnFill, BoardInk::Crash),
+            Deed::Restarted => word("board-restart", Tone::Good, BoardInk::Restart),
+            Deed::TimedOut => Badge::new(String::new(), Tone::Ink, BoardInk::Timer),
+            Deed::Ghost => word("board-ghost", Tone::Muted, BoardInk::Ghost),
+        })
+    }
+
+    /// The width of the box that a message will get if it is granted. Its column keeps that free.
+    pub fn expected_width(&self, packet: &Packet) -> f32 {
+        let sending = packet.sent_at as usize;
+        match (packet.message.kind(), packet.message.ballot(), proposal_of(packet)) {
+            (MessageKind::Prepare, Some(ballot), _) => {
+                self.promise(ballot, self.held_votes(packet.to, sending), sending).width()
+            }
+            (MessageKind::Accept, _, Some(proposal)) => self.vote(&proposal, proposal.ballot).width(),
+            (MessageKind::Request, ..) => 0.0,
+            _ => WIDTH_MIN,
+        }
+    }
+
+    fn vote(&self, vote: &Proposal, ballot: Ballot) -> Badge {
+        let value = command_slot(self.story.history, self.view.world, &vote.value);
+        Badge::new(
+            self.proposal(vote),
+            Tone::OnValue,
+            BoardInk::Accepted { owner: owner_slot(ballot), value },
+        )
+    }
+
+    /// What a message asks for: its proposal, or else its ballot.
+    fn subject_of(&self, packet: &Packet) -> String {
+        let ballot = || packet.message.ballot().map(|ballot| self.ballot(ballot));
+        proposal_of(packet).map(|proposal| self.proposal(&proposal)).or_else(ballot).unwrap_or_default()
+    }
+
+    fn promise(&self, ballot: Ballot, votes: Option<Vec<(Option<u32>, Proposal)>>, step: usize) -> Badge {
+        let tone = Tone::Owner(owner_slot(ballot));
+        let ledger = self.story.at(step).world.ledger();
+        // Before the first vote, every report is empty.
+        let has_votes = !ledger.acceptances.is_empty() || !ledger.slots.latest.is_empty();
+        let report = votes.filter(|_| has_votes).map(|votes| self.report(&votes, step));
+        Badge { report, ..Badge::new(self.ballot(ballot), tone, BoardInk::Promise(tone)) }
+    }
+
+    fn report(&self, votes: &[(Option<u32>, Proposal)], step: usize) -> String {
+        let vote_in = |slot| match votes.iter().rfind(|(other, _)| *other == slot) {
+            Some((_, vote)) => self.proposal(vote),
+            None => say("board-no-vote", &[]),
+        };
+        let mut slots: Vec<u32> =
+            self.causes.slots.iter().copied().filter(|_| self.causes.steps.contains(&step)).collect();
+        let last = votes.last().and_then(|(slot, _)| *slot);
+        slots.extend(last.filter(|last| !slots.contains(last)));
+        slots.truncate(SLOTS_MAX);
+        slots.sort_unstable();
+        if slots.is_empty() {
+            return say("board-had", &[("vote", vote_in(None).into())]);
+        }
+        let entry = |&slot: &u32| format!("{}: {}", self.view.notation().slot(slot), vote_in(Some(slot)));
+        let has_more = votes.iter().any(|(slot, _)| slot.is_some_and(|slot| !slots.contains(&slot)));
+        let entries: Vec<String> = slots.iter().map(entry).chain(has_more.then(|| "…".to_owned())).collect();
+        entries.join(", ")
+    }
+
+    /// The votes that a node would report after a step. Returns `None` if the protocol's promises report nothing.
+    fn held_votes(&self, node: NodeId, step: usize) -> Option<Vec<(Option<u32>, Proposal)>> {
+        let setup = self.view.setup();
+        if !depiction(setup).promises_report() {
+            return None;
+        }
+        let node = self.story.at(step).world.node(node);
+        let Some(first) = setup.first_slot() else {
+            return Some(node.accepted().map(|vote| (None, vote.clone())).into_iter().collect());
+        };
+        // The box shows no more than the last vote, whether there are others, and the slots that are asked about.
+        let held = |slot| Some((Some(slot), node.accepted_in(slot)?));
+        let last = (first..=node.last_slot()).rev().filter_map(held).take(SLOTS_MAX);
+        let mut votes: Vec<_> = self.causes.slots.iter().copied().filter_map(held).chain(last).collect();
+        votes.sort_by_key(|(slot, _)| *slot);
+        Some(votes)
+    }
+}

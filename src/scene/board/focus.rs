@@ -1,0 +1,121 @@
+//! What the board must keep in view: the causes of the current step, the thread that the reader has asked about, or the
+//! changes of *What if…*.
+
+use super::Story;
+use crate::protocol::MessageKind;
+use crate::scene::Stretch;
+use crate::scene::causes::{Causes, Explanation, Record};
+
+/// Old causes that are at most this many steps apart are drawn with the steps between them.
+const NEIGHBOURHOOD: usize = 24;
+/// The causes of this many messages in flight are drawn in advance.
+const AWAITED_MAX: usize = 16;
+
+#[derive(Default)]
+pub(super) struct Focus {
+    /// These keep their arrows, whatever else has to give way.
+    pub required: Causes,
+    /// These keep their arrows if there is room, the most important first.
+    pub wanted: Vec<Causes>,
+    /// The thread to highlight.
+    pub thread: Option<Causes>,
+    /// The answer to *Why?*
+    pub explanation: Option<String>,
+    /// The step whose surroundings matter most, unless that is the latest one.
+    pub centre: Option<usize>,
+}
+
+impl Focus {
+    pub fn new(story: &Story<'_>) -> Self {
+        let history = story.history;
+        let current = Causes::of_step(history, history.position());
+        let why = story.why.filter(|_| !story.is_secret);
+        if let Some(Explanation { causes, text }) =
+            why.and_then(|why| Explanation::new(history, story.terms, why))
+        {
+            return Focus {
+                centre: causes.steps.last().copied(),
+                thread: Some(causes.clone()),
+                wanted: vec![causes.of_background(history), current],
+                required: causes,
+                explanation: Some(text),
+            };
+        }
+        let violation = if story.is_secret { Causes::default() } else { Causes::of_violation(history) };
+        if !story.changes.is_empty() {
+            return Focus::on_changes(story, violation, current);
+        }
+        let surprising =
+            [&current, &violation].into_iter().find(|causes| causes.is_surprising && !story.is_secret);
+        let thread = surprising.cloned();
+        let wanted = vec![current.of_background(history)];
+        let mut focus = Focus { required: current, wanted, thread, ..Focus::default() };
+        if violation.steps.contains(&history.position()) {
+            focus.required.extend(&violation);
+        } else {
+            focus.wanted.push(violation.clone());
+        }
+        focus.wanted.push(violation.of_background(history));
+        focus
+    }
+
+    fn on_changes(story: &Story<'_>, violation: Causes, current: Causes) -> Self {
+        let mut required = Causes::default();
+        for &step in story.changes {
+            required.extend(&Causes::only(story.history, step));
+        }
+        let reasons = story.changes.iter().map(|&step| Causes::of_step(story.history, step));
+        Focus {
+            centre: story.changes.iter().min().copied(),
+            wanted: [violation].into_iter().chain(reasons).chain([current]).collect(),
+            required,
+            ..Focus::default()
+        }
+    }
+
+    /// Everything that may be drawn.
+    pub fn all(&self) -> Causes {
+        let mut all = self.required.clone();
+        self.wanted.iter().for_each(|causes| all.extend(causes));
+        all
+    }
+}
+
+/// Returns the causes of the step that starts a round, and those that its deliveries will have. With these in view from
+/// the start, a delivery does not rearrange the board.
+pub(super) fn causes_of_round(story: &Story<'_>, start: usize) -> Causes {
+    let record = Record::new(story.history);
+    let world = story.at(start).world;
+    let mut causes = Causes::of_step(story.history, start);
+    for packet in record.sent(start).take(AWAITED_MAX) {
+        let Some(ballot) = packet.message.ballot() else { continue };
+        let receiver = world.node(packet.to);
+        let higher = receiver
+            .promised()
+            .filter(|&promised| world.setup().numbering().compare(promised, ballot).is_gt());
+        let cause = match (higher, packet.message.kind(), receiver.accepted()) {
+            (Some(promised), ..) => {
+                record.latest_at(packet.to, start, |step| record.promised(step) == Some(promised))
+            }
+            (None, MessageKind::Prepare, Some(vote)) => record.vote(packet.to, None, vote, start),
+            _ => None,
+        };
+        if let Some(step) = cause {
+            causes.extend(&Causes::only(story.history, step));
+        }
+    }
+    causes
+}
+
+/// Returns the stretches of a run that hold the causes before some recent steps, and then those steps.
+pub(super) fn stretches(causes: &Causes, recent: Stretch) -> Vec<Stretch> {
+    let mut stretches: Vec<Stretch> = Vec::new();
+    for &step in causes.steps.range(..recent.from) {
+        match stretches.last_mut() {
+            Some(last) if step <= last.to + NEIGHBOURHOOD => last.to = step,
+            _ => stretches.push(Stretch { from: step, to: step }),
+        }
+    }
+    stretches.push(recent);
+    stretches
+}

@@ -1,0 +1,43 @@
+//! The band below the board that answers *Why?*
+
+use super::BoardProps;
+use crate::picture::number as px;
+use crate::scene::Size;
+use crate::scene::board::Board;
+use crate::ui::components::common::icons::icon;
+use crate::ui::components::common::words::{icon_button, leaf, localized_attr};
+use yew::prelude::*;
+
+/// The text's size depends on the window and not on the board, whose size it changes.
+const WIDTH_IN_EM: f32 = 60.0;
+const HEIGHT_IN_EM: f32 = 29.0;
+const TEXT_SIZE_MIN: f32 = 14.0;
+
+/// The band is always there, so that a screen reader notices its text.
+pub fn band(element: &NodeRef, props: &BoardProps, board: &Board, window: Size, changes: Html) -> Html {
+    let by_height = (window.height / HEIGHT_IN_EM).min(window.width / HEIGHT_IN_EM);
+    let size = (window.width / WIDTH_IN_EM).max(by_height).max(TEXT_SIZE_MIN);
+    html! {
+        <div class="board-answer" ref={element} style={format!("font-size:{}px", px(size))}>
+            <div aria-live="polite">{ for board.explanation.iter().map(|text| leaf("p", "", text)) }</div>
+            if board.explanation.is_some() {
+                { changes }
+                if !props.is_why_fixed {
+                    { icon_button(localized_attr("why-close"), icon("close"), false, props.on_why.reform(|_| None)) }
+                }
+            }
+        </div>
+    }
+}
+
+/// Escape ends only the answer, and not *What if…* around it.
+pub fn escape(props: &BoardProps) -> Option<Callback<KeyboardEvent>> {
+    let on_why = props.on_why.clone();
+    let end = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.stop_propagation();
+            on_why.emit(None);
+        }
+    };
+    (props.sight.why.is_some() && !props.is_why_fixed).then(|| end.into())
+}

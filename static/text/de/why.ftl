@@ -1,0 +1,24 @@
+# Die Antworten auf „Warum?“. $slot ist leer, oder ein Leerzeichen und cause-in-slot.
+
+command-why = Warum?
+why-about = Warum? { $subject }
+why-close = Antwort schließen
+cause-in-slot = in { $slot }
+cause-reported = { $node } hat{ $slot } in Ballot { $ballot } für { $value } gestimmt und meldet das im Versprechen
+cause-own-vote = { $node } hat selbst{ $slot } in Ballot { $ballot } für { $value } gestimmt
+cause-adopted = Das ist die höchste Stimme, von der { $node } erfährt, also lautet der Vorschlag { $value }
+cause-not-adopted = Das ist die höchste Stimme, von der { $node } erfährt, und doch lautet der Vorschlag { $value }
+cause-no-report = Kein Versprechen von { $nodes } meldet eine Stimme{ $slot }, also schlägt { $node } { $value } vor
+cause-no-op = Kein Versprechen von { $nodes } meldet eine Stimme{ $slot }, also füllt { $node } die Lücke mit einem No-op
+cause-first-proposed = { $value } hat zuerst { $node } vorgeschlagen
+cause-requested = Die Anfrage nach { $value } begann bei { $node }
+cause-promised = { $node } hatte schon Ballot { $ballot } versprochen und lehnt deshalb { $message } von { $from } ab
+cause-unchosen = Kein Quorum hatte{ $slot } in einem Ballot für { $value } gestimmt
+cause-elected = Unterstützt wird das von { $nodes }
+cause-ended-before = „{ $earlier }“ war bei { $client } beendet, bevor „{ $command }“ begann
+cause-bug = { $bug ->
+    [hides-votes] { $node } hatte schon gestimmt, doch das Versprechen verschweigt es
+    [forgets-promise] { $node } hat bei einem Absturz sein Versprechen verloren
+    [forgets-vote] { $node } hat bei einem Absturz seine Stimme verloren
+   *[forgets-ballot] { $node } hat bei einem Absturz seinen letzten Ballot verloren
+}

@@ -1,0 +1,24 @@
+# The answers to "Why?". $slot is empty, or a space and cause-in-slot.
+
+command-why = Why?
+why-about = Why? { $subject }
+why-close = Close the answer
+cause-in-slot = in { $slot }
+cause-reported = { $node } voted for { $value }{ $slot } in ballot { $ballot }, and says so in its promise
+cause-own-vote = { $node } itself voted for { $value }{ $slot } in ballot { $ballot }
+cause-adopted = That is the highest vote that { $node } hears of, so it proposes { $value }
+cause-not-adopted = That is the highest vote that { $node } hears of, and yet it proposes { $value }
+cause-no-report = No promise from { $nodes } reports a vote{ $slot }, so { $node } proposes { $value }
+cause-no-op = No promise from { $nodes } reports a vote{ $slot }, so { $node } fills the gap with a no-op
+cause-first-proposed = { $value } was first proposed by { $node }
+cause-requested = The request for { $value } began at { $node }
+cause-promised = { $node } had already promised ballot { $ballot }, so it refuses { $message } from { $from }
+cause-unchosen = No quorum had voted for { $value }{ $slot } in one ballot
+cause-elected = It has the support of { $nodes }
+cause-ended-before = “{ $earlier }” had finished at { $client } before “{ $command }” began
+cause-bug = { $bug ->
+    [hides-votes] { $node } had voted, but its promise leaves that out
+    [forgets-promise] { $node } lost its promise in a crash
+    [forgets-vote] { $node } lost its vote in a crash
+   *[forgets-ballot] { $node } lost its last ballot in a crash
+}

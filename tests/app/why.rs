@@ -1,0 +1,75 @@
+//! Asking *Why?* from the keyboard, and what the diagram shows of *What if…*.
+
+use crate::common::lessons::played;
+use crate::common::stage::DUEL;
+use crate::common::student::at;
+use crate::scene::board::{SLIDE, places};
+use paxoscope::app::{AppState, BoardPlace, KeyPress, Playback, ViewChange, request_for};
+use paxoscope::protocol::NodeId;
+use paxoscope::scene::Lanes;
+use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::what_if::{Change, Past};
+use paxoscope::text::Terms;
+
+fn ask(state: &mut AppState) {
+    let press = KeyPress { key: "Y".to_owned(), shift: true, ctrl: false };
+    if let Some(request) = request_for(state, &press, None) {
+        state.handle_input(request);
+    }
+}
+
+#[test]
+fn answer_takes_the_stages_place_until_the_user_moves_on() {
+    let endings: [fn(&mut AppState); 3] =
+        [ask, |state| state.handle_input(ViewChange::Close), |state| state.handle(Playback::Step)];
+    for end in endings {
+        let mut state = at("#/explore/paxos-run/13");
+        let before = (state.board_place(), state.shows_grid());
+        ask(&mut state);
+        assert!(state.why().is_some());
+        assert_eq!((state.board_place(), state.shows_grid()), (BoardPlace::Alone, false));
+        end(&mut state);
+        assert_eq!((state.why(), (state.board_place(), state.shows_grid())), (None, before));
+    }
+}
+
+#[test]
+fn open_question_refuses_the_key() {
+    let mut state = at("#/lesson/two-proposers/0");
+    while !state.keeps_secret() {
+        state.handle(Playback::Step);
+    }
+    ask(&mut state);
+    assert_eq!(state.why(), None);
+}
+
+fn replay_board(past: &Past) -> Board {
+    let lanes = Lanes::default();
+    let changes = past.changed_steps();
+    Board::new(&Story { changes: &changes, ..Story::new(past.shown(), Terms::Standard, &lanes) }, SLIDE)
+}
+
+#[test]
+fn crash_after_one_vote_is_drawn_before_the_other_votes() {
+    let run = played(
+        DUEL,
+        "A prepares 1; deliver every prepare; deliver every promise; A sends accept; deliver accept A -> X",
+    );
+    let crash = Change::Crash(NodeId(0), run.position());
+    let board = replay_board(&Past::of(run, Terms::Standard).with(&crash).expect("the change applies"));
+    let crash = places(&board, "crash")[0].x;
+    let votes = places(&board, "(1, foo)");
+    assert_eq!(votes.iter().filter(|vote| vote.x < crash).count(), 1, "{:?}", board.texts);
+    assert!(votes.len() >= 3);
+}
+
+#[test]
+fn early_change_stays_in_view_in_a_long_replay() {
+    let rounds: Vec<String> = (0..40)
+        .map(|round| format!("A prepares {}; deliver every prepare; deliver every promise", 2 * round + 1))
+        .collect();
+    let run = played(DUEL, &rounds.join("; "));
+    let past =
+        Past::of(run, Terms::Standard).with(&Change::Reboot(NodeId(2), 4)).expect("the change applies");
+    assert_eq!(places(&replay_board(&past), "crash").len(), 1);
+}

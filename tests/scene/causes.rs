@@ -1,0 +1,253 @@
+//! The causes of a step stay on the board, and *Why?* says what they are.
+
+use super::board::{drawn, fault, places, window};
+use crate::common::lessons::played;
+use crate::common::runs::scheduled_events;
+use crate::common::seeds;
+use crate::common::stage::DUEL;
+use crate::common::student::at;
+use paxoscope::protocol::{Observation, Setup};
+use paxoscope::scene::Lanes;
+use paxoscope::scene::board::{Board, Form, Story, Window};
+use paxoscope::scene::causes::{Causes, Explanation, Why};
+use paxoscope::share::parse_cluster;
+use paxoscope::sim::{History, RandomSchedule, Schedule};
+use paxoscope::text::{Terms, node_label};
+use std::rc::Rc;
+
+/// The diagram of a slide at 1280×720.
+pub const PROJECTOR: Window = window(1280.0, 520.0, Form::Full);
+const HALF_SLIDE: Window = window(710.0, 550.0, Form::Full);
+
+const CLUSTERS: [&str; 14] = [
+    "acceptors=5&proposers=x:1,y:2,z:3",
+    "acceptors=5&numbers=plain&rejections=answered",
+    "adoption=own",
+    "promises=none",
+    "keep-promise=no",
+    "counting=stale",
+    "protocol=textbook-multi-paxos&servers=5",
+    "protocol=textbook-multi-paxos&reports=none",
+    "protocol=textbook-multi-paxos&reads=local&operations=Put k x;Get k;Put k y",
+    "protocol=multi-paxos&servers=5",
+    "protocol=pmmc&adoption=own",
+    "protocol=pmmc&acceptors=5",
+    "protocol=raft&servers=5",
+    "protocol=raft&servers=3&clients=2",
+];
+
+const FIRST_VOTE: &str = "A prepares 1; deliver every prepare; deliver every promise; A sends accept to X, Y;
+    deliver accept A -> Y";
+const ADOPTION: &str = "B prepares 2 to Y, Z; deliver every prepare; deliver every promise; B sends accept";
+
+fn clusters() -> Vec<Setup> {
+    let changed = CLUSTERS.map(|query| parse_cluster(query).expect(query));
+    Setup::keys().filter_map(Setup::usual).chain(changed).collect()
+}
+
+/// Visits every step of a run with faults, and of one without.
+fn for_each_step(setup: &Setup, seed: u64, mut visit: impl FnMut(&History)) {
+    let setup = Rc::new(setup.clone());
+    let schedule =
+        if seed.is_multiple_of(3) { RandomSchedule::calm(seed) } else { RandomSchedule::stormy(seed) };
+    let mut history = History::new(Rc::clone(&setup));
+    for event in scheduled_events(&setup, &Schedule::Random(schedule), 150) {
+        history.act(&event).expect("a scheduled event");
+        visit(&history);
+    }
+}
+
+/// Names a cause that the board lacks.
+fn undrawn(board: &Board, history: &History, causes: &Causes) -> Option<String> {
+    let is_on_lane = |step: usize| {
+        let step = history.moment(history.line()[step]).step.as_ref();
+        step.is_some_and(|step| step.place().is_some() && (step.consumed.is_some() || !step.sent.is_empty()))
+    };
+    let step = causes
+        .steps
+        .iter()
+        .find(|&&step| is_on_lane(step) && board.landmarks.iter().all(|mark| mark.step != step));
+    let message = causes.messages.iter().find(|&&id| board.trails.iter().all(|trail| trail.message != id));
+    let missing = step.map(|step| format!("step {step}")).or(message.map(|id| format!("{id:?}")))?;
+    Some(format!("{missing} of {:?}, in type of {} px", causes.steps, board.font_size()))
+}
+
+fn last_causes(history: &History) -> Causes {
+    let violation = Causes::of_violation(history);
+    let now = history.position();
+    if violation.steps.contains(&now) { violation } else { Causes::of_step(history, now) }
+}
+
+fn answer(history: &History, why: Why) -> String {
+    Explanation::new(history, Terms::Standard, why).expect("the run raises the question").text
+}
+
+fn latest_answer(history: &History) -> String {
+    answer(history, Why::at_cursor(history).expect("a step"))
+}
+
+#[test]
+fn causes_of_the_last_step_are_drawn_on_random_runs() {
+    let mut faults = Vec::new();
+    for (index, setup) in clusters().iter().enumerate() {
+        for seed in seeds::of(0..20) {
+            let mut first = None;
+            for_each_step(setup, seed, |history| {
+                let board = drawn(history, PROJECTOR);
+                let missing =
+                    undrawn(&board, history, &last_causes(history)).or_else(|| fault(&board, history));
+                first = first.take().or(missing.map(|missing| (history.position(), missing)));
+            });
+            faults.extend(first.map(|fault| format!("{} ({index}), seed {seed}: {fault:?}", setup.key())));
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn causes_of_the_last_step_are_drawn_beside_a_time_axis() {
+    for lesson in ["time-backoff", "time-election-timeout", "time-continents"] {
+        let mut state = at(&format!("#/explore/{lesson}/3"));
+        for turn in 0..150 {
+            state.handle(paxoscope::app::Playback::Step);
+            let history = &state.session().expect("a run").history;
+            assert_eq!(
+                undrawn(&drawn(history, PROJECTOR), history, &last_causes(history)),
+                None,
+                "{lesson}, turn {turn}"
+            );
+        }
+    }
+}
+
+#[test]
+fn board_that_folds_by_age_is_noticed() {
+    let idle = ["crash X; restart X"; 20].join("; ");
+    let history = played(DUEL, &format!("{FIRST_VOTE}; {idle}; {ADOPTION}"));
+    let causes = last_causes(&history);
+    assert_eq!(undrawn(&drawn(&history, PROJECTOR), &history, &causes), None);
+    let latest_page = Window { first: Some(history.position() - 14), ..PROJECTOR };
+    assert!(undrawn(&drawn(&history, latest_page), &history, &causes).is_some());
+}
+
+#[test]
+fn adopted_vote_stays_in_view_however_old() {
+    for idle_rounds in [0, 10, 400] {
+        let idle = "crash X; restart X; ".repeat(idle_rounds);
+        let history = played(DUEL, &format!("{FIRST_VOTE}; {idle}{ADOPTION}"));
+        for window in [PROJECTOR, HALF_SLIDE] {
+            let board = drawn(&history, window);
+            assert_eq!(undrawn(&board, &history, &last_causes(&history)), None);
+            let counts =
+                ["(1, foo)", "had (1, foo)", "had none"].map(|text| places(&board, text).len().min(1));
+            assert_eq!(counts, [1, 1, 1], "{idle_rounds}: {:?}", board.texts);
+        }
+    }
+}
+
+#[test]
+fn adopted_value_is_traced_to_its_vote() {
+    let history = played(DUEL, &format!("{FIRST_VOTE}; {ADOPTION}"));
+    assert_eq!(
+        latest_answer(&history),
+        "Y voted for foo in ballot 1, and says so in its promise. That is the highest vote that B hears of, so it proposes foo."
+    );
+    let ignoring = played(&format!("{DUEL}\nadoption: own"), &format!("{FIRST_VOTE}; {ADOPTION}"));
+    let last = Why::Step(ignoring.position());
+    assert!(answer(&ignoring, last).ends_with("and yet it proposes bar."));
+}
+
+#[test]
+fn refusal_is_traced_to_the_promise() {
+    let history =
+        played(DUEL, &format!("{FIRST_VOTE}; B prepares 2; deliver every prepare; deliver accept A -> X"));
+    assert_eq!(
+        latest_answer(&history),
+        "X had already promised ballot 2, so it refuses accept (1, foo) from A."
+    );
+}
+
+#[test]
+fn violation_names_the_lost_disk() {
+    let script = format!("{FIRST_VOTE}; deliver accept A -> X; wipe Y; {ADOPTION}; deliver every accept");
+    let history = played(DUEL, &script);
+    let explanation = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation");
+    assert!(explanation.text.contains("No promise from Y and Z reports a vote"), "{}", explanation.text);
+    let board = drawn(&history, PROJECTOR);
+    let labels = board.texts.iter().filter(|(text, _)| text.ends_with("chosen"));
+    assert_eq!([places(&board, "disk lost").len(), labels.count()], [1, 2], "{:?}", board.texts);
+}
+
+#[test]
+fn unsafe_proposal_in_a_plain_ballot_names_the_lost_disk() {
+    let history = played(DUEL, &format!("{FIRST_VOTE}; deliver accept A -> X; wipe Y; {ADOPTION}"));
+    let text = answer(&history, Why::Violation);
+    assert!(text.contains("disk") && text.ends_with("so B proposes bar."), "{text}");
+}
+
+#[test]
+fn open_question_hides_every_explanation() {
+    let history = played(DUEL, &format!("{FIRST_VOTE}; {ADOPTION}"));
+    let lanes = Lanes::default();
+    let story = Story { why: Why::at_cursor(&history), ..Story::new(&history, Terms::Standard, &lanes) };
+    let offers_answers =
+        |board: Board| board.explanation.is_some() || board.handles.iter().any(|handle| handle.why.is_some());
+    assert!(offers_answers(Board::new(&story, PROJECTOR)));
+    assert!(!offers_answers(Board::new(&Story { is_secret: true, ..story }, PROJECTOR)));
+}
+
+/// Checks a sentence such as "A₂ voted for x in ballot 1" against the handlers' reports.
+fn is_false_vote(history: &History, sentence: &str) -> bool {
+    let Some((voter, rest)) =
+        sentence.split_once(" voted for ").filter(|(voter, _)| !voter.contains("quorum"))
+    else {
+        return false;
+    };
+    let setup = history.world().setup();
+    let notation = paxoscope::text::Notation { setup, terms: Terms::Standard };
+    let casts_it = |position: usize| {
+        let node = history.moment(history.line()[position]).step.as_ref().and_then(|step| step.place());
+        let is_voter =
+            node.is_some_and(|node| voter.trim_end_matches(" itself") == node_label(setup.name(node)));
+        is_voter
+            && history.report_at(position).observations.iter().any(|observation| {
+                let (vote, slot) = match observation {
+                    Observation::Accepted(vote) => (vote, String::new()),
+                    Observation::AcceptedIn(slot, vote) => (vote, format!(" in slot {slot}")),
+                    _ => return false,
+                };
+                rest.starts_with(&format!("{}{slot} in ballot {}", vote.value, notation.ballot(vote.ballot)))
+            })
+    };
+    rest.contains(" in ballot ") && !(1..=history.position()).any(casts_it)
+}
+
+#[test]
+fn every_mark_has_an_answer_whose_votes_were_cast() {
+    let mut faults = Vec::new();
+    for (index, setup) in clusters().iter().enumerate() {
+        for seed in seeds::of(0..20) {
+            for_each_step(setup, seed, |history| {
+                if !history.position().is_multiple_of(25) {
+                    return;
+                }
+                let questions = drawn(history, PROJECTOR).handles.into_iter().filter_map(|handle| handle.why);
+                for why in questions.chain(Why::at_cursor(history)) {
+                    let text = answer(history, why);
+                    if text.len() < 10
+                        || text.contains("[cause")
+                        || text.split(". ").any(|sentence| is_false_vote(history, sentence))
+                    {
+                        faults.push(format!("{} ({index}), seed {seed}, {why:?}: {text}", setup.key()));
+                    }
+                }
+            });
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+    let history = played(DUEL, FIRST_VOTE);
+    assert!(
+        !is_false_vote(&history, "Y voted for foo in ballot 1")
+            && is_false_vote(&history, "X voted for foo in ballot 1")
+    );
+}

@@ -1,0 +1,124 @@
+//! The board's marks, and the colours of values and owners.
+
+use super::board::{drawn, places, whole};
+use super::causes::PROJECTOR;
+use crate::common::lessons::played;
+use crate::common::stage::DUEL;
+use crate::common::student::at;
+use paxoscope::check::Property;
+use paxoscope::protocol::Role;
+use paxoscope::scene::{View, node_slot, spoken};
+use paxoscope::share::{
+    Run, parse_cluster, parse_file, parse_link, parse_packed, write_file, write_link, write_packed,
+};
+use paxoscope::sim::History;
+use paxoscope::text::Terms;
+use std::collections::BTreeSet;
+
+const BALLOT: &str = "A prepares 1; deliver every prepare; deliver every promise; A sends accept";
+
+fn losses(history: &History) -> usize {
+    whole(history).handles.iter().filter(|handle| handle.name.ends_with(", lost")).count()
+}
+
+#[test]
+fn copies_that_a_script_leaves_out_are_not_losses() {
+    let history = played(DUEL, "A prepares 1 to X, Y; drop prepare A -> Y; B prepares 2 to Z");
+    assert_eq!((history.position(), losses(&history)), (6, 1));
+    assert_eq!(spoken(&View::of(&history, Terms::Standard)), "B does not send prepare 2 to Y.");
+    let run = Run::of(&history, Terms::Standard, None);
+    let link = write_link(&run).expect("a short run");
+    for read in
+        [parse_link(&link).ok(), parse_file(&write_file(&run)).ok(), parse_packed(&write_packed(&run)).ok()]
+    {
+        let read = read.expect("the run opens").history().expect("its events are enabled");
+        assert!(read.events().eq(history.events()));
+        assert_eq!(losses(&read), 1);
+    }
+    let unmarked = Run { unsent: Vec::new(), ..run };
+    assert_eq!(losses(&unmarked.history().expect("the same events")), 4);
+}
+
+#[test]
+fn refused_accept_is_labelled_with_its_reason() {
+    let board = drawn(
+        &played(DUEL, &format!("{BALLOT}; B prepares 2; deliver prepare B -> Y; deliver accept A -> Y")),
+        PROJECTOR,
+    );
+    assert_eq!(places(&board, "refused: 1 < 2").len(), 1, "{:?}", board.texts);
+    assert!(board.texts.iter().all(|(text, _)| !text.contains('×')));
+}
+
+#[test]
+fn later_choice_of_the_same_value_is_outlined_too() {
+    let rival =
+        "B prepares 2; deliver every prepare; deliver every promise; B sends accept; deliver every accept";
+    let board = whole(&played(DUEL, &format!("{BALLOT}; deliver every accept; {rival}")));
+    assert_eq!(board.outlines.len(), 2);
+    assert_eq!(board.texts.iter().filter(|(text, _)| text.starts_with("chosen")).count(), 2);
+}
+
+#[test]
+fn server_counts_its_own_promise() {
+    let settings = "protocol: multi-paxos\nservers: 3\nclients: 1\nbegins: nobody";
+    let board = whole(&played(settings, "fire detector S1; deliver prepare S1 -> S2; deliver every promise"));
+    assert_eq!(["2 promises", "leader"].map(|text| places(&board, text).len()), [1, 1], "{:?}", board.texts);
+}
+
+#[test]
+fn stale_read_starts_after_the_write_has_ended() {
+    let mut history = at("#/lesson/course-local-reads/0").session().expect("a run").history.clone();
+    let is_stale =
+        |history: &History| !paxoscope::check::judge(Property::Linearizable, history.world()).holds();
+    while !is_stale(&history) {
+        history.seek(history.position() + 1);
+    }
+    let board = drawn(&history, PROJECTOR);
+    let bar = |text: &str| board.bars.iter().find(|(other, _)| other == text).expect(text).1;
+    let [write, read] = ["C: write k = y → ok", "F: read k → x"].map(bar);
+    assert!(write.x + write.width < read.x);
+    assert_eq!(places(&board, "F: read k → x").len(), 1, "{:?}", board.texts);
+}
+
+#[test]
+fn bars_overlap_only_if_their_operations_do() {
+    for seed in crate::common::seeds::of(0..20) {
+        let setup = parse_cluster("protocol=textbook-multi-paxos&clients=3&operations=Put k x;Get k")
+            .expect("a cluster");
+        let mut last = None;
+        super::unscripted::for_each_step(&setup, seed, 200, |history, _| last = Some(history.clone()));
+        let history = last.expect("a step");
+        let board = whole(&history);
+        let calls = &history.world().ledger().calls;
+        let bar = |name: &str| {
+            board.bars.iter().find(|(text, _)| text.starts_with(&format!("{name}:"))).map(|(_, rect)| *rect)
+        };
+        for (first, second) in calls.iter().flat_map(|first| calls.iter().map(move |second| (first, second)))
+        {
+            let Some(((_, end), (one, other))) =
+                first.answer.as_ref().zip(bar(first.command.as_str()).zip(bar(second.command.as_str())))
+            else {
+                continue;
+            };
+            assert_eq!(one.x + one.width < other.x, *end < second.asked, "seed {seed}: {first:?} {second:?}");
+        }
+    }
+}
+
+#[test]
+fn every_server_has_its_own_colour() {
+    let history =
+        played("proposers: N6 wants x, N1 wants y\nacceptors: N1 N2 N3 N4 N5 N6 N7 N8 N9", "N6 prepares 2");
+    let setup = history.world().setup();
+    let colours: BTreeSet<_> = setup.with_role(Role::Server).map(|node| node_slot(setup, node)).collect();
+    assert_eq!(colours.len(), 9);
+}
+
+#[test]
+fn text_grows_on_a_board_with_room_to_spare() {
+    let short = drawn(&played(DUEL, "A prepares 1"), PROJECTOR);
+    let rounds =
+        [1, 3, 5, 7, 9, 11].map(|ballot| format!("A prepares {ballot}; deliver every prepare")).join("; ");
+    let long = drawn(&played(DUEL, &rounds), PROJECTOR);
+    assert!(short.font_size() > 23.0 && (18.0..19.0).contains(&long.font_size()));
+}
