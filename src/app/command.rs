@@ -116,9 +116,13 @@ static COMMANDS: &[Command] = &[
         |state| state.context().can_ask_what_if(),
         |_, _| WhatIfAction::Open.into(),
     ),
-    command("why", &["Shift+y"], "Shift Y", AppState::can_ask_why, |target, _| {
-        LayoutChange::ToggleWhy(target).into()
-    }),
+    command(
+        "why",
+        &["Shift+y"],
+        "Shift Y",
+        |state| state.can_ask_why() || state.is_asking_what_if(),
+        |target, _| LayoutChange::ToggleWhy(target).into(),
+    ),
     command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),

@@ -249,7 +249,7 @@ fn dialog_html(state: &Store) -> Html {
             let problem = state.problem.clone();
             let why =
                 state.why().or_else(|| Why::at_cursor(&session.history)).filter(|_| state.can_ask_why());
-            html! { <ShareDialog session={Rc::new(session.clone())} {why} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
+            html! { <ShareDialog session={Rc::new(session.clone())} {why} shows_answer={state.why().is_some()} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
         }
         _ if state.lectures().dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }

@@ -4,10 +4,11 @@ use crate::common::lessons::played;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use crate::scene::board::{SLIDE, places};
-use paxoscope::app::{AppState, BoardPlace, KeyPress, Playback, ViewChange, request_for};
+use paxoscope::app::{AppState, BoardPlace, KeyPress, Playback, ViewChange, WhatIfAction, request_for};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::Lanes;
 use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::causes::Why;
 use paxoscope::scene::what_if::{Change, Past};
 use paxoscope::text::Terms;
 
@@ -41,6 +42,18 @@ fn open_question_refuses_the_key() {
     }
     ask(&mut state);
     assert_eq!(state.why(), None);
+}
+
+#[test]
+fn key_asks_about_the_replay_and_escape_closes_only_the_answer() {
+    let mut state = at("#/explore/paxos-run/13");
+    state.handle(WhatIfAction::OpenWith(Change::Reboot(NodeId(2), 4)));
+    ask(&mut state);
+    let view = state.what_if_view().expect("an answer");
+    assert_eq!(view.why, Why::at_cursor(view.past.shown()));
+    assert!(view.why.is_some());
+    state.handle_input(ViewChange::Close);
+    assert_eq!(state.what_if_view().map(|view| view.why), Some(None));
 }
 
 fn replay_board(past: &Past) -> Board {

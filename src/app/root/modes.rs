@@ -111,7 +111,7 @@ impl AppState {
             (None, None) => key == "R",
         };
         let is_for_question =
-            ["step", "back", "what-if", "return", "blank", "stay", "undo"].contains(&command);
+            ["step", "back", "what-if", "why", "return", "blank", "stay", "undo"].contains(&command);
         let is_blocked =
             self.is_in(Mode::Dialog) && !closes_dialog || self.is_asking_what_if() && !is_for_question;
         command == "close" || !is_blocked

@@ -13,9 +13,10 @@ pub use view::WhatIfView;
 use super::feature::Claim;
 use super::lecture::LectureAction;
 use super::{
-    Alert, CheckAction, Context, Effect, Jump, Location, Navigation, Page, Playback, PresentationAction,
-    Request, Section, Session, Simulation, Transfer, ViewChange,
+    Alert, CheckAction, Context, Effect, Jump, LayoutChange, Location, Navigation, Page, Playback,
+    PresentationAction, Request, Section, Session, Simulation, Transfer, ViewChange,
 };
+use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Changes, Topic, not_applicable};
 use crate::share::{Run, write_link};
 use crate::sim::History;
@@ -54,6 +55,8 @@ pub enum WhatIfAction {
     SwitchRun,
     /// Shows the run that the search found on the stage, where it leaves the replay.
     Watch,
+    /// Asks *Why?* about the run that is drawn, or ends that question.
+    Explain(Option<Why>),
     /// Returns to where the detour began.
     Leave,
 }
@@ -94,6 +97,8 @@ struct Detour {
     phase: Phase,
     /// The question before each edit.
     edited: Vec<Question>,
+    /// What the reader has asked about the run that is drawn.
+    why: Option<Why>,
 }
 
 /// Returns a history's line, if it fits into a link.
@@ -112,6 +117,16 @@ impl WhatIf {
         let is_asking = self.is_asking();
         let Some(detour) = &mut self.detour else { return Claim::NONE };
         let action = match request {
+            Request::View(ViewChange::Close) | Request::Layout(LayoutChange::ToggleWhy(_))
+                if detour.why.is_some() =>
+            {
+                WhatIfAction::Explain(None)
+            }
+            Request::Layout(LayoutChange::ToggleWhy(target)) if is_asking => {
+                let found = self.search.found().filter(|_| detour.phase == Phase::Answer);
+                let drawn = found.map_or(&detour.question.past, |(found, _)| found);
+                WhatIfAction::Explain(Why::about(drawn.shown(), *target))
+            }
             // In full screen, the browser takes Escape for itself and only reports that full screen has ended.
             Request::Presentation(PresentationAction::Leave) if context.presentation.is_on => {
                 WhatIfAction::Leave
@@ -154,6 +169,10 @@ impl WhatIf {
     pub(super) fn update(&mut self, action: WhatIfAction, context: Context<'_>) -> Vec<Effect> {
         let mut effects = Vec::new();
         let is_asking = self.is_asking();
+        // Every other action may draw another run.
+        if let Some(detour) = &mut self.detour {
+            detour.why = None;
+        }
         match (action, &mut self.detour) {
             (WhatIfAction::Open, _) if !is_asking => {
                 let subject = Subject::of(context.page).or_else(|| compared(ComparedProtocol::Raft, context));
@@ -173,6 +192,7 @@ impl WhatIf {
                 self.detour = None;
                 effects.push(Effect::Uncover);
             }
+            (WhatIfAction::Explain(why), Some(detour)) => detour.why = why,
             (WhatIfAction::Show(topic), Some(detour)) => detour.phase = Phase::Options(topic),
             (WhatIfAction::Ask(change), Some(detour)) => {
                 effects.push(detour.ask(detour.question.with(&change)));
@@ -218,7 +238,7 @@ impl WhatIf {
             None => Question::about(subject),
         };
         let topic = if question.subject.run.position() == 0 { Topic::Size } else { Topic::Lose };
-        self.detour = Some(Detour { question, phase: Phase::Options(topic), edited: Vec::new() });
+        self.detour = Some(Detour::new(question, topic));
         Some(Effect::Cover)
     }
 
@@ -234,8 +254,7 @@ impl WhatIf {
             Ok(edited) => edited,
             Err(refusal) => return vec![Effect::alert(Alert::Warning(refusal))],
         };
-        let detour =
-            self.detour.insert(Detour { question, phase: Phase::Options(Topic::Lose), edited: Vec::new() });
+        let detour = self.detour.insert(Detour::new(question, Topic::Lose));
         vec![Effect::Cover, detour.ask(Ok(edited))]
     }
 
@@ -260,6 +279,10 @@ impl WhatIf {
 }
 
 impl Detour {
+    fn new(question: Question, topic: Topic) -> Self {
+        Detour { question, phase: Phase::Options(topic), edited: Vec::new(), why: None }
+    }
+
     /// Shows the answer to an edited question, or the reason why the edit is impossible.
     fn ask(&mut self, edited: Result<Question, String>) -> Effect {
         let mut question = match edited {

@@ -2,6 +2,7 @@
 
 use super::{FoundView, Phase, SearchView, Staged, WhatIf};
 use crate::app::Locale;
+use crate::scene::causes::Why;
 use crate::scene::what_if::{Answer, OptionRow, Past, Topic, question};
 use crate::sim::History;
 use crate::text::say;
@@ -24,6 +25,8 @@ pub struct WhatIfView {
     pub link: Option<String>,
     /// The search for a run that the changes break, once it has started.
     pub search: Option<SearchView>,
+    /// What the reader has asked about the run that is drawn.
+    pub why: Option<Why>,
     /// Whether the user has asked for the replay in place of the run that the search found.
     wants_replay: bool,
 }
@@ -59,6 +62,7 @@ impl WhatIf {
             answer,
             link: self.location().map(|location| locale.added_to(location.to_string())),
             search: self.search.view().filter(|_| topic.is_none()),
+            why: detour.why,
             wants_replay: detour.phase == Phase::Replay,
         })
     }

@@ -96,9 +96,13 @@ impl Fitter<'_> {
     /// Shows as many of the required columns as fit, the latest first. A phone cannot hold them all.
     pub fn partial(&self, rooms: &[Room], priorities: &Priorities) -> Fit {
         let frame = Frame { unit: UNIT_MIN.max(SHRINKAGE[1] * self.unit), has_states: false, run: SHORT_RUN };
-        let one_by_one = priorities.required.iter().rev().map(|&column| vec![column]);
-        let lenient = Priorities { required: Vec::new(), wanted: one_by_one.collect(), ..priorities.clone() };
-        let mut details = fold(self.ruler(frame), rooms, &lenient).unwrap_or_default();
+        let latest = |dropped: usize| Priorities {
+            required: priorities.required[dropped..].to_vec(),
+            wanted: priorities.required[..dropped].iter().rev().map(|&column| vec![column]).collect(),
+            ..priorities.clone()
+        };
+        let mut plans = (0..=priorities.required.len()).map(latest);
+        let mut details = plans.find_map(|plan| fold(self.ruler(frame), rooms, &plan)).unwrap_or_default();
         if details.iter().all(|&detail| detail == Detail::Omitted)
             && let Some(last) = details.last_mut()
         {

@@ -32,6 +32,8 @@ pub(super) struct Stop {
     pub place: Place,
     pub step: usize,
     pub deed: Option<Deed>,
+    /// The message that arrives here, if the same step goes on to start a round.
+    trigger: Option<MsgId>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -161,7 +163,9 @@ impl<'a> Plot<'a> {
             }
             _ => true,
         };
-        causes.steps.contains(&stop.step) && is_about_them && stop.deed != Some(Deed::Ghost)
+        // A step that only sends a cause does not need the round that led up to it.
+        let is_prelude = stop.trigger.is_some_and(|trigger| !causes.messages.contains(&trigger));
+        causes.steps.contains(&stop.step) && is_about_them && !is_prelude && stop.deed != Some(Deed::Ghost)
     }
 
     /// The columns that show some causes.
@@ -268,6 +272,9 @@ impl<'a> Plot<'a> {
             if self.stops[stop].place.leg == Leg::Arrive {
                 sent.extract_if(.., |packet| leg_of(packet) == Leg::Return)
                     .for_each(|reply| self.send(stop, reply));
+            }
+            if !sent.is_empty() {
+                self.stops[stop].trigger = Some(packet.id);
             }
         } else {
             let is_timeout = matches!(turn.step.event, Event::Fire(_, timer) if timer != Timer::Heartbeat);
@@ -401,7 +408,7 @@ impl<'a> Plot<'a> {
 
     fn stop(&mut self, node: NodeId, place: Place, step: usize, deed: Option<Deed>) -> usize {
         let index = self.stops.len();
-        self.stops.push(Stop { node, place, step, deed });
+        self.stops.push(Stop { node, place, step, deed, trigger: None });
         self.columns[place.column].stops.push(index);
         self.lane_ends.insert(node, place);
         index

@@ -36,7 +36,7 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
     let wants_tables = use_state(|| None);
     let has_faults = view.past.changes.iter().any(|change| Topic::of(change).is_on_board());
     let breaking = view.breaking_run();
-    let has_tables = wants_tables.unwrap_or(!has_faults && breaking.is_none());
+    let has_tables = view.why.is_none() && wants_tables.unwrap_or(!has_faults && breaking.is_none());
     let is_picking = view.topic.is_some_and(Topic::is_on_board);
     let tab = |topic: Topic, label: String, is_pressed| {
         html! { <button type="button" class="line" aria-pressed={flag(is_pressed)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ label }</button> }
@@ -71,9 +71,9 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
             }
             if is_picking || view.answer.is_some() && !has_tables {
                 if let Some(breaking) = breaking {
-                    <PastBoard past={breaking.past.clone()} reach={Reach::Nothing} />
+                    <PastBoard past={breaking.past.clone()} reach={Reach::Nothing} why={view.why} />
                 } else {
-                    <PastBoard past={view.past.clone()} reach={Reach::Past} />
+                    <PastBoard past={view.past.clone()} reach={Reach::Past} why={view.why} />
                 }
             }
             if let Some(answer) = &view.answer {
@@ -93,24 +93,21 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
 struct PastProps {
     past: Past,
     reach: Reach,
+    why: Option<Why>,
 }
 
 /// A time axis starts at the changes, until the user scrolls it.
 #[component]
-fn PastBoard(PastProps { past, reach }: &PastProps) -> Html {
+fn PastBoard(PastProps { past, reach, why }: &PastProps) -> Html {
     let scrolled = use_state(|| None::<(Past, Option<usize>)>);
-    let asked = use_state(|| None::<(Past, Why)>);
+    let dispatch = use_dispatch();
     let first = scrolled
         .as_ref()
         .filter(|(then, _)| then == past)
         .map_or_else(|| past.timed_start(), |(_, first)| *first);
-    let why = asked.as_ref().filter(|(then, _)| then == past).map(|(_, why)| *why);
-    let sight = Sight { first, why, ..Sight::of(past.clone()) };
+    let sight = Sight { first, why: *why, ..Sight::of(past.clone()) };
     let style = format!("--nodes:{}", past.shown().world().setup().size());
-    let on_why = {
-        let past = past.clone();
-        move |why: Option<Why>| asked.set(why.map(|why| (past.clone(), why)))
-    };
+    let on_why = move |why| dispatch.dispatch(WhatIfAction::Explain(why).into());
     let past = past.clone();
     let on_scroll = move |first| scrolled.set(Some((past.clone(), first)));
     html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} {on_why} /></div> }

@@ -6,6 +6,7 @@ use crate::scene::Size;
 use crate::scene::board::Board;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{icon_button, leaf, localized_attr};
+use crate::ui::platform::dom;
 use yew::prelude::*;
 
 /// The text's size depends on the window and not on the board, whose size it changes.
@@ -17,27 +18,20 @@ const TEXT_SIZE_MIN: f32 = 14.0;
 pub fn band(element: &NodeRef, props: &BoardProps, board: &Board, window: Size, changes: Html) -> Html {
     let by_height = (window.height / HEIGHT_IN_EM).min(window.width / HEIGHT_IN_EM);
     let size = (window.width / WIDTH_IN_EM).max(by_height).max(TEXT_SIZE_MIN);
+    // The button disappears with the answer, so the board takes its focus.
+    let close = props.on_why.reform(|_| {
+        dom::focus_first(".time-window");
+        None
+    });
     html! {
         <div class="board-answer" ref={element} style={format!("font-size:{}px", px(size))}>
             <div aria-live="polite">{ for board.explanation.iter().map(|text| leaf("p", "", text)) }</div>
             if board.explanation.is_some() {
                 { changes }
                 if !props.is_why_fixed {
-                    { icon_button(localized_attr("why-close"), icon("close"), false, props.on_why.reform(|_| None)) }
+                    { icon_button(localized_attr("why-close"), icon("close"), false, close) }
                 }
             }
         </div>
     }
-}
-
-/// Escape ends only the answer, and not *What if…* around it.
-pub fn escape(props: &BoardProps) -> Option<Callback<KeyboardEvent>> {
-    let on_why = props.on_why.clone();
-    let end = move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            event.stop_propagation();
-            on_why.emit(None);
-        }
-    };
-    (props.sight.why.is_some() && !props.is_why_fixed).then(|| end.into())
 }

@@ -164,7 +164,7 @@ pub fn BoardView(props: &BoardProps) -> Html {
         px(*answer_height)
     );
     html! {
-        <div class="time-window" ref={window} {onscroll} onkeydown={answer::escape(props)} tabindex="0" role="group" aria-label={label}>
+        <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
             <div class="board-track" style={format!("width:calc(100% + {spare_width}px)")}>
                 <div class="board" {style}>
                     { drag.preview().unwrap_or(picture).clone() }

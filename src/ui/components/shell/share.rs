@@ -36,6 +36,8 @@ pub struct ShareProps {
     pub can_add_to_lecture: bool,
     /// The question that a picture can answer.
     pub why: Option<Why>,
+    /// Whether the diagram behind the dialog shows that answer.
+    pub shows_answer: bool,
 }
 
 impl PartialEq for ShareProps {
@@ -91,8 +93,8 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     let session = &props.session;
     let position = session.history.position();
     let last = session.history.line().len() - 1;
-    let choice =
-        use_state(|| Choice { picture: Picture::Diagram, form: 0, theme: Theme::Light, from: 0, to: last });
+    let picture = props.why.filter(|_| props.shows_answer).map_or(Picture::Diagram, Picture::Explanation);
+    let choice = use_state(|| Choice { picture, form: 0, theme: Theme::Light, from: 0, to: last });
     use_effect_with(props.link.clone(), {
         let dispatch = dispatch.clone();
         move |link: &Result<String, LinkTooLong>| {
