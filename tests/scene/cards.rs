@@ -130,7 +130,10 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson() {
                 accept.and_then(|it| it.message.request().or(it.message.proposal().map(|it| &it.value)));
             if let Some(value) = value.filter(|_| !winners.is_empty()) {
                 let initial = |text: &str| (text.chars().next(), text.chars().last());
-                let is_starred = winners.iter().any(|it| initial(&it.text) == initial(value.as_str()));
+                let is_starred = winners.iter().any(|it| {
+                    let in_pair = it.text.strip_suffix(')').and_then(|pair| pair.rsplit(", ").next());
+                    initial(in_pair.unwrap_or(&it.text)) == initial(value.as_str())
+                });
                 assert!(
                     is_starred,
                     "{slug} after {} events: {value} is not among {winners:?}",

@@ -158,6 +158,33 @@ fn adopted_value_is_traced_to_its_vote() {
 }
 
 #[test]
+fn wrongly_adopted_report_is_a_cause() {
+    let second_vote =
+        "B prepares 2 to X, Z; deliver every prepare; deliver every promise; B sends accept to Z;
+        deliver accept B -> Z";
+    let third_ballot =
+        "A prepares 3 to Y, Z; deliver every prepare; deliver promise Y, Z -> A; A sends accept";
+    let history =
+        played(&format!("{DUEL}\nadoption: first"), &format!("{FIRST_VOTE}; {second_vote}; {third_ballot}"));
+    let text = latest_answer(&history);
+    assert!(
+        text.ends_with("yet it proposes foo. Y voted for foo in ballot 1, and says so in its promise."),
+        "{text}"
+    );
+    let board = drawn(&history, PROJECTOR);
+    assert_eq!(["had (1, foo)", "had (2, bar)"].map(|text| places(&board, text).len()), [1, 1]);
+}
+
+#[test]
+fn decision_after_a_timeout_shows_the_timer() {
+    let script = "C sends can-commit; deliver every can-commit; fire timeout P2";
+    let history = played("protocol: three-phase-commit", script);
+    let board = drawn(&history, PROJECTOR);
+    let marks = board.landmarks.iter().filter(|mark| mark.step == history.position());
+    assert_eq!(marks.count(), 2, "{:?}", board.texts);
+}
+
+#[test]
 fn refusal_is_traced_to_the_promise() {
     let history =
         played(DUEL, &format!("{FIRST_VOTE}; B prepares 2; deliver every prepare; deliver accept A -> X"));

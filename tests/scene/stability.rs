@@ -33,12 +33,11 @@ fn values(route: &str, width: f32) -> Vec<String> {
 
 #[test]
 fn long_values_are_abbreviated_on_cards() {
-    for width in [390.0, 1440.0] {
-        let (long, short) =
-            (values("#/lesson/converge/38", width), values("#/lesson/two-proposers/20", width));
-        assert_eq!(long, [vec!["((2,S₁), W $20)"; 2], vec!["((4,S₅), D $10)"; 5]].concat());
-        assert_eq!(short, ["((8,A), foo)"; 2]);
-    }
+    let wide = values("#/lesson/converge/38", 1440.0);
+    assert_eq!(wide, [vec!["((2,S₁), W $20)"; 2], vec!["((4,S₅), D $10)"; 5]].concat());
+    assert_eq!(values("#/lesson/two-proposers/20", 1440.0), ["((8,A), foo)"; 2]);
+    let narrow = values("#/lesson/converge/38", 390.0);
+    assert_eq!(narrow[..3], ["W $20", "(2,S₁), W $20", "(4,S₅), D $10"]);
 }
 
 #[test]

@@ -81,7 +81,15 @@ impl Fitter<'_> {
     pub fn folded(&self, rooms: &[Room], priorities: &Priorities, spare: f32) -> Option<Fit> {
         let without_states = Frame { has_states: false, ..self.usual() };
         let frames = [self.usual(), without_states, Frame { run: SHORT_RUN, ..without_states }];
-        frames.into_iter().find_map(|frame| self.fold_in(frame, rooms, priorities, spare))
+        let mut fits = frames.into_iter().filter_map(|frame| self.fold_in(frame, rooms, priorities, spare));
+        if priorities.violation.is_empty() {
+            return fits.next();
+        }
+        // The nodes' states also give way to a violation.
+        let omissions = |fit: &Fit| {
+            priorities.violation.iter().filter(|&&column| fit.details[column] == Detail::Omitted).count()
+        };
+        fits.min_by_key(omissions)
     }
 
     pub fn shrunk(&self, rooms: &[Room], priorities: &Priorities) -> Option<Fit> {

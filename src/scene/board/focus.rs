@@ -17,6 +17,8 @@ pub(super) struct Focus {
     pub required: Causes,
     /// These keep their arrows if there is room, the most important first.
     pub wanted: Vec<Causes>,
+    /// The causes of an earlier violation, which are among the wanted ones.
+    pub violation: Causes,
     /// The thread to highlight.
     pub thread: Option<Causes>,
     /// The answer to *Why?*
@@ -39,6 +41,7 @@ impl Focus {
                 wanted: vec![causes.of_background(history), current],
                 required: causes,
                 explanation: Some(text),
+                ..Focus::default()
             };
         }
         let violation = if story.is_secret { Causes::default() } else { Causes::of_violation(history) };
@@ -53,7 +56,8 @@ impl Focus {
         if violation.steps.contains(&history.position()) {
             focus.required.extend(&violation);
         } else {
-            focus.wanted.push(violation.clone());
+            focus.wanted.insert(0, violation.clone());
+            focus.violation = violation.clone();
         }
         focus.wanted.push(violation.of_background(history));
         focus

@@ -10,8 +10,10 @@ const TWO_ROUNDS_SHARE: f32 = 0.6;
 pub(super) struct Priorities {
     /// These keep their arrows.
     pub required: Vec<usize>,
-    /// So does each of these groups, if it fits.
+    /// So does each of these groups, if it fits. Otherwise it may keep its boxes.
     pub wanted: Vec<Vec<usize>>,
+    /// Those of the wanted columns that explain a violation.
+    pub violation: Vec<usize>,
     /// The column around which the rest is filled in. Without one, that is the last.
     pub centre: Option<usize>,
 }
@@ -60,8 +62,10 @@ pub(super) fn fold(ruler: Ruler, rooms: &[Room], priorities: &Priorities) -> Opt
     let rounds: Vec<usize> =
         (0..rooms.len()).rev().filter(|&column| column <= centre && rooms[column].is_round).take(2).collect();
     plan.grant(&rounds[..rounds.len().min(1)], Detail::Full);
-    for group in &priorities.wanted {
-        plan.grant(group, Detail::Arrows);
+    for detail in [Detail::Boxes, Detail::Arrows] {
+        for group in &priorities.wanted {
+            plan.grant(group, detail);
+        }
     }
     if let Some(&earlier) = rounds.last() {
         let both: Vec<usize> = (earlier..=centre.min(last)).collect();

@@ -278,7 +278,7 @@ impl<'a> Plot<'a> {
             }
         } else {
             let is_timeout = matches!(turn.step.event, Event::Fire(_, timer) if timer != Timer::Heartbeat);
-            if let Some(deed) = deed.or(is_timeout.then_some(Deed::TimedOut)) {
+            for deed in is_timeout.then_some(Deed::TimedOut).into_iter().chain(deed) {
                 self.act_locally(position, turn.node, deed);
             }
         }

@@ -149,7 +149,11 @@ impl<'a> Tracer<'a> {
             self.causes.background.extend(promise.packet.map(|packet| self.record.sending(packet)));
         }
         if highest.vote.value != proposal.value {
-            return self.say("cause-not-adopted", &args);
+            self.say("cause-not-adopted", &args);
+            if let Some(picked) = reports.iter().rfind(|report| report.vote.value == proposal.value) {
+                self.report(picked, slot, step);
+            }
+            return;
         }
         self.say("cause-adopted", &args);
         if let Some(vote) = vote.filter(|_| self.goes_to_origin()) {

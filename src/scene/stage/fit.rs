@@ -72,9 +72,9 @@ impl Fitter {
         if brevity >= Brevity::Value {
             line.label = self.short.within(&line.label, brevity.length());
             line.text = self.short.within(&line.text, brevity.length());
-            if let Some(value) = &mut line.value {
-                value.text = self.short.pill(&value.text, brevity.length());
-            }
+        }
+        if let Some(value) = &mut line.value {
+            value.text = self.pill(&value.text, brevity, line.dots.is_some());
         }
         if brevity >= Brevity::Names && self.blanks.contains(&line.text) {
             "–".clone_into(&mut line.text);
@@ -87,6 +87,18 @@ impl Fitter {
             }
         }
         with_tally(line, brevity)
+    }
+
+    /// On narrow cards, the pill stands for a pair's parentheses, and only the value may have room beside a count.
+    fn pill(&self, text: &str, brevity: Brevity, has_count: bool) -> String {
+        let length = if brevity == Brevity::Nothing { usize::MAX } else { brevity.length() };
+        match self.short.pair(text).filter(|_| self.is_narrow) {
+            Some((_, value)) if has_count && brevity >= Brevity::Names => self.short.value(value, length),
+            Some((ballot, value)) => {
+                format!("{}, {}", self.short.within(ballot, length), self.short.value(value, length))
+            }
+            None => self.short.pill(text, length),
+        }
     }
 
     /// Returns a line of a flat card. Narrow ones form a table, whose title has the labels.

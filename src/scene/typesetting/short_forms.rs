@@ -36,12 +36,20 @@ impl ShortForms {
 
     /// Shortens a value, or a pair of a ballot and a value.
     pub fn pill(&self, text: &str, length: usize) -> String {
-        let in_pair = |value: &String| {
-            let ballot =
-                text.strip_prefix('(')?.strip_suffix(')')?.strip_suffix(value)?.strip_suffix(", ")?;
-            Some(format!("({}, {})", self.within(ballot, length), self.value(value, length)))
-        };
-        self.values.iter().find_map(in_pair).unwrap_or_else(|| self.value(text, length))
+        match self.pair(text) {
+            Some((ballot, value)) => {
+                format!("({}, {})", self.within(ballot, length), self.value(value, length))
+            }
+            None => self.value(text, length),
+        }
+    }
+
+    /// Splits a pair into its ballot and its value.
+    pub fn pair<'a>(&'a self, text: &'a str) -> Option<(&'a str, &'a str)> {
+        let inner = text.strip_prefix('(')?.strip_suffix(')')?;
+        self.values
+            .iter()
+            .find_map(|value| Some((inner.strip_suffix(value)?.strip_suffix(", ")?, value.as_str())))
     }
 
     /// Shortens the names and values within a text, such as the proposer in a ballot.

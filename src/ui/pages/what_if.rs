@@ -107,7 +107,7 @@ fn PastBoard(PastProps { past, reach, why }: &PastProps) -> Html {
         .map_or_else(|| past.timed_start(), |(_, first)| *first);
     let sight = Sight { first, why: *why, ..Sight::of(past.clone()) };
     let style = format!("--nodes:{}", past.shown().world().setup().size());
-    let on_why = move |why| dispatch.dispatch(WhatIfAction::Explain(why).into());
+    let on_why = move |why| dispatch.dispatch(WhatIfAction::Explain(why));
     let past = past.clone();
     let on_scroll = move |first| scrolled.set(Some((past.clone(), first)));
     html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} {on_why} /></div> }

@@ -139,6 +139,7 @@ pub(super) fn priorities(
     Priorities {
         required: columns_among(plot, measured, required),
         wanted: focus.wanted.iter().map(|causes| columns_among(plot, measured, causes)).collect(),
+        violation: columns_among(plot, measured, &focus.violation),
         centre: focus.centre.and_then(is_from),
     }
 }

@@ -43,7 +43,7 @@ impl Depiction for Config {
         let (headlines, lines) = match role {
             Role::Proposer => {
                 let counts = ["field-promises", "kind-accepted"].map(|label| samples.count(label));
-                let lines = [samples.vote("card-number"), samples.report()].into_iter().chain(counts);
+                let lines = [samples.vote("card-proposal"), samples.report()].into_iter().chain(counts);
                 (vec![samples.word("card-wants")], lines.collect())
             }
             Role::Acceptor => {
