@@ -2,7 +2,7 @@
 
 use super::Palette;
 use crate::protocol::MessageKind;
-use crate::scene::board::{BoardInk, Tone};
+use crate::scene::board::{BoardInk, Glow, Tone};
 use crate::scene::typesetting::Weight;
 use crate::scene::{CellState, Delivery, Emphasis, ExportInk, Ink, Part, Sign};
 
@@ -158,7 +158,8 @@ fn board_paint(ink: BoardInk) -> Paint {
         }
         BoardInk::Result(slot) => filled(value(slot)),
         BoardInk::Waiting => Paint { dash: vec![4.0, 3.0], ..framed("muted", 1.2) },
-        BoardInk::Thread => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
+        BoardInk::Thread(Glow::Step) => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
+        BoardInk::Thread(Glow::Violation) => Paint { opacity: 0.25, ..stroked("bad", 9.0) },
         BoardInk::Omission => filled("bg"),
         BoardInk::Refusal | BoardInk::Timer => framed("ink", 1.2),
         BoardInk::Crash => filled("bad"),

@@ -1,15 +1,21 @@
 //! What the board must keep in view: the causes of the current step, the thread that the reader has asked about, or the
 //! changes of *What if…*.
 
-use super::Story;
+use super::{Glow, Story};
 use crate::protocol::MessageKind;
 use crate::scene::Stretch;
-use crate::scene::causes::{Causes, Explanation, Record};
+use crate::scene::causes::{Causes, Explanation, Record, Why};
 
 /// Old causes that are at most this many steps apart are drawn with the steps between them.
 const NEIGHBOURHOOD: usize = 24;
 /// The causes of this many messages in flight are drawn in advance.
 const AWAITED_MAX: usize = 16;
+
+/// Causes that are highlighted.
+pub(super) struct Thread {
+    pub causes: Causes,
+    pub glow: Glow,
+}
 
 #[derive(Default)]
 pub(super) struct Focus {
@@ -19,8 +25,7 @@ pub(super) struct Focus {
     pub wanted: Vec<Causes>,
     /// The causes of an earlier violation, which are among the wanted ones.
     pub violation: Causes,
-    /// The thread to highlight.
-    pub thread: Option<Causes>,
+    pub thread: Option<Thread>,
     /// The answer to *Why?*
     pub explanation: Option<String>,
     /// The step whose surroundings matter most, unless that is the latest one.
@@ -35,9 +40,10 @@ impl Focus {
         if let Some(Explanation { causes, text }) =
             why.and_then(|why| Explanation::new(history, story.terms, why))
         {
+            let glow = if why == Some(Why::Violation) { Glow::Violation } else { Glow::Step };
             return Focus {
                 centre: causes.steps.last().copied(),
-                thread: Some(causes.clone()),
+                thread: Some(Thread { causes: causes.clone(), glow }),
                 wanted: vec![causes.of_background(history), current],
                 required: causes,
                 explanation: Some(text),
@@ -48,12 +54,16 @@ impl Focus {
         if !story.changes.is_empty() {
             return Focus::on_changes(story, violation, current);
         }
-        let surprising =
-            [&current, &violation].into_iter().find(|causes| causes.is_surprising && !story.is_secret);
-        let thread = surprising.cloned();
+        let violates_now = violation.steps.contains(&history.position());
+        let mut threads = [(&current, Glow::Step), (&violation, Glow::Violation)];
+        if violates_now {
+            threads.reverse();
+        }
+        let surprising = threads.into_iter().find(|(causes, _)| causes.is_surprising && !story.is_secret);
+        let thread = surprising.map(|(causes, glow)| Thread { causes: causes.clone(), glow });
         let wanted = vec![current.of_background(history)];
         let mut focus = Focus { required: current, wanted, thread, ..Focus::default() };
-        if violation.steps.contains(&history.position()) {
+        if violates_now {
             focus.required.extend(&violation);
         } else {
             focus.wanted.insert(0, violation.clone());

@@ -15,6 +15,13 @@ pub(crate) enum Tone {
     OnValue,
 }
 
+/// What a thread explains.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Glow {
+    Step,
+    Violation,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum BoardInk {
@@ -45,7 +52,7 @@ pub(crate) enum BoardInk {
     /// A client's operation that has no reply yet.
     Waiting,
     /// The highlight along a cause.
-    Thread,
+    Thread(Glow),
     /// The patch that interrupts a lane where steps are left out.
     Omission,
     Timer,

@@ -22,7 +22,7 @@ mod ruler;
 mod time_axis;
 mod wording;
 
-pub(crate) use ink::{BoardInk, Tone};
+pub(crate) use ink::{BoardInk, Glow, Tone};
 
 use super::causes::Why;
 use super::{Drawing, ExportInk, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};

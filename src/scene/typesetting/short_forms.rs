@@ -29,7 +29,7 @@ impl ShortForms {
     }
 
     pub fn value(&self, value: &str, length: usize) -> String {
-        let is_short = |form: &String| form != value && form.chars().count() <= length + 1;
+        let is_short = |form: &String| form != value && form.chars().count() <= length.saturating_add(1);
         let short = distinct_abbreviation(value, &self.values).filter(is_short);
         short.unwrap_or_else(|| elided(value, &self.values, length))
     }

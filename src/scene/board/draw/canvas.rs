@@ -46,7 +46,7 @@ impl Canvas {
         let layer = |ink| match ink {
             ExportInk::Board(BoardInk::Lane | BoardInk::LaneDown) => 0,
             ExportInk::Board(BoardInk::Omission) => 1,
-            ExportInk::Board(BoardInk::Band | BoardInk::ChosenArea(_) | BoardInk::Thread) => 2,
+            ExportInk::Board(BoardInk::Band | BoardInk::ChosenArea(_) | BoardInk::Thread(_)) => 2,
             _ => 3,
         };
         self.board.drawing.parts.sort_by_key(|part| layer(part.ink));
@@ -117,14 +117,14 @@ impl Canvas {
     }
 
     /// Highlights the lines of some messages.
-    pub fn highlight(&mut self, is_wanted: impl Fn(MsgId) -> bool) {
+    pub fn highlight(&mut self, is_wanted: impl Fn(MsgId) -> bool, ink: BoardInk) {
         let trails = self.board.trails.iter().filter(|trail| is_wanted(trail.message));
         let lines: Vec<Shape> = trails
             .flat_map(|trail| trail.points.windows(2))
             .map(|ends| Shape::Line(ends[0], ends[1]))
             .collect();
         for line in lines {
-            self.add(line, BoardInk::Thread);
+            self.add(line, ink);
         }
     }
 

@@ -11,11 +11,11 @@ mod quorums;
 mod thread;
 
 use super::Board;
+use super::focus::Thread;
 use super::layout::Layout;
 use super::plot::Place;
 use crate::protocol::{Map, NodeId};
 use crate::scene::Rect;
-use crate::scene::causes::Causes;
 use arrows::Arrowhead;
 use canvas::{Canvas, point};
 
@@ -29,7 +29,7 @@ struct Pen<'a> {
     losses: Vec<(usize, usize, Rect)>,
 }
 
-pub(super) fn board(layout: &Layout<'_>, thread: Option<&Causes>) -> Board {
+pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
     let mut pen = Pen {
         layout,
         canvas: Canvas::new(layout.size(), layout.unit),

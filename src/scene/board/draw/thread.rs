@@ -3,18 +3,19 @@
 use super::Pen;
 use super::canvas::point;
 use crate::scene::board::BoardInk;
+use crate::scene::board::focus::Thread;
 use crate::scene::board::plot::Stop;
-use crate::scene::causes::Causes;
 
 /// How far the highlight of a box reaches beyond its outline, apart from the width of its stroke.
 const HALO: f32 = 0.5;
 
 impl Pen<'_> {
-    pub(super) fn thread(&mut self, thread: &Causes) {
+    pub(super) fn thread(&mut self, Thread { causes: thread, glow }: &Thread) {
+        let ink = BoardInk::Thread(*glow);
         let layout = self.layout;
         let plot = &layout.plot;
         self.begin(thread.steps.last().copied().unwrap_or_default());
-        self.canvas.highlight(|message| thread.messages.contains(&message));
+        self.canvas.highlight(|message| thread.messages.contains(&message), ink);
         let stops: Vec<&Stop> = plot.stops.iter().filter(|stop| plot.is_cause(stop, thread)).collect();
         let places = |step| {
             stops
@@ -31,12 +32,12 @@ impl Pen<'_> {
                 continue;
             };
             if let Some(y) = layout.rows.y(node).filter(|_| from < to) {
-                self.canvas.line(point(from, y), point(to, y), BoardInk::Thread);
+                self.canvas.line(point(from, y), point(to, y), ink);
             }
         }
         let boxes = self.boxes.iter().filter(|&(&index, _)| plot.is_cause(&plot.stops[index], thread));
         for (_, rect) in boxes {
-            self.canvas.rect(rect.inset(-HALO), 5.0, BoardInk::Thread);
+            self.canvas.rect(rect.inset(-HALO), 5.0, ink);
         }
     }
 }
