@@ -253,6 +253,24 @@ impl Runs {
         if let Some([messages, _]) = parts(sentence, "The replay sends {} at another point{}") {
             return is_sent(messages);
         }
+        if let Some([text]) = parts(sentence, "A later copy of {} arrives") {
+            let messages = Messages::parse(text)?;
+            let positions = |is_arrival: bool| {
+                changed.positions(|step| {
+                    let is_named =
+                        step.consumed.as_deref().is_some_and(|packet| messages.include(changed, packet));
+                    is_named && step.place().is_some() == is_arrival
+                })
+            };
+            return Some(!positions(false).is_empty() && !positions(true).is_empty());
+        }
+        if let Some([name]) = parts(sentence, "The duplicate leaves {} as it was") {
+            let copies = changed
+                .positions(|step| step.consumed.as_ref().is_some_and(|packet| packet.copy_of.is_some()));
+            return each(name, &|node| {
+                copies.iter().any(|&at| changed.world(at - 1).node(node) == changed.world(at).node(node))
+            });
+        }
         if let Some([names]) = parts(sentence, "The leader is now {}") {
             return each(names, &|node| end.leaders().contains(node));
         }

@@ -10,7 +10,9 @@ use crate::common::seeds;
 use crate::common::student::at;
 use crate::sim::timed::disturbed_run;
 use paxoscope::protocol::Setup;
+use paxoscope::scene::board::{Board, Form, Story, Window};
 use paxoscope::scene::what_if::{Change, Past, Topic};
+use paxoscope::scene::{Lanes, Size};
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
 
@@ -132,5 +134,36 @@ fn planted_false_statements_are_caught() {
         assert_eq!(false_statements(&past, str::to_owned), [""; 0], "{changes}");
         let planted = false_statements(&past, |text| text.replace(true_words, false_words));
         assert!(!planted.is_empty(), "{changes}: {false_words}");
+    }
+}
+
+#[test]
+fn same_outcome_says_what_absorbs_the_change() {
+    for (address, reason) in [
+        ("lose=3/lesson/course-takeover/8", "A later copy of accept y"),
+        ("duplicate=4,6/lesson/course-raft-elections/8", "The duplicate leaves S₁ as it was."),
+    ] {
+        let past = at(&format!("#/what-if/{address}")).what_if_view().expect(address).past;
+        let explanation = past.answer().expect(address).explanation;
+        assert!(explanation.starts_with(reason), "{address}: {explanation}");
+        assert_eq!(false_statements(&past, str::to_owned), [""; 0], "{address}");
+    }
+}
+
+#[test]
+fn board_shows_the_choices_that_the_verdict_names() {
+    let run = "run/1fBvC6fygY1vPygZVxRX7qkZLoVm82TyeGYd7JQA";
+    for (address, votes) in [
+        ("lose=7/lesson/no-help/20".to_owned(), &["(2, m2)"][..]),
+        (format!("lose=6+adoption=own/{run}"), &["(2, y)", "(3, x)"]),
+    ] {
+        let past = at(&format!("#/what-if/{address}")).what_if_view().expect("an answer").past;
+        let changes = past.changed_steps();
+        let lanes = Lanes::default();
+        let story = Story { changes: &changes, ..Story::new(past.shown(), past.terms, &lanes) };
+        let board = Board::new(&story, Window::new(Size { width: 1366.0, height: 420.0 }, Form::Full));
+        for vote in votes {
+            assert!(board.texts.iter().any(|(text, _)| text == vote), "{address}: {vote}");
+        }
     }
 }

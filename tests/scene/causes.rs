@@ -199,7 +199,7 @@ fn violation_names_the_lost_disk() {
     let script = format!("{FIRST_VOTE}; deliver accept A -> X; wipe Y; {ADOPTION}; deliver every accept");
     let history = played(DUEL, &script);
     let explanation = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation");
-    assert!(explanation.text.contains("No promise from Y and Z reports a vote"), "{}", explanation.text);
+    assert!(explanation.text.contains("Y and Z reported no vote"), "{}", explanation.text);
     let board = drawn(&history, PROJECTOR);
     let labels = board.texts.iter().filter(|(text, _)| text.ends_with("chosen"));
     assert_eq!([places(&board, "disk lost").len(), labels.count()], [1, 2], "{:?}", board.texts);

@@ -5,6 +5,7 @@ use super::{Glow, Story};
 use crate::protocol::MessageKind;
 use crate::scene::Stretch;
 use crate::scene::causes::{Causes, Explanation, Record, Why};
+use crate::sim::Choice;
 
 /// Old causes that are at most this many steps apart are drawn with the steps between them.
 const NEIGHBOURHOOD: usize = 24;
@@ -23,7 +24,7 @@ pub(super) struct Focus {
     pub required: Causes,
     /// These keep their arrows if there is room, the most important first.
     pub wanted: Vec<Causes>,
-    /// The causes of an earlier violation, which are among the wanted ones.
+    /// The causes of an earlier violation or of a verdict, which are among the wanted ones.
     pub violation: Causes,
     pub thread: Option<Thread>,
     /// The answer to *Why?*
@@ -79,9 +80,12 @@ impl Focus {
             required.extend(&Causes::only(story.history, step));
         }
         let reasons = story.changes.iter().map(|&step| Causes::of_step(story.history, step));
+        let centre = story.changes.iter().min().copied();
+        let verdict = deciding_votes(story, centre.unwrap_or(0));
         Focus {
-            centre: story.changes.iter().min().copied(),
-            wanted: [violation].into_iter().chain(reasons).chain([current]).collect(),
+            centre,
+            wanted: [verdict.clone(), violation].into_iter().chain(reasons).chain([current]).collect(),
+            violation: verdict,
             required,
             ..Focus::default()
         }
@@ -93,6 +97,26 @@ impl Focus {
         self.wanted.iter().for_each(|causes| all.extend(causes));
         all
     }
+}
+
+/// Returns the votes that a verdict rests on: those of two conflicting choices, or else of the first choice from a step on.
+fn deciding_votes(story: &Story<'_>, from: usize) -> Causes {
+    let ledger = story.history.world().ledger();
+    let first_in_slot = |choice: &Choice| ledger.choices().iter().find(|first| first.slot == choice.slot);
+    let conflict = ledger.choices().iter().find_map(|second| {
+        let first = first_in_slot(second).filter(|first| first.proposal.value != second.proposal.value)?;
+        Some(vec![first, second])
+    });
+    let next = || ledger.choices().iter().find(|choice| choice.step as usize >= from).into_iter().collect();
+    let record = Record::new(story.history);
+    let mut votes = Causes::default();
+    for choice in conflict.unwrap_or_else(next) {
+        for node in choice.quorum.iter() {
+            votes.steps.extend(record.vote(node, choice.slot, &choice.proposal, choice.step as usize));
+        }
+        votes.slots.extend(choice.slot);
+    }
+    votes
 }
 
 /// Returns the causes of the step that starts a round, and those that its deliveries will have. With these in view from

@@ -46,7 +46,8 @@ impl Tracer<'_> {
         let record = self.record;
         let Some(step) = record.step(position) else { return false };
         match (&step.event, step.consumed.as_deref().and_then(value_of)) {
-            (Event::Crash(node), _) => nodes.contains(*node),
+            // A node that has restarted with its stable storage has lost nothing that matters.
+            (Event::Crash(node), _) => nodes.contains(*node) && record.history.world().is_down(*node),
             (_, Some(value)) if matches!(step.notice, Some(Notice::Dropped | Notice::LostAtCrashedNode)) => {
                 let carries_it = |other| {
                     record.consumed(other).and_then(value_of) == Some(value)

@@ -188,6 +188,9 @@ impl Answer {
             explanation.insert(0, say("what-if-still-safe", &[]));
         }
         explanation.extend(heading.idle_losses());
+        if verdict == Verdict::Same {
+            explanation.extend(heading.absorbed_changes());
+        }
         let excuse =
             has_other_winner.then(|| missed_messages_note(without, replay, changes, terms)).flatten();
         explanation.extend(excuse.or_else(|| membership_note(run, replay, terms, has_other_outcome)));

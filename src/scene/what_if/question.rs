@@ -85,6 +85,39 @@ impl Heading<'_> {
         })
     }
 
+    /// Says why losses and duplicates do no harm, where the replay shows that.
+    pub fn absorbed_changes(&self) -> impl Iterator<Item = String> {
+        let losses = self.changes.iter().filter_map(|change| {
+            let Change::Lose(messages) = change else { return None };
+            let lost = self.lost(messages);
+            let is_replaced = !lost.is_empty() && lost.iter().all(|&id| self.has_later_copy(id));
+            is_replaced.then(|| say("what-if-later-copy", &self.message_words(&lost)))
+        });
+        let duplicates =
+            self.replay.arrivals.iter().filter(|arrival| arrival.is_copy).filter_map(|arrival| {
+                let position = arrival.position?;
+                let node = self.whole.at(position).step.as_ref()?.place()?;
+                let [before, after] = [position - 1, position].map(|at| self.whole.at(at).world.node(node));
+                let name = View::of(self.whole, self.terms).notation().node(node);
+                (before == after).then(|| say("what-if-idle-duplicate", &[("node", name.into())]))
+            });
+        losses.chain(duplicates)
+    }
+
+    /// Whether the sender of a lost message sends the same one later, and that arrives.
+    fn has_later_copy(&self, original: MsgId) -> bool {
+        let Some((lost, _)) = self.replay.counterpart(original).and_then(|id| self.whole.journey(id)) else {
+            return false;
+        };
+        let is_copy = |packet: &Packet| {
+            packet.sent_at > lost.sent_at
+                && (packet.from, packet.to, &packet.message) == (lost.from, lost.to, &lost.message)
+        };
+        self.whole
+            .steps()
+            .any(|(_, step)| step.place().is_some() && step.consumed.as_deref().is_some_and(is_copy))
+    }
+
     /// Whether a message of the replay has the name and the ends of an original one.
     fn looks_like(&self, packet: &Packet, original: MsgId) -> bool {
         let words = |history: &History, packet: &Packet| {

@@ -104,8 +104,7 @@ async fn click_on_a_vote_says_where_its_value_came_from() -> Result<()> {
     first_visit(SANDBOX, async |page| {
         tell(page, OVERTAKEN).await?;
         press(page, &control("accept (2, bar), B to A₃")).await?;
-        wait_for_text(page, ".board-answer", "No promise from A₂ and A₃ reports a vote, so B proposes bar")
-            .await?;
+        wait_for_text(page, ".board-answer", "A₂ and A₃ reported no vote, so B proposes bar").await?;
         page.wait_for(".board [data-ink=thread]").await?;
         page.check_accessibility("the answer to Why?").await?;
         press(page, &control(LATE_ACCEPT)).await?;
