@@ -8,6 +8,8 @@ mod catalogue;
 mod checker;
 mod class;
 mod command;
+#[doc(hidden)]
+pub mod construction;
 mod course;
 #[doc(hidden)]
 pub mod homework;

@@ -184,6 +184,10 @@ impl AppState {
             self.open_section(Section::Test(self.scores().next_test()));
             return true;
         }
+        if let Some(stage) = self.lectures().stage_after_case(self.context()).filter(|_| is_ahead) {
+            self.navigate(stage.route.into());
+            return true;
+        }
         let neighbour = self.context().neighbour(is_ahead);
         if let Some(lesson) = neighbour {
             self.go(&Route::Lesson { slug: lesson.slug.to_owned(), stop: 0 });

@@ -3,6 +3,8 @@
 //! One tree of elements serves the files of the reading edition, the notes in the page and the printed lesson. The page also
 //! takes a lesson's narration from `prose`.
 
+#[cfg(feature = "ui")]
+pub(crate) mod beat;
 mod contents;
 mod edition;
 pub(crate) mod html;

@@ -1,5 +1,6 @@
 //! A lecture's slides for the printer, with vector pictures and plain text. They are divided as in the presentation.
 
+use super::beat::{protocol, recap, repairs};
 use super::html::{Element, element};
 use super::lesson::illustration;
 use super::prose::Prose;
@@ -22,6 +23,8 @@ const DRAWN_EM: f32 = 17.0;
 const TABLE_GROWTH: f32 = 1.3;
 /// The share of the width that a run has beside the algorithm.
 const RUN_SHARE: f32 = 0.56;
+/// The share of the width that a beat's picture has beside the protocol.
+const BEAT_SHARE: f32 = 0.72;
 const THUMBNAIL: Size = Size { width: 720.0, height: 405.0 };
 
 pub(crate) fn printed_lecture(state: &AppState) -> Element {
@@ -46,6 +49,9 @@ fn awaits_plot(state: &AppState) -> bool {
 
 /// Whether a slide explains an answer, or plays the steps that decide a question or solve a task.
 fn shows_answer(state: &AppState, slide: &Slide) -> bool {
+    if let Some(beat) = state.beat() {
+        return beat.choices.iter().any(|choice| choice.is_right.is_some());
+    }
     let Some(page) = state.page.shown_lesson() else { return false };
     match slide.card {
         Some(SlideCard::Question(..)) => !page.waits_for_answer(),
@@ -70,6 +76,7 @@ fn page(state: &AppState, slide: &Slide) -> Option<Element> {
         .children(slide.text.iter().map(|block| prose.block(block)))
         .children((!step.is_empty()).then(|| element("p").class("quiet").child(step)))
         .children(state.page.shown_lesson().and_then(|page| card(prose, page, slide.card?)))
+        .children(state.beat().filter(|beat| !beat.choices.is_empty()).map(|beat| repairs(&beat.choices)))
         .children(slide.feedback.iter().map(|block| prose.block(block)));
     let page = element("section")
         .class(&format!("printed-slide {}", player.item().slide_class().unwrap_or_default()))
@@ -130,6 +137,20 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
     let Some((session, layout)) = state.session().zip(state.slide_layout()) else {
         return section_pictures(state);
     };
+    if let Some(beat) = state.beat() {
+        let size = Size {
+            width: DRAWN_EM * BEAT_SHARE * layout.body.width,
+            height: DRAWN_EM * (layout.body.height - layout.band.height),
+        };
+        let story = Story::new(&session.history, session.terms, &session.lanes).with_plan(Some(&beat.plan));
+        let board = || InlineSvg::explained_board(Board::new(&story, Window::new(size, Form::Full)));
+        let picture =
+            if beat.recap.is_empty() { element("figure").child(board()) } else { recap(&beat.recap) };
+        return vec![
+            picture.attribute("style", &format!("flex:{}", decimal(BEAT_SHARE / (1.0 - BEAT_SHARE), 2))),
+            protocol(&beat.rules),
+        ];
+    }
     let own = state
         .page
         .shown_lesson()
@@ -237,7 +258,7 @@ pub(crate) fn thumbnail(item: &PlayedItem) -> Option<InlineSvg> {
             (&played.history, played.run.stops[played.last_stop() / 2].events)
         }
         Venue::Sandbox(sandbox) => (&sandbox.session.history, sandbox.session.history.position()),
-        Venue::Lesson(_) | Venue::Section(_) => return None,
+        Venue::Lesson(_) | Venue::Section(_) | Venue::Beat(_) => return None,
     };
     let lanes = Lanes::default();
     Some(InlineSvg::stage(

@@ -15,7 +15,8 @@
 
 mod ballots;
 pub(crate) mod breaking;
-pub(crate) mod continuation;
+#[doc(hidden)]
+pub mod continuation;
 #[cfg(feature = "cross-checks")]
 #[doc(hidden)]
 pub mod cross_checks;

@@ -9,6 +9,8 @@
 //! [`library()`] parses all built-in ones. Prose becomes [`Block`]s, so a lesson cannot supply HTML.
 
 mod catalogue;
+#[doc(hidden)]
+pub mod construction;
 mod document;
 pub(crate) mod editing;
 mod figure;

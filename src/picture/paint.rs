@@ -160,6 +160,7 @@ fn board_paint(ink: BoardInk) -> Paint {
         BoardInk::Waiting => Paint { dash: vec![4.0, 3.0], ..framed("muted", 1.2) },
         BoardInk::Thread(Glow::Step) => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
         BoardInk::Thread(Glow::Violation) => Paint { opacity: 0.25, ..stroked("bad", 9.0) },
+        BoardInk::Thread(Glow::Repair) => Paint { opacity: 0.3, ..stroked("ok", 9.0) },
         BoardInk::Omission => filled("bg"),
         BoardInk::Refusal | BoardInk::Timer => framed("ink", 1.2),
         BoardInk::Crash => filled("bad"),

@@ -4,6 +4,7 @@
 pub mod board;
 #[doc(hidden)]
 pub mod causes;
+pub(crate) mod alignment;
 mod colours;
 mod controls;
 mod diagram;

@@ -27,9 +27,9 @@ use super::hooks::saving::{
 };
 use super::hooks::tools::{busy_note, use_tools};
 use super::pages::article::{NotePage, printable_lesson};
+use super::pages::construction::{BeatPage, attempt, deck};
 use super::pages::glossary::{GlossaryPage, TermNote};
 use super::pages::lab::LabPage;
-use super::pages::ladder::LadderPage;
 use super::pages::lectures::{self, PrintedLecture};
 use super::pages::presentation::PresentationPage;
 use super::pages::run::RunPage;
@@ -39,6 +39,7 @@ use super::platform::document::site_catalogue;
 use super::platform::{document, dom, saved, url};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
+use crate::app::construction::{ConstructionAction, Places};
 use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
     PreferenceChange, Request, Scores, Screen,
@@ -107,6 +108,11 @@ fn Shell(props: &ShellProps) -> Html {
     use_effect_with(state.layout().preferences, |preferences| {
         saved::LAYOUT.save(&serde_json::json!(preferences).to_string());
     });
+    use_effect_with(state.construction_places().clone(), |places| {
+        if *places != Places::default() {
+            saved::CONSTRUCTIONS.save(&serde_json::json!(places).to_string());
+        }
+    });
     let state: &Store = &store;
     let screen = html! {
         <ContextProvider<Dispatch> context={dispatch.clone()}>
@@ -114,7 +120,7 @@ fn Shell(props: &ShellProps) -> Html {
                 if !shows_presentation(state) && !state.is_asking_what_if() {
                     <Banner ..BannerProps::of(state) />
                 }
-                <div class="bars">{ problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }</div>
+                <div class="bars">{ problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }{ attempt::bar(&dispatch, state) }</div>
                 { storage_warning }{ lecture_warning }
                 { notice(&dispatch, state) }
                 { busy_note(state) }
@@ -165,6 +171,9 @@ fn initial_state() -> AppState {
         }
     }
     state.handle(LayoutChange::Restore(serde_json::from_str(&saved::LAYOUT.load()).unwrap_or_default()));
+    state.handle(ConstructionAction::Restore(
+        serde_json::from_str(&saved::CONSTRUCTIONS.load()).unwrap_or_default(),
+    ));
     if let Some(action) = initial_mode() {
         state.handle(action);
     }
@@ -193,8 +202,9 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         _ if let Some(view) = actual.what_if_view() => {
             html! { <WhatIfPage {view} return_label={actual.return_label()} is_blank={actual.presentation().is_blank} /> }
         }
+        _ if actual.beat().is_some() => html! { <BeatPage state={actual.clone()} /> },
         Screen::Section(_) => html! { <SectionPage state={state.clone()} /> },
-        Screen::Ladder => html! { <LadderPage /> },
+        Screen::Ladder => deck::ladder(&state.progress, state.construction_places()),
         Screen::Glossary(term) => html! { <GlossaryPage at={term.to_owned()} /> },
         // `static/reload.js` looks for this class.
         Screen::Lab(_) if cfg!(starter) => {
@@ -249,7 +259,7 @@ fn dialog_html(state: &Store) -> Html {
             let problem = state.problem.clone();
             let why =
                 state.why().or_else(|| Why::at_cursor(&session.history)).filter(|_| state.can_ask_why());
-            html! { <ShareDialog session={Rc::new(session.clone())} {why} shows_answer={state.why().is_some()} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.context().clips().is_empty()} /> }
+            html! { <ShareDialog session={Rc::new(session.clone())} {why} shows_answer={state.why().is_some()} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.clips().is_empty()} /> }
         }
         _ if state.lectures().dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }

@@ -3,6 +3,7 @@
 mod answers;
 mod ballots;
 mod consequences;
+mod constructions;
 mod errors;
 mod exams;
 mod files;

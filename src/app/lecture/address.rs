@@ -1,5 +1,6 @@
 //! The addresses of lectures and of their slides.
 
+use crate::lesson::{Deck, decks};
 use std::fmt;
 use std::rc::Rc;
 
@@ -13,6 +14,8 @@ pub enum LectureKey {
     Saved(String),
     /// `own.CODE`: the compressed source itself.
     Linked(Rc<str>),
+    /// A deck's construction, which has addresses of its own.
+    Construction(&'static Deck),
 }
 
 impl LectureKey {
@@ -56,7 +59,7 @@ pub enum LectureRoute {
     List,
     /// `#/lectures/KEY`
     Outline(LectureKey),
-    /// `#/lecture/KEY/BOOKMARK`
+    /// `#/lecture/KEY/BOOKMARK` or `#/build/DECK/BOOKMARK`
     Slide(LectureKey, Bookmark),
 }
 
@@ -65,12 +68,14 @@ impl LectureRoute {
         Some(match *segments {
             ["lectures" | "lecture"] => LectureRoute::List,
             ["lectures", key] => LectureRoute::Outline(parse_key(key)),
-            ["lecture", key, ref place @ ..] if place.len() <= 3 => {
+            [page @ ("lecture" | "build"), key, ref place @ ..] if place.len() <= 3 => {
                 let number =
                     |index: usize| place.get(index).unwrap_or(&"0").trim_end_matches('a').parse().ok();
                 let is_answered = place.get(1).is_some_and(|step| step.ends_with('a'));
                 let cue = Cue { step: number(1)?, is_answered };
-                LectureRoute::Slide(parse_key(key), Bookmark { item: number(0)?, cue, page: number(2)? })
+                let deck = || decks().iter().find(|deck| deck.key.eq_ignore_ascii_case(key));
+                let key = if page == "build" { LectureKey::Construction(deck()?) } else { parse_key(key) };
+                LectureRoute::Slide(key, Bookmark { item: number(0)?, cue, page: number(2)? })
             }
             _ => return None,
         })
@@ -98,19 +103,21 @@ impl fmt::Display for LectureKey {
             LectureKey::Named(name) => f.write_str(name),
             LectureKey::Saved(id) => write!(f, "saved.{id}"),
             LectureKey::Linked(code) => write!(f, "own.{code}"),
+            LectureKey::Construction(deck) => f.write_str(deck.key),
         }
     }
 }
 
 impl fmt::Display for LectureRoute {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let path = if matches!(self.key(), Some(LectureKey::Construction(_))) { "build" } else { "lecture" };
         match self {
             LectureRoute::List => f.write_str("#/lectures"),
             LectureRoute::Outline(key) => write!(f, "#/lectures/{key}"),
-            LectureRoute::Slide(key, start) if *start == Bookmark::default() => write!(f, "#/lecture/{key}"),
+            LectureRoute::Slide(key, start) if *start == Bookmark::default() => write!(f, "#/{path}/{key}"),
             LectureRoute::Slide(key, Bookmark { item, cue, page }) => {
                 let answered = if cue.is_answered { "a" } else { "" };
-                write!(f, "#/lecture/{key}/{item}/{}{answered}", cue.step)?;
+                write!(f, "#/{path}/{key}/{item}/{}{answered}", cue.step)?;
                 if *page == 0 { Ok(()) } else { write!(f, "/{page}") }
             }
         }

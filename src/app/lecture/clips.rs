@@ -2,6 +2,7 @@
 
 use super::played::describe;
 use super::{LectureKey, Lectures, Offer};
+use crate::app::construction::BeatView;
 use crate::app::{Alert, Context, Effect, LessonPage, Section};
 use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
 use crate::share::{LinkTooLong, OWN, OWN_LINK};
@@ -17,10 +18,11 @@ pub enum Clip {
     Sandbox,
     Comparison,
     Measurement,
+    Beat,
 }
 
 impl Context<'_> {
-    pub(crate) fn clips(&self) -> Vec<Clip> {
+    fn clips(&self) -> Vec<Clip> {
         let mut clips = Vec::new();
         if let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) {
             // Its lecture can be copied instead.
@@ -82,13 +84,26 @@ impl Context<'_> {
 }
 
 impl Lectures {
+    /// The ways to add the open page.
+    pub(crate) fn clips(&self, context: Context<'_>) -> Vec<Clip> {
+        if self.beat_view(context).is_some() { vec![Clip::Beat] } else { context.clips() }
+    }
+
+    fn clipped(&self, clip: Clip, context: Context<'_>) -> Result<LectureItem, String> {
+        let Some(BeatView { beat, title, .. }) = self.beat_view(context) else {
+            return context.clipped(clip);
+        };
+        let address = format!("{}/{}", beat.construction.deck.key, beat.index);
+        Ok(LectureItem { title, show: Show::new(Subject::Build, &address), ..LectureItem::default() })
+    }
+
     /// Appends the open page to the saved lecture with this id, or to a new one.
     pub(super) fn add_clip(&mut self, clip: Clip, id: Option<String>, context: Context<'_>) -> Vec<Effect> {
         self.dialog = None;
-        if !context.clips().contains(&clip) {
+        if !self.clips(context).contains(&clip) {
             return Vec::new();
         }
-        let added = context.clipped(clip).and_then(|item| self.append_item(item, id, context));
+        let added = self.clipped(clip, context).and_then(|item| self.append_item(item, id, context));
         vec![added.unwrap_or_else(|reason| Effect::alert(Alert::Warning(reason)))]
     }
 

@@ -2,7 +2,7 @@
 
 use super::address::Cue;
 use crate::app::{LessonPage, PlayedLesson, Session};
-use crate::lesson::{Block, Item, Lesson, Part, Run, Stop, Verdict};
+use crate::lesson::{Block, Inline, Item, Lesson, Part, Run, Stop, Verdict};
 use crate::protocol::Map;
 use crate::sim::History;
 use crate::text::Terms;
@@ -103,6 +103,17 @@ impl Excerpt {
             stop.items = items.len();
             follows_caption = caption.is_some();
         }
+        excerpt
+    }
+
+    /// Shows the end of a run, with one line of text.
+    pub(super) fn of_state(title: &str, history: &History, terms: Terms, caption: &str) -> Self {
+        let mut excerpt = Excerpt::new(title);
+        excerpt.lesson.setup = Rc::clone(history.world().setup());
+        excerpt.lesson.terms = terms;
+        excerpt.run.take_events(history);
+        let text = Block::Paragraph(vec![Inline::Text(caption.to_owned())]);
+        excerpt.add_part(vec![Item::Run(Vec::new()), Item::Prose(text)]);
         excerpt
     }
 

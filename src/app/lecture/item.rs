@@ -1,12 +1,14 @@
 //! Plays one item of a lecture.
 
 use super::ItemView;
-use super::address::Cue;
+use super::address::{Cue, LectureKey, LectureRoute};
 use super::excerpt::{Excerpt, Pace, cues};
 use super::played::describe;
 use super::reference::{Cited, locate, step_range};
+use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
 use crate::app::{Location, Page, PlayedLesson, Sandbox, Section};
+use crate::lesson::construction::Construction;
 use crate::lesson::lecture::{LectureItem, Located, Setting, Subject};
 use crate::lesson::pictures::mentions;
 use crate::lesson::{Block, Inline, Item, LessonError};
@@ -24,6 +26,8 @@ pub(crate) enum Venue {
     Sandbox(Box<Sandbox>),
     /// A comparison or a measurement.
     Section(Section),
+    /// A beat of a construction. Each of its slides is a lesson with one stop, because a choice shows several runs.
+    Beat(Rc<PlayedBeat>),
 }
 
 /// What an item is made from.
@@ -43,6 +47,7 @@ pub(crate) enum Material {
     Comparison(RangeInclusive<usize>, usize),
     Measurement,
     Sandbox,
+    Beat,
     /// The item cannot be shown, so its one slide states the error.
     Missing,
 }
@@ -80,19 +85,35 @@ impl PlayedItem {
         PlayedItem::of_excerpt(excerpt, material, Pace::Normal)
     }
 
+    pub(super) fn of_beat(beat: PlayedBeat) -> Self {
+        PlayedItem {
+            title: beat.title(),
+            material: Material::Beat,
+            pace: Pace::Normal,
+            view: Some(ItemView::Diagram),
+            cues: (0..beat.beat().slide_count()).map(|step| Cue { step, is_answered: false }).collect(),
+            errors: Vec::new(),
+            venue: Venue::Beat(Rc::new(beat)),
+        }
+    }
+
+    pub(crate) fn beat(&self) -> Option<&Rc<PlayedBeat>> {
+        if let Venue::Beat(beat) = &self.venue { Some(beat) } else { None }
+    }
+
     /// The cluster of the item's own run.
     pub(crate) fn setup(&self) -> Option<&Setup> {
         match &self.venue {
             _ if matches!(self.material, Material::Proof) => None,
             Venue::Lesson(played) => played.lesson.has_cluster().then_some(&played.lesson.setup),
             Venue::Sandbox(sandbox) => Some(sandbox.session.history.world().setup()),
-            Venue::Section(_) => None,
+            Venue::Section(_) | Venue::Beat(_) => None,
         }
     }
 
     pub(crate) fn offers(&self, view: ItemView) -> bool {
         match self.venue {
-            Venue::Section(_) => false,
+            Venue::Section(_) | Venue::Beat(_) => false,
             // The proof would hide the controls. It can be the next item.
             Venue::Sandbox(_) if view == ItemView::Proof => false,
             _ => view.suits(self.setup()),
@@ -127,6 +148,7 @@ impl PlayedItem {
             Material::Text | Material::Missing => say("lecture-kind-slide", &[]),
             Material::Question => say("lecture-kind-question", &[]),
             Material::Sandbox => say("lecture-kind-sandbox", &[]),
+            Material::Beat => self.beat().map(|beat| beat.stage().name.to_owned()).unwrap_or_default(),
             Material::Comparison(..) => say("compare-title", &[]),
             Material::Measurement => say("lecture-kind-measurement", &[]),
             Material::Run(steps, _) => {
@@ -233,7 +255,7 @@ impl Library<'_> {
                     Excerpt::of_steps(&title, &session, &steps, pace, &self.captions(slug, item, count)?);
                 (excerpt, Material::Run(steps, step_names(&session.history, session.terms)))
             }
-            (Subject::Sandbox | Subject::Compare | Subject::Simulate, _)
+            (Subject::Sandbox | Subject::Compare | Subject::Simulate | Subject::Build, _)
                 if !text.is_empty() || !questions.is_empty() =>
             {
                 return Err(item.line.error("lecture-no-room", &[]));
@@ -244,6 +266,9 @@ impl Library<'_> {
                     material: Material::Measurement,
                     ..stepped_section(item, section, &address)?
                 });
+            }
+            (Subject::Build, Location::Section(Section::Lectures(route))) => {
+                return beat(item, &route, &address);
             }
             (Subject::Compare, Location::Section(section)) => {
                 return stepped_section(item, section, &address);
@@ -319,6 +344,19 @@ fn own_slides(
     }
     questions.for_each(|question| excerpt.add_part(question));
     PlayedItem::of_excerpt(excerpt, material, Pace::Normal)
+}
+
+fn beat(item: &LectureItem, route: &LectureRoute, address: &Located) -> Result<PlayedItem, LessonError> {
+    let &LectureRoute::Slide(LectureKey::Construction(deck), place) = route else {
+        return Err(address.error("lecture-wrong-address"));
+    };
+    let construction = Construction::of(deck);
+    let last = construction.beats.len() - 1;
+    if place.item > last {
+        return Err(address.line.error("lecture-unknown-beat", &[("last", saturating_u32(last).into())]));
+    }
+    let played = PlayedItem::of_beat(PlayedBeat::new(Rc::new(construction), place.item));
+    Ok(PlayedItem { title: title_or(&item.title, &played.title), ..played })
 }
 
 fn stepped_section(

@@ -5,6 +5,7 @@
 #![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows an outline"))]
 
 mod address;
+mod beats;
 mod clips;
 mod editing;
 mod excerpt;
@@ -29,6 +30,7 @@ pub use sources::READY_LECTURES;
 pub use typing::Field;
 pub use views::ItemView;
 
+use super::construction::{Attempt, ConstructionAction, Places};
 use super::lesson::cache::Library;
 use super::{
     CheckAction, Context, Download, Effect, ExportFormat, Jump, Location, Navigation, Page, Playback,
@@ -56,6 +58,7 @@ pub enum LectureAction {
     /// Opens a lecture in presentation mode.
     Present(LectureRoute),
     Toggle(LectureDialog),
+    Construction(ConstructionAction),
     /// Chooses what the browser prints.
     Print(Printout),
     Create,
@@ -140,6 +143,10 @@ pub(crate) struct Lectures {
     revisions: Rc<Vec<Revision>>,
     /// A notice and its button.
     offer: Option<(String, Offer)>,
+    pub places: Places,
+    attempt: Option<Attempt>,
+    /// The lesson that the reader has opened from a stage's *More cases*.
+    case: Option<String>,
 }
 
 impl PlayedLesson {
@@ -182,6 +189,12 @@ impl From<LectureRoute> for Navigation {
 impl From<LectureRoute> for Effect {
     fn from(route: LectureRoute) -> Self {
         Effect::request(Navigation::from(route))
+    }
+}
+
+impl From<ConstructionAction> for Request {
+    fn from(action: ConstructionAction) -> Self {
+        LectureAction::Construction(action).into()
     }
 }
 
@@ -233,6 +246,9 @@ impl Lectures {
             (LectureAction::Print(printout), _) => {
                 self.printout = printout;
                 self.dialog = None;
+            }
+            (LectureAction::Construction(action), _) => {
+                return Vec::from_iter(self.update_construction(action, context));
             }
             (LectureAction::Create, _) => return self.save_and_outline(&blank_lecture()),
             (LectureAction::AddPictures(pictures, refusals), _) => {

@@ -3,9 +3,11 @@
 use super::address::{Bookmark, LectureKey, LectureRoute};
 use super::item::{Material, PlayedItem};
 use crate::app::LessonCache;
+use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
+use crate::lesson::construction::Construction;
 use crate::lesson::lecture::{Lecture, LectureItem};
-use crate::lesson::{Catalogue, LessonError, Syllabus};
+use crate::lesson::{Catalogue, Deck, LessonError, Syllabus};
 use crate::protocol::saturating_u32;
 use crate::text::{say, spoken};
 use std::rc::Rc;
@@ -28,7 +30,13 @@ pub(crate) struct PlayedLecture {
 
 impl PlayedLecture {
     pub(crate) fn title(&self) -> &str {
-        &self.items[0].title
+        self.construction().map_or(&self.items[0].title, |construction| construction.title)
+    }
+
+    /// The construction that it is made from. It then has no title slide.
+    pub(crate) fn construction(&self) -> Option<&Rc<Construction>> {
+        let beat = self.items[0].beat()?;
+        Some(&beat.construction)
     }
 
     /// An item as it is written. The title slide has none.
@@ -108,6 +116,19 @@ fn fault(title: &str, error: LessonError) -> Rc<PlayedItem> {
     Rc::new(PlayedItem { errors: vec![error], ..slide })
 }
 
+fn play_construction(deck: &'static Deck) -> PlayedLecture {
+    let construction = Rc::new(Construction::of(deck));
+    let item = |index| Rc::new(PlayedItem::of_beat(PlayedBeat::new(Rc::clone(&construction), index)));
+    PlayedLecture {
+        key: LectureKey::Construction(deck),
+        public_key: None,
+        source: Rc::default(),
+        language: spoken(),
+        file: Lecture::default(),
+        items: (0..construction.beats.len()).map(item).collect(),
+    }
+}
+
 impl Library<'_> {
     /// Plays a lecture. An item with an error becomes a slide that states it, and so does a file that cannot be read.
     pub(super) fn play_lecture(
@@ -116,6 +137,9 @@ impl Library<'_> {
         source: Rc<str>,
         earlier: Option<&PlayedLecture>,
     ) -> PlayedLecture {
+        if let LectureKey::Construction(deck) = key {
+            return play_construction(deck);
+        }
         let (title_slide, file) = match Lecture::parse(&source) {
             Ok(file) => (Rc::new(PlayedItem::plain(&file.title, &file.summary, Material::Title)), file),
             Err(error) => (fault("", error), Lecture::default()),

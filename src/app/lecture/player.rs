@@ -9,7 +9,7 @@ use crate::app::homework::responses::checksum;
 use crate::app::root::modes::Source;
 use crate::app::{
     Context, Effect, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Sandbox,
-    Section, Session, ViewChange,
+    Section, Session, Simulation, ViewChange,
 };
 use crate::scene::is_single_decree;
 use crate::text::Terms;
@@ -60,7 +60,7 @@ impl Player {
                 (Some(page), _) => page.session().cloned(),
                 (None, Venue::Lesson(played)) => Some(LessonPage::new(Rc::clone(played), usize::MAX).session),
                 (None, Venue::Sandbox(sandbox)) => Some(sandbox.session.clone()),
-                (None, Venue::Section(_)) => None,
+                (None, Venue::Section(_) | Venue::Beat(_)) => None,
             }
         });
         runs.find(|run| is_single_decree(run.history.world().setup()))
@@ -76,6 +76,14 @@ impl Player {
         let kept = self.kept_page().cloned();
         match &self.item().venue {
             Venue::Section(_) => Page::Home,
+            Venue::Beat(beat) => {
+                let slide = &beat.slides()[self.place.cue.step];
+                let terms = Terms::named(beat.construction.deck.key).unwrap_or_default();
+                let excerpt = Excerpt::of_state(&self.item().title, &slide.history, terms, slide.caption);
+                let mut played = Rc::unwrap_or_clone(excerpt.play());
+                Rc::make_mut(&mut played.lesson).slug = self.slug();
+                Page::Lesson(LessonPage::new(Rc::new(played), 0))
+            }
             Venue::Sandbox(sandbox) => kept.unwrap_or_else(|| {
                 let mut sandbox = Sandbox::clone(sandbox);
                 sandbox.session.terms = self.terms(sandbox.session.terms);
@@ -102,6 +110,18 @@ impl Player {
         }
     }
 
+    /// The slide that follows the end of the item's page.
+    pub(super) fn next_page(&self) -> Option<Bookmark> {
+        let step = self.place.cue.step + 1;
+        let has_more = self.item().beat().is_some() && self.item().has_slide_at(step);
+        has_more.then(|| Bookmark::new(self.place.item, step)).or_else(|| self.start_of_next())
+    }
+
+    fn previous_page(&self) -> Option<Bookmark> {
+        let step = self.item().beat().and(self.place.cue.step.checked_sub(1));
+        step.map(|step| Bookmark::new(self.place.item, step)).or_else(|| self.end_of_previous())
+    }
+
     /// The last slide of the previous item. A question is open again unless the class has seen its answer.
     fn end_of_previous(&self) -> Option<Bookmark> {
         let item = self.place.item.checked_sub(1)?;
@@ -125,7 +145,7 @@ impl Lectures {
     /// Like [`Self::player`], but only while the page is the item's own.
     pub(crate) fn shown(&self, context: Context<'_>) -> Option<&Player> {
         self.player().filter(|player| match (&player.item().venue, context.page) {
-            (Venue::Lesson(_), Page::Lesson(page)) => page.course.is_excerpt(),
+            (Venue::Lesson(_) | Venue::Beat(_), Page::Lesson(page)) => page.course.is_excerpt(),
             (Venue::Sandbox(_), Page::Sandbox(_)) => !context.is_in_what_if,
             (Venue::Section(_), _) => context.section.is_some_and(Section::has_steps),
             _ => false,
@@ -160,6 +180,7 @@ impl Lectures {
         place.cue.step = place.cue.step.clamp(item.cues[0].step, item.cues[item.cues.len() - 1].step);
         player.place = place;
         self.dialog = None;
+        self.attempt = None;
         let mut effects = vec![Effect::ShowItem(Box::new(player.page()))];
         effects.extend(item.view.map(Effect::ShowItemView));
         if let Venue::Section(section) = &item.venue {
@@ -172,6 +193,7 @@ impl Lectures {
     pub(in crate::app) fn bookmark(&mut self, slide: usize, context: Context<'_>) {
         let Some(player) = self.shown(context) else { return };
         let cue = match context.page.shown_lesson() {
+            _ if player.item().beat().is_some() => player.place.cue,
             Some(page) => {
                 let answered = Cue { step: page.stop, is_answered: true };
                 let is_answered =
@@ -185,6 +207,9 @@ impl Lectures {
         if let Some(player) = &mut self.player {
             player.place = place;
             player.pages[place.item] = Some(page);
+            if let LectureKey::Construction(deck) = player.lecture.key {
+                self.places.remember(deck, place);
+            }
         }
     }
 
@@ -204,7 +229,8 @@ impl Lectures {
             | Navigation::Arrive(_)
             | Navigation::Explore => return None,
             Navigation::Go(Location::Section(section)) if section.has_steps() => return None,
-            Navigation::Go(_) => {
+            Navigation::Go(location) => {
+                self.case = self.case_at(location);
                 self.player = None;
                 return None;
             }
@@ -259,8 +285,11 @@ impl Lectures {
             _ => self.is_at_edge(direction, context),
         };
         let place = match request {
-            Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.start_of_next(),
-            Request::Jump(Jump::Back) if leaves(Direction::Back) => player.end_of_previous(),
+            Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.next_page(),
+            Request::Jump(Jump::Back) if leaves(Direction::Back) => player.previous_page(),
+            &Request::Simulation(Simulation::Choose(number)) if let Some(view) = self.beat_view(context) => {
+                usize::from(number).checked_sub(1).and_then(|index| Some(view.choices.get(index)?.place))
+            }
             Request::Jump(Jump::NextPart) if is_last_part => player.start_of_next(),
             Request::Jump(Jump::PreviousPart) if lesson.is_none_or(|page| page.stop == 0) => {
                 Some(Bookmark::new(player.place.item.saturating_sub(1), 0))

@@ -34,13 +34,16 @@ pub(super) fn locate(subject: Subject, address: &Located) -> Result<Location, Le
         (None, Subject::Sandbox | Subject::Run) => format!("#/start/{}", address.text),
         (None, Subject::Compare) => format!("#/compare/{}", address.text),
         (None, Subject::Simulate) => format!("#/simulate/{}", address.text),
+        (None, Subject::Build) => format!("#/build/{}", address.text),
         (None, Subject::Lesson) => {
             let slug = address.text.trim_end_matches(".md").to_owned();
             return Ok(Location::Route(Route::Lesson { slug, stop: 0 }));
         }
     };
     match hash.parse().map_err(|error| address.line.report(Problem::Route(error).words()))? {
-        Location::Section(Section::Lectures(_)) => Err(address.error("lecture-nested")),
+        Location::Section(Section::Lectures(_)) if subject != Subject::Build => {
+            Err(address.error("lecture-nested"))
+        }
         location => Ok(location),
     }
 }

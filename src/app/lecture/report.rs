@@ -57,8 +57,17 @@ impl Lectures {
         {
             return Some(say("lecture-kind-question", &[]));
         }
+        if let Some(stage) = self.stage_after_case(context) {
+            return Some(say("stage-back", &[("stage", stage.name.into())]));
+        }
         let player = self.player().filter(|_| self.is_at_edge(Direction::Forward, context))?;
         let next = player.lecture.items.get(player.place.item + 1);
+        if let Some(beat) = player.item().beat()
+            && let Some(words) =
+                beat.describe_next_slide(player.place.cue.step).or_else(|| Some(next?.beat()?.announcement()))
+        {
+            return Some(words);
+        }
         Some(next.map_or_else(|| say("lecture-end", &[]), |item| item.title.clone()))
     }
 

@@ -29,6 +29,8 @@ impl Lectures {
     pub(crate) fn source(&self, key: &LectureKey, catalogue: Catalogue) -> Result<Rc<str>, Unavailable> {
         match key {
             LectureKey::Named(name) => self.named(name, catalogue),
+            // It is built in, and is no lecture file.
+            LectureKey::Construction(_) => Ok(Rc::default()),
             LectureKey::Saved(id) => self
                 .saved
                 .get(id)

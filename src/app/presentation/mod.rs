@@ -69,7 +69,8 @@ impl PresentationView {
 }
 
 /// The presenter's pointer tool.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
 pub enum Pointer {
     /// The normal pointer.
     #[default]

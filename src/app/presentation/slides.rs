@@ -233,6 +233,9 @@ impl AppState {
 
     fn slides(&self) -> Vec<Slide> {
         let Some(mut layout) = self.slide_layout() else { return Vec::new() };
+        if let Some(beat) = self.beat() {
+            return vec![Slide { text: vec![paragraph(beat.caption)], ..Slide::default() }];
+        }
         if self.guess.is_some() {
             return vec![Slide { card: Some(SlideCard::Prediction), ..Slide::default() }];
         }

@@ -25,6 +25,30 @@ pub enum Mode {
 pub(super) const MODES: [Mode; 7] =
     [Mode::Dialog, Mode::Blank, Mode::WhatIf, Mode::LiveQuestion, Mode::Task, Mode::Lecture, Mode::Run];
 
+/// The commands that a beat of a construction has. It shows neither the stage nor its panels.
+const BEAT_COMMANDS: [&str; 20] = [
+    "step",
+    "back",
+    "first",
+    "last",
+    "previous-part",
+    "next-part",
+    "choose",
+    "what-if",
+    "why",
+    "explore",
+    "rules",
+    "lessons",
+    "share",
+    "present",
+    "speaker",
+    "blank",
+    "spotlight",
+    "pen",
+    "stay",
+    "help",
+];
+
 /// Where a request comes from.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::app) enum Source {
@@ -112,8 +136,9 @@ impl AppState {
         };
         let is_for_question =
             ["step", "back", "what-if", "why", "return", "blank", "stay", "undo"].contains(&command);
-        let is_blocked =
-            self.is_in(Mode::Dialog) && !closes_dialog || self.is_asking_what_if() && !is_for_question;
+        let is_blocked = self.is_in(Mode::Dialog) && !closes_dialog
+            || self.is_asking_what_if() && !is_for_question
+            || !BEAT_COMMANDS.contains(&command) && self.beat().is_some();
         command == "close" || !is_blocked
     }
 

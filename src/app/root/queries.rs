@@ -2,7 +2,9 @@
 
 use crate::app::checker::challenges::ChallengeRun;
 use crate::app::class::follow::ShownSlide;
+use crate::app::construction::{AttemptView, BeatView, Places};
 use crate::app::course::Studied;
+use crate::app::lecture::Clip;
 use crate::app::lecture::player::Player;
 use crate::app::{
     Announcement, AppState, Context, DuelHint, Focus, LessonPage, OptionOrder, Page, TaskView, TimeTab,
@@ -63,6 +65,28 @@ impl AppState {
     /// Like [`Self::player`], but only while the page is the item's own.
     pub(crate) fn shown_lecture(&self) -> Option<&Player> {
         self.lectures().shown(self.context())
+    }
+
+    /// The beat of a construction that is on the screen.
+    #[doc(hidden)]
+    pub fn beat(&self) -> Option<BeatView> {
+        self.lectures().beat_view(self.context())
+    }
+
+    /// *Break it yourself*, while its sandbox is open.
+    #[doc(hidden)]
+    pub fn attempt(&self) -> Option<AttemptView> {
+        self.lectures().attempt_view(self.context())
+    }
+
+    #[doc(hidden)]
+    pub fn construction_places(&self) -> &Places {
+        &self.lectures().places
+    }
+
+    #[doc(hidden)]
+    pub fn clips(&self) -> Vec<Clip> {
+        self.lectures().clips(self.context())
     }
 
     /// The stage, if the lab is open.

@@ -25,6 +25,10 @@ pub struct Preferences {
     pub automatic_steps: bool,
     /// Whether the user has turned them off in the Multi-Paxos sandbox, where they are on at first.
     pub(crate) manual_multi_paxos: bool,
+    /// Whether a construction uses its deck's notation.
+    pub(crate) deck_notation: bool,
+    /// Whether the user prefers the stage in the lessons that lead with the diagram.
+    pub(crate) stage_first: bool,
 }
 
 /// The visibility of the page's panels.
@@ -214,7 +218,9 @@ impl AppState {
     }
 
     pub(crate) fn apply_terms(&mut self) {
-        let is_standard = self.layout().preferences.standard_terms;
+        let preferences = self.layout().preferences;
+        let is_beat = self.shown_lecture().is_some_and(|player| player.item().beat().is_some());
+        let is_standard = if is_beat { !preferences.deck_notation } else { preferences.standard_terms };
         if let Page::Lesson(page) = &mut self.page {
             page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
         }
@@ -237,6 +243,7 @@ impl AppState {
                     session.terms = deck.filter(|_| session.terms == Terms::Standard).unwrap_or_default();
                 });
             }
+            LayoutChange::ToggleTerms if self.beat().is_some() => layout.preferences.deck_notation ^= true,
             LayoutChange::ToggleTerms => layout.preferences.standard_terms ^= true,
             LayoutChange::ToggleAutomaticSteps if self.is_multi_paxos_sandbox() => {
                 layout.preferences.manual_multi_paxos ^= true;

@@ -2,11 +2,15 @@
 
 pub(super) mod fair;
 mod goals;
+mod outcome;
 mod remedy;
+mod retrial;
 mod run;
 
 pub(crate) use goals::{able_leaders, settled_commands, waiting_nodes};
+pub use outcome::RunOutcome;
 pub(crate) use remedy::Remedy;
+pub use retrial::{Retrial, RetrialVerdict, RuleChange, applies};
 pub(crate) use run::Horizon;
 
 use crate::check::{Property, checks, judge, properties};

@@ -14,6 +14,8 @@ pub(crate) enum Subject {
     Sandbox,
     Compare,
     Simulate,
+    /// A beat of a construction.
+    Build,
     /// It is recognized only to be refused.
     Lecture,
 }

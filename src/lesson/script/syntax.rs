@@ -221,8 +221,12 @@ fn groups(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<NodeSet>, Lesso
 /// Parses a node's action, where a broadcast may name its receivers: `A sends accept to a1, a2`.
 fn addressed_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, LessonError> {
     let (verb, object) = text.word().1.word();
-    let has_receivers =
-        ["prepares", "sends"].contains(&keyword(verb).as_str()) && synonyms::arrow(object).is_some();
+    let has_receivers = match keyword(verb).as_str() {
+        "prepares" | "sends" => synonyms::arrow(object).is_some(),
+        // Any other text after `asks` is a value.
+        "asks" => object.word().0.is("to") && pattern::nodes(notation, object.word().1).is_ok(),
+        _ => false,
+    };
     match synonyms::arrow(text).filter(|_| has_receivers) {
         None => node_action(notation, text),
         Some((step, to)) if to.is("all") && notation.setup.node_named(to.text).is_none() => {

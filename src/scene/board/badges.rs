@@ -1,7 +1,7 @@
 //! The text and the look of the boxes on the lanes.
 
 use super::deeds::Deed;
-use super::ink::{BoardInk, Tone};
+use super::ink::{BoardInk, Glow, Tone};
 use super::plot::Stop;
 use super::wording::Wording;
 use crate::protocol::{Ballot, MessageKind, NodeId, Outcome, Proposal};
@@ -89,6 +89,11 @@ impl Wording<'_> {
             Deed::Wiped => word("board-wipe", Tone::OnFill, BoardInk::Crash),
             Deed::Restarted => word("board-restart", Tone::Good, BoardInk::Restart),
             Deed::TimedOut => Badge::new(String::new(), Tone::Ink, BoardInk::Timer),
+            Deed::Note(text) => {
+                let is_repair = self.story.plan.is_some_and(|plan| plan.glow == Glow::Repair);
+                let tone = if is_repair { Tone::Good } else { Tone::Bad };
+                Badge::new((*text).to_owned(), tone, BoardInk::Frame(tone))
+            }
             Deed::Ghost => word("board-ghost", Tone::Muted, BoardInk::Ghost),
         })
     }

@@ -88,6 +88,7 @@ impl Measurer<'_> {
                 .map_or(0.0, |heading| bold(&heading.name).max(bold(&heading.detail))),
             summary_width: summary.as_ref().map_or(0.0, |text| Font::STAGE.width(text) + PILL_PADDING),
             bar: self.bar(index),
+            earliest: 0.0,
         };
         Some(Measured { heading, summary, fold, room })
     }

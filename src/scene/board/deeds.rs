@@ -40,6 +40,8 @@ pub(super) enum Deed {
     Restarted,
     /// The place where a message arrived before *What if…* moved it.
     Ghost,
+    /// An author's words about what the node does not do.
+    Note(&'static str),
 }
 
 /// One step, as seen by the node that took it.

@@ -4,8 +4,9 @@
 use super::Form;
 use super::ends::{EDGE, Ends, NARROW};
 use super::folding::{Priorities, fold};
-use super::ruler::{Detail, MODERATE_RUN, Room, Ruler, SHORT_RUN, USUAL_RUN};
+use super::ruler::{Detail, LONG_RUN, MODERATE_RUN, Room, Ruler, SHORT_RUN, USUAL_RUN};
 use crate::scene::{Size, bounded};
+use std::iter::successors;
 
 /// The width at unit 1. It gives a slide of 1280 px type of just over 18 px.
 pub(super) const DESIGN_WIDTH: f32 = 915.0;
@@ -13,6 +14,9 @@ pub(super) const UNIT_MIN: f32 = 12.0 / 13.0;
 /// The factors by which the type grows on a board with room to spare, and shrinks on one that cannot hold its causes.
 const GROWTH: [f32; 2] = [1.6, 1.3];
 const SHRINKAGE: [f32; 3] = [0.85, 0.7, 0.0];
+
+/// The least width at unit 1 for a run that is known in advance. It limits the type on a slide to about 21 px.
+const PLANNED_WIDTH_MIN: f32 = 570.0;
 
 /// One way to divide the window.
 #[derive(Clone, Copy)]
@@ -75,6 +79,15 @@ impl Fitter<'_> {
         let holds = |frame: &Frame| self.sparing(*frame, spare).holds(rooms, &details);
         let frame = grown.chain(frames).find(holds)?;
         Some(Fit { frame, details })
+    }
+
+    /// The frames without states, from the largest type to the smallest. Of each size, longer arrows come first.
+    pub fn descending(&self, unit_max: f32) -> impl Iterator<Item = Frame> {
+        const RATIO: f32 = 0.96;
+        let largest = unit_max.min(self.size.width / PLANNED_WIDTH_MIN).max(UNIT_MIN);
+        let units = successors(Some(largest), |unit| Some(unit * RATIO).filter(|&unit| unit >= UNIT_MIN));
+        let runs = [LONG_RUN, USUAL_RUN, MODERATE_RUN, SHORT_RUN];
+        units.flat_map(move |unit| runs.map(|run| Frame { unit, has_states: false, run }))
     }
 
     /// Folds the columns at the usual size of the type.

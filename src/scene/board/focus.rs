@@ -1,7 +1,7 @@
 //! What the board must keep in view: the causes of the current step, the thread that the reader has asked about, or the
 //! changes of *What if…*.
 
-use super::{Glow, Story};
+use super::{Glow, Plan, Story};
 use crate::protocol::MessageKind;
 use crate::scene::Stretch;
 use crate::scene::causes::{Causes, Explanation, Record, Why};
@@ -55,6 +55,9 @@ impl Focus {
         if !story.changes.is_empty() {
             return Focus::on_changes(story, violation, current);
         }
+        if let Some(plan) = story.plan.filter(|plan| !plan.marked.is_empty() || !violation.steps.is_empty()) {
+            return Focus::on_plan(story, plan, violation, current);
+        }
         let violates_now = violation.steps.contains(&history.position());
         let mut threads = [(&current, Glow::Step), (&violation, Glow::Violation)];
         if violates_now {
@@ -72,6 +75,16 @@ impl Focus {
         }
         focus.wanted.push(violation.of_background(history));
         focus
+    }
+
+    fn on_plan(story: &Story<'_>, plan: &Plan, violation: Causes, current: Causes) -> Self {
+        let glow = if violation.steps.is_empty() { plan.glow } else { Glow::Violation };
+        let mut causes = violation;
+        for &step in plan.marked.iter().filter(|_| glow == plan.glow) {
+            causes.extend(&Causes::only(story.history, step));
+        }
+        let thread = Some(Thread { causes: causes.clone(), glow });
+        Focus { required: current, wanted: vec![causes], thread, ..Focus::default() }
     }
 
     fn on_changes(story: &Story<'_>, violation: Causes, current: Causes) -> Self {

@@ -20,6 +20,8 @@ pub(crate) enum Tone {
 pub(crate) enum Glow {
     Step,
     Violation,
+    /// The steps in which a new rule takes effect.
+    Repair,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]

@@ -13,6 +13,8 @@ const STRIP_MARGIN: f32 = 34.0;
 /// The room below the last lane, where there are no labels.
 const STRIP_FOOT: f32 = 16.0;
 const PITCH_MIN: f32 = 24.0;
+/// A word just fits between a box and the next lane.
+const NOTES_PITCH: f32 = 34.0;
 /// It leaves room for a word between two boxes.
 const ROOMY_PITCH: f32 = 41.0;
 const USUAL_PITCH: f32 = 52.0;
@@ -69,6 +71,11 @@ impl Rows {
     /// The height above which the type may grow.
     pub fn roomy_height(&self) -> f32 {
         self.height_at(ROOMY_PITCH)
+    }
+
+    /// The least height at which words fit between the lanes, if there are this many more.
+    pub fn height_for_notes(&self, more_lanes: usize) -> f32 {
+        self.height_at(NOTES_PITCH) + count(more_lanes) * NOTES_PITCH
     }
 
     fn height_at(&self, pitch: f32) -> f32 {

@@ -17,12 +17,14 @@ mod ink;
 mod lanes;
 mod layout;
 mod operations;
+mod plan;
 mod plot;
 mod ruler;
 mod time_axis;
 mod wording;
 
 pub(crate) use ink::{BoardInk, Glow, Tone};
+pub use plan::{Note, Plan, PlannedRun};
 
 use super::causes::Why;
 use super::{Drawing, ExportInk, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};
@@ -39,6 +41,8 @@ pub struct Story<'a> {
     pub terms: Terms,
     pub lanes: &'a Lanes,
     pub ghosts: &'a [Ghost],
+    pub notes: &'a [Note],
+    pub plan: Option<&'a Plan>,
     /// In a replay, the steps that make its changes, and their first consequence.
     pub changes: &'a [usize],
     /// What the reader has asked about.
@@ -56,11 +60,18 @@ impl<'a> Story<'a> {
             terms,
             lanes,
             ghosts: &[],
+            notes: &[],
+            plan: None,
             changes: &[],
             why: None,
             knowledge: None,
             is_secret: false,
         }
+    }
+
+    #[must_use]
+    pub fn with_plan(self, plan: Option<&'a Plan>) -> Self {
+        Story { plan, notes: plan.map_or(&[], Plan::notes), ..self }
     }
 
     fn at(&self, position: usize) -> View<'a> {

@@ -4,6 +4,7 @@ use super::Story;
 use super::plot::{Leg, Plot, Topic};
 use crate::protocol::{Content, NodeId, Observation, Role, Value};
 use crate::scene::causes::Record;
+use crate::text::Terms;
 
 /// Where a bar starts or ends.
 #[derive(Clone, Copy)]
@@ -21,7 +22,13 @@ pub(super) struct Operation {
     /// There is none while the client waits.
     pub end: Option<End>,
     /// What the reply says, if it says more than that the command was executed.
-    pub result: Option<String>,
+    pub result: Option<Reply>,
+}
+
+pub(super) enum Reply {
+    Text(String),
+    /// The command's place in the server's order, from 1.
+    Place(u32),
 }
 
 /// Lists the operations in a plot, by client and then in order.
@@ -32,7 +39,7 @@ pub(super) fn operations(story: &Story<'_>, plot: &Plot<'_>) -> Vec<Operation> {
         for end in possible_ends(plot, client) {
             let awaited = story.at(end.step).world.node(client).unanswered_request();
             if let Some(operation) = open.take_if(|operation| Some(&operation.command) != awaited) {
-                let result = end.stop.and_then(|_| result(story, end.step));
+                let result = end.stop.and_then(|_| result(story, end.step, &operation.command));
                 operations.push(Operation { end: Some(end), result, ..operation });
             }
             let may_start = end.stop.is_none_or(|stop| plot.stops[stop].place.leg == Leg::Send);
@@ -58,7 +65,7 @@ fn possible_ends(plot: &Plot<'_>, client: NodeId) -> Vec<End> {
     ends
 }
 
-fn result(story: &Story<'_>, step: usize) -> Option<String> {
+fn result(story: &Story<'_>, step: usize, command: &Value) -> Option<Reply> {
     let record = Record::new(story.history);
     let notation = story.at(step).notation();
     let reply = &record.consumed(step)?.message;
@@ -66,7 +73,13 @@ fn result(story: &Story<'_>, step: usize) -> Option<String> {
         Observation::Answered(_, result) => Some(result.to_string()),
         _ => None,
     });
-    // On the ladder, a reply is the server's state.
-    let is_state = matches!(reply.content(), Content::Sequence(..)) && notation.reply(reply).is_none();
-    answered.or_else(|| is_state.then(|| notation.short_content(reply)))
+    answered.map(Reply::Text).or_else(|| match reply.content() {
+        _ if notation.reply(reply).is_some() => None,
+        // On the ladder, a reply is the server's state.
+        Content::Sequence(state, ..) if story.terms == Terms::Standard => {
+            Some(Reply::Place(state.through(command)?.len()))
+        }
+        Content::Sequence(..) => Some(Reply::Text(notation.short_content(reply))),
+        _ => None,
+    })
 }

@@ -36,6 +36,13 @@ pub(super) struct Stop {
     trigger: Option<MsgId>,
 }
 
+impl Stop {
+    /// Whether it shows a step of this run, and not a remark on one.
+    pub fn is_step(&self) -> bool {
+        !matches!(self.deed, Some(Deed::Ghost | Deed::Note(_)))
+    }
+}
+
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Fate {
     InFlight,
@@ -121,6 +128,9 @@ impl<'a> Plot<'a> {
                 for ghost in story.ghosts.iter().filter(|ghost| ghost.after == position) {
                     plot.haunt(*ghost);
                 }
+                for note in story.notes.iter().filter(|note| note.after == position) {
+                    plot.act_locally(position, note.node, Deed::Note(note.text));
+                }
             }
         }
         // The other messages have ended in a step that is left out.
@@ -165,7 +175,7 @@ impl<'a> Plot<'a> {
         };
         // A step that only sends a cause does not need the round that led up to it.
         let is_prelude = stop.trigger.is_some_and(|trigger| !causes.messages.contains(&trigger));
-        causes.steps.contains(&stop.step) && is_about_them && !is_prelude && stop.deed != Some(Deed::Ghost)
+        causes.steps.contains(&stop.step) && is_about_them && !is_prelude && stop.is_step()
     }
 
     /// The columns that show some causes.

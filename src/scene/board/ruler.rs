@@ -5,6 +5,7 @@ use super::lanes::Side;
 use super::plot::Leg;
 
 /// The horizontal length of an arrow.
+pub(super) const LONG_RUN: f32 = 56.0;
 pub(super) const USUAL_RUN: f32 = 40.0;
 pub(super) const MODERATE_RUN: f32 = 28.0;
 pub(super) const SHORT_RUN: f32 = 16.0;
@@ -53,6 +54,8 @@ pub(super) struct Room {
     pub summary_width: f32,
     /// If a client's bar ends here, the column in which it starts and the width of its text.
     pub bar: Option<(usize, f32)>,
+    /// It starts no further left than this.
+    pub earliest: f32,
 }
 
 impl Room {
@@ -135,6 +138,7 @@ impl Ruler {
                 arrangement.ellipses.push(x + (ELLIPSIS_WIDTH - GAP) / 2.0);
                 x += ELLIPSIS_WIDTH;
             }
+            x = x.max(room.earliest);
             let label_end = if room.side == Side::Above { &mut above } else { &mut below };
             let mut extent = if detail == Detail::Boxes || !room.has_arrows || self.form == Form::Strip {
                 self.boxes_only(room, x, label_end)
@@ -209,7 +213,10 @@ impl Ruler {
     }
 
     pub fn holds(self, rooms: &[Room], details: &[Detail]) -> bool {
-        let arrangement = self.arrange(rooms, details);
+        self.fits(&self.arrange(rooms, details))
+    }
+
+    pub fn fits(self, arrangement: &Arrangement) -> bool {
         arrangement.lanes_end <= self.right && arrangement.labels_end <= self.width
     }
 

@@ -4,7 +4,7 @@ use super::Story;
 use super::heartbeats::Fold;
 use super::ink::Tone;
 use super::lanes::{Separation, separation};
-use super::operations::Operation;
+use super::operations::{Operation, Reply};
 use super::plot::{Arrow, Fate, Leg, Plot, Topic};
 use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
 use crate::scene::board::deeds::Deed;
@@ -74,9 +74,19 @@ impl<'a> Wording<'a> {
     /// The text on a client's bar, such as "B: read k → x".
     pub fn operation(&self, operation: &Operation) -> String {
         let text = operation_text(self.view.setup(), &operation.command);
-        let result =
-            operation.result.as_ref().map(|result| format!(" → {}", self.short(result))).unwrap_or_default();
-        Font::STAGE_BOLD.truncated(&text, BAR_WIDTH_MAX) + &result
+        let text = Font::STAGE_BOLD.truncated(&text, BAR_WIDTH_MAX);
+        let is_over = self
+            .story
+            .plan
+            .is_some_and(|plan| plan.whole.history.position() == self.story.history.position());
+        match &operation.result {
+            Some(Reply::Text(result)) => format!("{text} → {}", self.short(result)),
+            &Some(Reply::Place(place)) => {
+                say("board-place", &[("command", text.into()), ("place", place.into())])
+            }
+            None if is_over && operation.end.is_none() => say("board-no-reply", &[("command", text.into())]),
+            None => text,
+        }
     }
 
     pub fn heading(&self, plot: &Plot<'_>, column: usize, fold: Fold) -> Option<Heading> {

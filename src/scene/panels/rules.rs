@@ -2,6 +2,7 @@
 
 use crate::protocol::Setup;
 use crate::scene::View;
+use crate::scene::alignment::{Aligned, align};
 use crate::scene::protocols::depiction;
 use crate::text::{code_lines, phrase, say};
 
@@ -111,36 +112,13 @@ fn parse_header(line: &'static str) -> Option<(&'static str, Option<&'static str
     Some((key, rest.strip_prefix(" after ")))
 }
 
-/// Aligns two listings along their longest common subsequence of lines.
 fn side_by_side(old: &[CodeLine], new: &[CodeLine]) -> Vec<(Option<CodeLine>, Option<CodeLine>)> {
-    // `common[i][j]` is the length of the longest common subsequence of `old[i..]` and `new[j..]`.
-    let mut common = vec![vec![0_u16; new.len() + 1]; old.len() + 1];
-    for i in (0..old.len()).rev() {
-        for j in (0..new.len()).rev() {
-            common[i][j] = if old[i].text == new[j].text {
-                common[i + 1][j + 1] + 1
-            } else {
-                common[i + 1][j].max(common[i][j + 1])
-            };
-        }
-    }
-    let mut i = 0;
-    let mut j = 0;
-    let mut rows = Vec::new();
-    while i < old.len() || j < new.len() {
-        let are_both = i < old.len() && j < new.len();
-        if are_both && old[i].text == new[j].text {
-            rows.push((Some(old[i]), Some(new[j])));
-            (i, j) = (i + 1, j + 1);
-        } else if j == new.len() || (i < old.len() && common[i + 1][j] >= common[i][j + 1]) {
-            rows.push((Some(old[i]), None));
-            i += 1;
-        } else {
-            rows.push((None, Some(new[j])));
-            j += 1;
-        }
-    }
-    rows
+    let row = |aligned| match aligned {
+        Aligned::Old(i) => (Some(old[i]), None),
+        Aligned::New(j) => (None, Some(new[j])),
+        Aligned::Both(i, j) => (Some(old[i]), Some(new[j])),
+    };
+    align(old, new, |one, other| one.text == other.text).into_iter().map(row).collect()
 }
 
 #[cfg(test)]

@@ -44,7 +44,7 @@ impl Subscribers {
             |code: &str| !code.is_empty() && self.supplied.iter().any(|address| address.contains(code));
         let is_file = matches!(page, Page::Sandbox(sandbox) if sandbox.brought.is_some());
         let is_own_lecture = state.player().is_some_and(|player| match &player.lecture.key {
-            LectureKey::Named(_) => false,
+            LectureKey::Named(_) | LectureKey::Construction(_) => false,
             LectureKey::Saved(_) => true,
             LectureKey::Linked(code) => !is_supplied(code),
         });

@@ -1,21 +1,20 @@
 //! The lists of a deck's lessons and of the scenarios.
 
 use crate::app::{Chapter, HomeEntry, Progress, Reading, Section, StartGroup};
-use crate::lesson::{Deck, decks};
-use crate::share::{Route, write_route};
+use crate::lesson::Deck;
+use crate::lesson::construction::Construction;
+use crate::share::write_route;
 use crate::text::{ENGLISH, say};
 use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
 use crate::ui::platform::document::site_catalogue;
 use yew::prelude::*;
 
-pub fn deck(progress: &Progress, deck: Option<&'static Deck>) -> Html {
-    let view = site_catalogue().deck_lessons(deck, progress);
+/// Lists the lessons that follow no deck.
+pub fn other_lessons(progress: &Progress) -> Html {
+    let view = site_catalogue().deck_lessons(None, progress);
     html! {
         <>
-            <p class="lead">{ byline(deck, view.read()) }</p>
-            if deck.is_some_and(|deck| deck.key == "meling") {
-                <p><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
-            }
+            <p class="lead">{ byline(None, view.read()) }</p>
             <div class="deck chapters">{ for view.chapters.iter().map(chapter_list) }</div>
         </>
     }
@@ -30,24 +29,8 @@ pub fn scenarios() -> Html {
     }
 }
 
-/// The decks' keys, from the easiest to the hardest.
-const DECK_ORDER: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurthy"];
-
-pub fn constructions(progress: &Progress) -> Html {
-    html! {
-        <>
-            <p class="lead">{ localized("constructions-lead") }</p>
-            <div class="tiles">{ for deck_tiles(progress) }</div>
-            <p class="starts"><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
-        </>
-    }
-}
-
 pub fn deck_tiles(progress: &Progress) -> Vec<Html> {
-    DECK_ORDER
-        .into_iter()
-        .filter_map(|key| deck_tile(decks().iter().find(|deck| deck.key == key)?, progress))
-        .collect()
+    Construction::decks().filter_map(|deck| deck_tile(deck, progress)).collect()
 }
 
 /// Renders the link to a deck's page, unless the site offers none of its lessons.
@@ -65,7 +48,7 @@ fn deck_tile(deck: &'static Deck, progress: &Progress) -> Option<Html> {
     })
 }
 
-fn byline(deck: Option<&Deck>, (done, count): (u32, u32)) -> String {
+pub fn byline(deck: Option<&Deck>, (done, count): (u32, u32)) -> String {
     let by = deck.map_or_else(|| say("deck-none-lead", &[]), |deck| deck.by.to_owned());
     format!("{by} · {}", say("deck-read", &[("done", done.into()), ("count", count.into())]))
 }
@@ -80,7 +63,7 @@ pub fn reading_keys(reading: Reading) -> (&'static str, &'static str) {
 }
 
 /// Renders a deck's thumbnail, which sketches its topic in the message colours.
-fn thumb(deck: &str) -> Html {
+pub fn thumb(deck: &str) -> Html {
     const LANES: (&str, &str) = ("lane", "M16 16H284M16 38H284M16 60H284");
     let strokes: &[(&str, &str)] = match deck {
         "marshall" => &[

@@ -9,7 +9,7 @@ pub mod glossary;
 pub mod hand_in;
 pub mod home;
 pub mod lab;
-pub mod ladder;
+pub mod construction;
 pub mod learn;
 pub mod lectures;
 mod measurement;

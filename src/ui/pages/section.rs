@@ -1,7 +1,7 @@
 //! Renders the current section: the home page or a page under it.
 
 use super::{
-    catalogue, challenges, exam,
+    catalogue, challenges, construction, exam,
     hand_in::HandInPage,
     home::HomePage,
     learn,
@@ -41,8 +41,11 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
             return html! { <super::measurement::MeasurementView {page} measuring={state.measuring().clone()} size={state.stage_size} presentation={*state.presentation()} {in_lecture} /> };
         }
         Section::Raft => super::raft::introduction(record),
-        Section::Constructions => catalogue::constructions(&state.progress),
-        Section::Deck(deck) => catalogue::deck(&state.progress, deck),
+        Section::Constructions => construction::deck::choice(state.construction_places()),
+        Section::Deck(Some(deck)) => {
+            construction::deck::page(deck, &state.progress, state.construction_places())
+        }
+        Section::Deck(None) => catalogue::other_lessons(&state.progress),
         Section::Scenarios => return challenges::break_it(&section, catalogue::scenarios()),
         Section::Challenges => {
             return challenges::break_it(&section, challenges::challenges(&state.progress));

@@ -25,6 +25,8 @@ pub const DRAFTS: Slot = Slot::of_site("paxoscope.lesson.1", merge_drafts);
 /// The reducer merges these, so that the outline shows the changes of other tabs.
 pub const LECTURES: Slot = Slot::of_site("paxoscope.lectures.1", |here, _, _| here.to_owned());
 pub const LAB: Slot = Slot::of_site("paxoscope.lab.1", merge_fields);
+/// The reader's place in each construction.
+pub const CONSTRUCTIONS: Slot = Slot::of_site("paxoscope.constructions.1", merge_fields);
 pub const LAYOUT: Slot = Slot::shared("paxoscope.layout.1", merge_fields);
 /// A percentage of the window's width.
 pub const EDITOR_WIDTH: Slot = Slot::shared("paxoscope.editor.1", |here, _, _| here.to_owned());

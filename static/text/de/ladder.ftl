@@ -30,8 +30,6 @@ protocol-await-commit = Auf Commit warten
 protocol-multi-paxos = Multi-Paxos, Slot für Slot
 protocol-paxos = Paxos, eine Instanz
 
-ladder-all = Alle Sprossen der Leiter
-
 # Was am Ende einer Lektion verletzt ist, steht auch im Katalog.
 property-clients-agree = Clients sehen eine einzige Folge
 property-servers-agree = Server folgen einer einzigen Folge

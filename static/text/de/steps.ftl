@@ -238,6 +238,13 @@ board-crash = { $bug ->
 board-wipe = Platte leer
 board-log = Log { $entries }
 board-restart = Neustart
+board-place = { $command } kam { $place ->
+    [1] zuerst
+    [2] als zweites
+    [3] als drittes
+   *[other] als Nr. { $place }
+}
+board-no-reply = { $command }: keine Antwort
 board-ghost = war hier
 board-heartbeats = { $count ->
     [one] Heartbeat

@@ -29,8 +29,6 @@ protocol-await-commit = Await commit
 protocol-multi-paxos = Multi-Paxos, one slot at a time
 protocol-paxos = Paxos, one instance
 
-ladder-all = All rungs of the ladder
-
 # The catalogue also names the properties that a lesson violates.
 property-clients-agree = Clients see one sequence
 property-servers-agree = Servers follow one sequence

@@ -238,6 +238,13 @@ board-crash = { $bug ->
 board-wipe = disk lost
 board-log = log { $entries }
 board-restart = restart
+board-place = { $command } was { $place ->
+    [1] first
+    [2] second
+    [3] third
+   *[other] no. { $place }
+}
+board-no-reply = { $command }: no reply
 board-ghost = was here
 board-heartbeats = { $count ->
     [one] heartbeat

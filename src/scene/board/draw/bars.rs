@@ -2,10 +2,10 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::check::{Property, Verdict, judge, properties};
+use crate::check::{Property, Verdict, first_violation, judge, properties};
 use crate::scene::board::operations::{End, Operation};
 use crate::scene::board::{BoardInk, Tone};
-use crate::scene::causes::Why;
+use crate::scene::causes::{Causes, Why};
 use crate::scene::typesetting::{Font, count};
 use crate::scene::{Rect, command_slot};
 
@@ -25,7 +25,7 @@ pub(super) struct Bar {
 impl Pen<'_> {
     pub(super) fn bars(&mut self) -> Vec<Bar> {
         let layout = self.layout;
-        let impossible = self.impossible_operation();
+        let impossible = self.impossible_results();
         let mut bars = Vec::new();
         for operation in &layout.operations {
             let Some(rect) = self.bar_rect(operation) else { continue };
@@ -33,7 +33,7 @@ impl Pen<'_> {
             let step = operation.end.unwrap_or(operation.start).step;
             let (ink, tone, why) = match operation.end {
                 None => (BoardInk::Waiting, Tone::Ink, Why::Step(step)),
-                Some(end) if Some(end.step) == impossible => {
+                Some(end) if impossible.contains(&end.step) => {
                     (BoardInk::Frame(Tone::Bad), Tone::Bad, Why::Violation)
                 }
                 Some(_) => (BoardInk::Result(colour()), Tone::OnValue, Why::Step(step)),
@@ -44,6 +44,15 @@ impl Pen<'_> {
             bars.push(Bar { rect, text, tone, step, why });
         }
         bars
+    }
+
+    /// The steps in which clients get results that no single server could have given.
+    fn impossible_results(&self) -> Vec<usize> {
+        let story = self.layout.story;
+        if !story.is_secret && first_violation(story.history.world()) == Some(Property::ClientsAgree) {
+            return Causes::of_violation(story.history).steps.into_iter().collect();
+        }
+        self.impossible_operation().into_iter().collect()
     }
 
     /// The step that ends the operation whose result no order explains.

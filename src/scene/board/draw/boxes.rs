@@ -32,7 +32,7 @@ impl Pen<'_> {
                 Rect::around(point(f32::midpoint(left, right), y), right - left, layout.rows.box_height());
             let is_timed = layout.x_of_step(stop.step).is_some();
             self.begin(stop.step);
-            if stop.deed != Some(Deed::Ghost) {
+            if stop.is_step() {
                 self.canvas.landmark(stop.node, stop.step, rect);
             }
             let Some((deed, badge)) = stop.deed.as_ref().zip(layout.wording.badge(stop)) else { continue };
@@ -60,7 +60,7 @@ impl Pen<'_> {
         for (&index, &rect) in self.boxes.clone().iter() {
             let stop = &layout.plot.stops[index];
             let why = match stop.deed {
-                Some(Deed::Ghost) => continue,
+                _ if !stop.is_step() => continue,
                 Some(Deed::Accepted { slot, .. }) => Why::Value { step: stop.step, slot },
                 _ => Why::Step(stop.step),
             };

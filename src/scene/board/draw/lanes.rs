@@ -92,8 +92,7 @@ impl Pen<'_> {
     fn gaps(&mut self, node: NodeId, y: f32) {
         let layout = self.layout;
         let name = layout.wording.view.notation().node(node);
-        let stops =
-            layout.plot.stops.iter().filter(|stop| stop.node == node && stop.deed != Some(Deed::Ghost));
+        let stops = layout.plot.stops.iter().filter(|stop| stop.node == node && stop.is_step());
         let bounds = stops.map(|stop| {
             let hidden = || (layout.x_of_column(stop.place.column), layout.x_of_column(stop.place.column));
             (layout.edges(stop).unwrap_or_else(hidden), stop.step.saturating_sub(1))

@@ -4,6 +4,7 @@
 
 mod by_round;
 mod in_time;
+mod planned;
 
 use super::columns::{Measured, Measurer};
 use super::ends::Ends;
@@ -80,6 +81,9 @@ impl<'a> Layout<'a> {
 
     /// Lays out the latest rounds and what is in focus, or else the rounds from the step `first`.
     pub fn window(story: &'a Story<'a>, window: Window, first: Option<usize>, focus: &Focus) -> Self {
+        if let Some(layout) = story.plan.and_then(|plan| Layout::planned(story, window, plan)) {
+            return layout;
+        }
         let axis = TimeAxis::window(story.history, first, window.zoom).filter(|_| window.form != Form::Strip);
         axis.and_then(|axis| Layout::in_time(story, window, axis, focus)).unwrap_or_else(|| match first {
             Some(first) => Layout::from_step(story, window, first),

@@ -3,7 +3,7 @@
 //! A counterpart travels between nodes of the same names. Its content may differ, which is the point of a replay: an
 //! accept may carry another value, and a rejection may stand for a promise.
 
-use crate::protocol::{Ballot, Map, NodeId, Setup};
+use crate::protocol::{Ballot, Map, MessageKind, NodeId, Setup};
 use crate::sim::{MsgId, Packet, World};
 use std::rc::Rc;
 
@@ -29,7 +29,16 @@ const LIKENESSES: [fn(&Packet, &Packet) -> bool; 3] = [
 ];
 
 pub(super) fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
-    a.message.kind() == b.message.kind() && a.message.slot() == b.message.slot()
+    purpose(a.message.kind()) == purpose(b.message.kind()) && a.message.slot() == b.message.slot()
+}
+
+/// Protocols have different names for their first phase.
+pub(crate) fn purpose(kind: MessageKind) -> MessageKind {
+    match kind {
+        MessageKind::Check | MessageKind::CanCommit => MessageKind::Prepare,
+        MessageKind::Found => MessageKind::Promise,
+        other => other,
+    }
 }
 
 impl Counterparts {

@@ -4,8 +4,9 @@ use super::broadcasts::{Batch, batch_of, completing_steps};
 use super::conditions::Conditions;
 use super::counterparts::Counterparts;
 use super::lender::Lender;
+use super::new_phases::new_kinds;
 use super::{Arrival, Change, Changes, Fate, NewNodes, Replay, ReplayedStep};
-use crate::protocol::{Act, Map, NodeSet, Set, Setup};
+use crate::protocol::{Act, Map, MessageKind, NodeSet, Set, Setup};
 use crate::sim::{
     BorrowedDraws, ClockEvent, Event, History, NotEnabled, Packet, Step, Time, Timing, World, awaits_answer,
     translate_event,
@@ -31,6 +32,8 @@ pub(crate) struct Replayer<'a> {
     pub(super) is_continuing: bool,
     /// Whether no change has had an effect yet.
     pub(super) is_verbatim: bool,
+    /// The kinds of message that arrive at once, because the original's protocol lacks them.
+    pub(super) new_kinds: Vec<MessageKind>,
     /// One for each time that the clock has been turned on.
     lenders: Vec<Lender<'a>>,
     /// The local steps and requests that were not possible in their turn, with their positions.
@@ -53,6 +56,12 @@ impl<'a> Replayer<'a> {
         let is_verbatim = setup == **run.world().setup();
         Replayer { is_verbatim, ..Replayer::new(run, History::new(setup.into())) }
             .play(NewNodes::GetWhatAllGot)
+    }
+
+    /// Replays a run on another protocol, and plays the phases that only that one has.
+    pub fn with_new_phases(run: &'a History, setup: Setup) -> Self {
+        let new_kinds = new_kinds(run.world().setup(), &setup);
+        Replayer { new_kinds, ..Replayer::new(run, History::new(setup.into())) }.play(NewNodes::GetWhatAllGot)
     }
 
     /// Continues the run itself.
@@ -81,6 +90,7 @@ impl<'a> Replayer<'a> {
             conditions: Conditions::default(),
             is_continuing: false,
             is_verbatim: false,
+            new_kinds: Vec::new(),
             lenders: Vec::new(),
             waiting: Vec::new(),
         }
@@ -138,6 +148,7 @@ impl<'a> Replayer<'a> {
         for (original, step) in run.steps() {
             self.inject_faults(original - 1);
             self.deliver_arrivals();
+            self.begin_new_phase(step);
             let is_timed = self.world().time().is_some();
             let result = if let Some(fate) = self.overruled(original, step) {
                 self.is_verbatim = false;
@@ -159,6 +170,7 @@ impl<'a> Replayer<'a> {
             }
             self.keep_isolated(step);
             self.update_waiting(original, step, fate);
+            self.finish_new_phases();
         }
         if let Some(time) = run.world().time() {
             self.catch_up(run.world(), time);
@@ -293,7 +305,10 @@ impl<'a> Replayer<'a> {
             || self.changes.has(&Change::SameBallot)
             || before.offered_acts(nodes[0]).any(|offered| offered == act);
         let mut offered = world.offered_acts(node).chain(world.optional_acts(node));
-        let alike = offered.find(|other| std::mem::discriminant(other) == std::mem::discriminant(&act));
+        let alike = offered.find(|other| {
+            std::mem::discriminant(other) == std::mem::discriminant(&act)
+                || matches!((act, other), (Act::SendCheck, Act::Prepare { .. }))
+        });
         let alike = alike.map(|act| Event::Act(node, act));
         let same = same.filter(|event| world.check(event).is_ok());
         let event = match act {

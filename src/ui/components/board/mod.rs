@@ -10,7 +10,7 @@ mod scroll;
 use crate::app::WhatIfAction;
 use crate::picture::inline::InlineSvg;
 use crate::picture::number as px;
-use crate::scene::board::{Board, Form, Story, Window};
+use crate::scene::board::{Board, Form, Plan, Story, Window};
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Past};
 use crate::scene::{Knowledge, Lanes, Marks, Rect, Size};
@@ -53,6 +53,7 @@ pub struct Sight {
     pub settled: usize,
     pub is_playing: bool,
     pub why: Option<Why>,
+    pub plan: Option<Rc<Plan>>,
 }
 
 impl Sight {
@@ -68,6 +69,7 @@ impl Sight {
             settled: usize::MAX,
             is_playing: false,
             why: None,
+            plan: None,
         }
     }
 
@@ -80,7 +82,7 @@ impl Sight {
             why: self.why,
             knowledge: self.knowledge.as_ref(),
             is_secret: self.is_secret,
-            ..Story::new(self.past.shown(), self.past.terms, &self.lanes)
+            ..Story::new(self.past.shown(), self.past.terms, &self.lanes).with_plan(self.plan.as_deref())
         };
         read(
             &story,

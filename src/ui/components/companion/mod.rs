@@ -110,6 +110,7 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         settled: new_steps.map_or(usize::MAX, |steps| steps.start()),
         is_playing: session.is_playing,
         why: state.why(),
+        plan: None,
     };
     // A drag would give away the answer to an open question.
     let reach = if state.context().can_ask_what_if() && !sight.is_secret {

@@ -7,7 +7,7 @@ use crate::app::{AppState, Navigation, Playback, is_enabled};
 use crate::lesson::Item;
 use crate::scene;
 use crate::share::OWN;
-use crate::text::Met;
+use crate::text::{Met, say};
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, lang_attr, localized, localized_attr, nothing};
 use crate::ui::hooks::reveal::use_reveal;
@@ -62,6 +62,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                         <h2 {lang}>{ prose::title(&page.part().title) }</h2>
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
+                        }
+                        if let Some(stage) = state.lectures().stage_link(state.context()) {
+                            <a class="button line small" href={stage.route.to_string()}>{ say("stage-link", &[("stage", stage.name.into())]) }</a>
                         }
                         if state.shows_cluster() {
                             { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }

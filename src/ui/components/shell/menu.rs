@@ -33,7 +33,7 @@ impl MenuItem {
 pub fn items(state: &AppState) -> Vec<MenuItem> {
     let preferences = state.layout().preferences;
     let mut items = Vec::new();
-    if let Some(view) = state.view().filter(|_| state.shows_cluster()) {
+    if let Some(view) = state.view().filter(|_| state.shows_cluster() && state.beat().is_none()) {
         if !state.is_writing() && state.lab_stage().is_none() {
             items.push(MenuItem::switch("nav-details", preferences.details, LayoutChange::ToggleDetails));
         }
@@ -56,7 +56,7 @@ pub fn items(state: &AppState) -> Vec<MenuItem> {
             ));
         }
     }
-    if !state.context().clips().is_empty() {
+    if !state.clips().is_empty() {
         items.push(MenuItem::action("lecture-add", LectureAction::Toggle(LectureDialog::Add)));
     }
     let theme = say("theme-label", &[("theme", state.progress.theme.label().into())]);

@@ -89,6 +89,10 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
             </li>
         }
     };
+    let rows = leaf("ol", "item-rows overview-rows", (0..lecture.items.len()).map(row).collect::<Html>());
+    if lecture.construction().is_some() {
+        return rows;
+    }
     let saved = state.lectures().saved.id_of(&lecture.source).map(LectureKey::Saved);
     let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
     let share = action(dispatch, "line", "nav-share", LectureAction::Toggle(LectureDialog::Share).into());
@@ -100,7 +104,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
             "actions",
             Html::from_iter(vec![outline, share, link("button line", &LectureRoute::List, "lecture-all")]),
         ),
-        leaf("ol", "item-rows overview-rows", (0..lecture.items.len()).map(row).collect::<Html>()),
+        rows,
     ])
 }
 
@@ -122,6 +126,7 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
             Clip::Sandbox => ("lecture-kind-sandbox", Some(say("lecture-clip-sandbox-hint", &[]))),
             Clip::Comparison => ("lecture-clip-comparison", None),
             Clip::Measurement => ("lecture-clip-measurement", None),
+            Clip::Beat => ("lecture-clip-beat", state.beat().map(|beat| beat.title)),
         };
         tile(
             &say(label, &[]),
@@ -132,7 +137,7 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
     let setter = target.setter();
     Html::from_iter(vec![
         select("lecture-target", &titles, **target, &Callback::from(move |index| setter.set(index))),
-        leaf("div", "tiles", state.context().clips().into_iter().map(choice).collect::<Html>()),
+        leaf("div", "tiles", state.clips().into_iter().map(choice).collect::<Html>()),
     ])
 }
 

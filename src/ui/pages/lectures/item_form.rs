@@ -60,7 +60,10 @@ pub fn fields(dispatch: &Dispatch, lecture: &PlayedLecture, index: usize) -> Htm
         _ => Vec::new(),
     };
     let mut own_words = Vec::new();
-    if !matches!(played.material, Material::Sandbox | Material::Comparison(..) | Material::Measurement) {
+    if !matches!(
+        played.material,
+        Material::Sandbox | Material::Comparison(..) | Material::Measurement | Material::Beat
+    ) {
         let is_slide = matches!(played.material, Material::Text | Material::Picture);
         own_words.push(field(
             Field::Text,

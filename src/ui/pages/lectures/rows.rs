@@ -95,7 +95,10 @@ pub fn content(lecture: &PlayedLecture, index: usize) -> Html {
         (Material::Question, Some(question), None) => question.text.replace(['*', '`'], ""),
         _ => item.description(),
     };
-    let minutes = (index > 0).then(|| say("lecture-minutes", &[("count", lecture.minutes(index).into())]));
+    let minutes = lecture
+        .written(index)
+        .is_some()
+        .then(|| say("lecture-minutes", &[("count", lecture.minutes(index).into())]));
     html! {
         <>
             if let Some(picture) = super::pictures::thumbnail(lecture, index) { { picture } } else { <Thumbnail item={Rc::clone(item)} /> }

@@ -1,11 +1,10 @@
 //! Presentation mode: a title, a large picture, and a band with the narration and the current question.
 
 mod band;
-mod toolbar;
+pub mod toolbar;
 
 use crate::app::{
-    AppState, Backdrop, Pointer, PresentationAction, PresenterReport, Session, SlideLayout, ViewChange,
-    WhatIfAction,
+    AppState, Backdrop, PresentationAction, PresenterReport, Session, SlideLayout, ViewChange, WhatIfAction,
 };
 use crate::app::{Exhibit, Slide};
 use crate::picture::decimal;
@@ -47,7 +46,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     html! {
         <>
             <main class={classes!("hall", class)} ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
-                data-pointer={pointer_key(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
+                data-pointer={<&str>::from(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
                 { skip_links() }
                 { head(dispatch, state, &report, &layout, slide.backdrop) }
                 if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
@@ -140,13 +139,5 @@ fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, slide: &Slide)
             }
             if has_algorithm { { exhibits::algorithm(deferred) } }
         </div>
-    }
-}
-
-fn pointer_key(pointer: Pointer) -> &'static str {
-    match pointer {
-        Pointer::Hand => "hand",
-        Pointer::Spotlight => "spotlight",
-        Pointer::Pen => "pen",
     }
 }

@@ -1,14 +1,15 @@
 //! The progress indicator and the presenter's toolbar.
 
 use crate::app::Exhibit;
+use crate::app::construction::ConstructionAction;
 use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{
-    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresentationState,
-    PresenterReport, Quiz, Request, is_enabled,
+    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresenterReport,
+    Quiz, Request, is_enabled,
 };
 use crate::scene;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized_attr};
+use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
 use crate::ui::components::shell::class;
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send};
@@ -16,7 +17,7 @@ use yew::prelude::*;
 
 /// Renders the progress and the toolbar, which is visible only while the pointer moves or it has the focus.
 pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> Html {
-    let presentation = *state.presentation();
+    let is_beat = state.beat().is_some();
     let toggle = |label: &str, name: &str, is_on: bool, change: LayoutChange| {
         html! {
             <button type="button" class="icon" aria-label={localized_attr(label)} title={localized_attr(label)} aria-pressed={flag(is_on)}
@@ -38,19 +39,21 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     } else {
                         { toggle("command-step-size", "decide", state.layout().preferences.by_round, LayoutChange::ToggleStepSize) }
                     }
-                    if state.grid_kind().is_some() {
+                    if is_beat {
+                        { button("line small", localized("beat-break"), send(dispatch, ConstructionAction::BreakIt)) }
+                    } else if state.grid_kind().is_some() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
-                    if state.view().is_some_and(|view| scene::has_costs(&view)) {
+                    if !is_beat && state.view().is_some_and(|view| scene::has_costs(&view)) {
                         { toggle("command-costs", "costs", state.layout().shows_costs, LayoutChange::ToggleCosts) }
                     }
-                    if state.can_show_exhibits() {
+                    if !is_beat && state.can_show_exhibits() {
                         for (label, name, exhibit) in [("command-algorithm", "rules", Exhibit::Algorithm), ("command-proof", "check", Exhibit::Proof)] {
                             { toggle(label, name, state.exhibit() == Some(exhibit), LayoutChange::ToggleExhibit(exhibit)) }
                         }
                     }
                     { class::tools(dispatch, state) }
-                    { tools(dispatch, presentation, &report.address) }
+                    { tools(dispatch, state, &report.address) }
                     // It comes last, because a step can make it appear.
                     if is_enabled(state, "return") {
                         { button("solid small", state.return_label(), send(dispatch, Navigation::Return)) }
@@ -61,7 +64,9 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
     }
 }
 
-fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) -> Html {
+fn tools(dispatch: &Dispatch, state: &AppState, address: &str) -> Html {
+    let presentation = *state.presentation();
+    let has_stage = state.beat().is_none();
     let tool = |label: &str, name: &str, is_on: Option<bool>, action: PresentationAction| {
         let label = localized_attr(label);
         html! {
@@ -72,9 +77,9 @@ fn tools(dispatch: &Dispatch, presentation: PresentationState, address: &str) ->
     let at = |pointer: Pointer| Some(presentation.pointer == pointer);
     html! {
         <>
-            { tool("command-view", "view", None, PresentationAction::NextView) }
+            if has_stage { { tool("command-view", "view", None, PresentationAction::NextView) } }
             if presentation.is_on {
-                { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) }
+                if has_stage { { icon_button(localized_attr("command-guess"), icon("help"), false, send(dispatch, Quiz::TogglePrediction)) } }
                 { tool("command-speaker", "speaker", None, PresentationAction::Speaker) }
                 { tool("command-spotlight", "spotlight", at(Pointer::Spotlight), PresentationAction::Point(Pointer::Spotlight)) }
                 { tool("command-pen", "pen", at(Pointer::Pen), PresentationAction::Point(Pointer::Pen)) }

@@ -1,0 +1,33 @@
+//! Shows a construction as a lecture, with one item for each beat.
+//!
+//! `beat.rs` plays a beat's runs, `view.rs` describes its slide, and `breaking.rs` is *Break it yourself*.
+#![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows a beat"))]
+
+mod beat;
+mod breaking;
+mod overview;
+mod view;
+
+pub use beat::PlayedBeat;
+pub(crate) use breaking::Attempt;
+pub use breaking::AttemptView;
+pub use overview::{Places, StageLink, StageView};
+pub use view::{BeatView, ChoiceView, RecapRow, RuleMark, RuleView, Status};
+
+use super::lecture::{Bookmark, LectureKey, LectureRoute};
+use crate::lesson::Deck;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum ConstructionAction {
+    /// Opens the stage's protocol in the sandbox.
+    BreakIt,
+    /// Replays the sandbox's run on the next stage.
+    Carry,
+    /// Browser storage holds these places.
+    Restore(Places),
+}
+
+/// The address of a beat's first slide.
+pub fn beat_route(deck: &'static Deck, beat: usize) -> LectureRoute {
+    LectureRoute::Slide(LectureKey::Construction(deck), Bookmark::new(beat, 0))
+}

@@ -1,0 +1,76 @@
+//! A construction seen from outside: its stages with their lessons, and the reader's place in it.
+
+use super::beat_route;
+use crate::app::lecture::{Bookmark, LectureKey, LectureRoute};
+use crate::lesson::construction::Construction;
+use crate::lesson::{Catalogue, Deck, Entry};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The slide that was last shown in each construction, by the deck's key.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Places(BTreeMap<String, Place>);
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+struct Place {
+    beat: usize,
+    slide: usize,
+}
+
+pub struct StageView {
+    pub name: &'static str,
+    pub route: LectureRoute,
+    /// The lessons that the site offers.
+    pub cases: Vec<Entry>,
+}
+
+/// The way from a lesson back to the stage that lists it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StageLink {
+    pub name: &'static str,
+    pub route: LectureRoute,
+}
+
+impl StageView {
+    pub(crate) fn all(construction: &Construction, catalogue: Catalogue) -> Vec<StageView> {
+        let offered = |slug: &&str| catalogue.offered().find(|entry| entry.slug == *slug);
+        let stages = construction.stages.iter().enumerate().map(|(index, stage)| StageView {
+            name: stage.name,
+            route: beat_route(construction.deck, construction.first_beat(index)),
+            cases: stage.cases.iter().filter_map(offered).collect(),
+        });
+        stages.collect()
+    }
+}
+
+impl Places {
+    pub(crate) fn remember(&mut self, deck: &Deck, place: Bookmark) {
+        self.0.insert(deck.key.to_owned(), Place { beat: place.item, slide: place.cue.step });
+    }
+
+    /// The stage at which the reader has stopped, unless they are at the first slide or at the ending.
+    pub fn unfinished(&self, construction: &Construction) -> Option<StageLink> {
+        let &Place { beat, slide } = self.0.get(construction.deck.key)?;
+        let is_under_way = (beat, slide) != (0, 0) && beat + 1 < construction.beats.len();
+        is_under_way.then(|| StageLink {
+            name: construction.stages[construction.beats[beat].stage].name,
+            route: LectureRoute::Slide(
+                LectureKey::Construction(construction.deck),
+                Bookmark::new(beat, slide),
+            ),
+        })
+    }
+
+    pub fn is_finished(&self, construction: &Construction) -> bool {
+        self.0.get(construction.deck.key).is_some_and(|place| place.beat >= construction.beats.len() - 1)
+    }
+
+    /// Leads to the slide that the reader has left, if that is in the lesson's stage, and otherwise to the stage's start.
+    pub fn way_back(&self, deck: &'static Deck, slug: &str) -> Option<StageLink> {
+        let construction = Construction::of(deck);
+        let stage = construction.stage_of_case(slug)?;
+        let name = construction.stages[stage].name;
+        let start = || StageLink { name, route: beat_route(deck, construction.first_beat(stage)) };
+        Some(self.unfinished(&construction).filter(|link| link.name == name).unwrap_or_else(start))
+    }
+}

@@ -1,0 +1,67 @@
+//! What the player adds for the beats of a construction.
+
+use super::Lectures;
+use crate::app::construction::{Attempt, AttemptView, BeatView, ConstructionAction, StageLink};
+use crate::app::{Context, Effect, Location, Page};
+use crate::share::Route;
+
+impl Lectures {
+    /// The beat on the screen. A move by hand leaves it for the ordinary page of its run.
+    pub(crate) fn beat_view(&self, context: Context<'_>) -> Option<BeatView> {
+        let player = self.shown(context)?;
+        let page = context.page.shown_lesson()?;
+        let is_on_slide = page.session.history.cursor() == page.course.moment(0) && !context.is_in_what_if;
+        let view = BeatView::new(player.item().beat().filter(|_| is_on_slide)?, player.place);
+        Some(BeatView { title: player.item().title.clone(), ..view })
+    }
+
+    pub(crate) fn attempt_view(&self, context: Context<'_>) -> Option<AttemptView> {
+        let Page::Sandbox(sandbox) = context.page else { return None };
+        let is_open = self.player().is_some() && !context.is_in_what_if;
+        Some(self.attempt.as_ref().filter(|_| is_open)?.view(&sandbox.session.history))
+    }
+
+    pub(super) fn update_construction(
+        &mut self,
+        action: ConstructionAction,
+        context: Context<'_>,
+    ) -> Option<Effect> {
+        match action {
+            ConstructionAction::BreakIt => {
+                let beat = self.beat_view(context)?.beat;
+                let (attempt, effect) = Attempt::begin(&beat.construction, beat.beat().stage);
+                self.attempt = Some(attempt);
+                Some(effect)
+            }
+            ConstructionAction::Carry => {
+                self.attempt_view(context)?;
+                self.attempt.as_mut()?.carry(context)
+            }
+            ConstructionAction::Restore(places) => {
+                self.places = places;
+                None
+            }
+        }
+    }
+
+    /// The lesson at a location, if the running construction lists it.
+    pub(super) fn case_at(&self, location: &Location) -> Option<String> {
+        let Location::Route(Route::Lesson { slug, .. }) = location else { return None };
+        self.player()?.lecture.construction()?.stage_of_case(slug).map(|_| slug.clone())
+    }
+
+    /// The stage that lists the open lesson.
+    pub(crate) fn stage_link(&self, context: Context<'_>) -> Option<StageLink> {
+        let lesson = &context.page.shown_lesson()?.course.lesson;
+        let is_standalone = context.catalogue.is_in_course(&lesson.slug) || context.presentation.is_framed;
+        self.places.way_back(lesson.deck.filter(|_| !is_standalone)?, &lesson.slug)
+    }
+
+    /// The stage that the next step returns to, at the end of a lesson that was opened from there.
+    pub(in crate::app) fn stage_after_case(&self, context: Context<'_>) -> Option<StageLink> {
+        let page = context.page.shown_lesson()?;
+        let is_at_end = page.is_on_path() && page.stop == page.course.last_stop() && !page.is_to_be_told();
+        let is_case = self.case.as_ref() == Some(&page.course.lesson.slug);
+        (is_case && is_at_end).then(|| self.stage_link(context))?
+    }
+}

@@ -1,0 +1,158 @@
+//! Constructions: for each deck, a row of stages that leads from a naive protocol to Paxos.
+//!
+//! They are the files in `static/constructions/`, whose format `docs/reference/constructions.md` describes.
+//! `app::construction` shows them through the lecture player.
+
+mod lines;
+mod read;
+mod script;
+
+pub use script::{Remark, Script, ScriptedRun};
+
+use super::{Deck, decks};
+use crate::text::spoken;
+
+/// A deck's key, its English file, and the translations of that with their language tags.
+type Source = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
+
+macro_rules! source {
+    ($deck:literal) => {
+        (
+            $deck,
+            include_str!(concat!("../../../static/constructions/", $deck, ".en.md")),
+            &[("de", include_str!(concat!("../../../static/constructions/", $deck, ".de.md")))],
+        )
+    };
+}
+
+/// From the easiest to the hardest.
+const SOURCES: [Source; 5] =
+    [source!("javed"), source!("marshall"), source!("helwer"), source!("meling"), source!("krishnamurthy")];
+
+#[derive(Debug)]
+pub struct Construction {
+    pub deck: &'static Deck,
+    pub title: &'static str,
+    pub summary: &'static str,
+    pub stages: Vec<Stage>,
+    /// The beats of all stages, in order. Their indices are in addresses.
+    pub beats: Vec<Beat>,
+}
+
+/// One version of the protocol.
+#[derive(Debug, Default)]
+pub struct Stage {
+    pub name: &'static str,
+    /// The cluster, as a lesson's front matter.
+    pub cluster: &'static str,
+    pub rules: Vec<PlainRule>,
+    /// The slugs of the deck's lessons that belong here.
+    pub cases: Vec<&'static str>,
+}
+
+/// A line of *the protocol so far*.
+#[derive(Clone, Debug)]
+pub struct PlainRule {
+    /// Who follows it.
+    pub role: &'static str,
+    pub text: &'static str,
+    /// The keys of the rules that handlers report when they follow it.
+    pub keys: Vec<&'static str>,
+    /// Whether it causes the stage's problem.
+    pub is_faulty: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum BeatKind {
+    /// A run that shows how the stage works.
+    Scene,
+    /// A scene that goes on with the previous beat's run.
+    Sequel,
+    /// A run that fails.
+    Problem,
+    /// The choice among repairs.
+    Choice,
+    /// The previous stage's problem, under this stage's rules.
+    Again,
+    Ending,
+}
+
+impl BeatKind {
+    pub fn continues_run(self) -> bool {
+        matches!(self, BeatKind::Sequel | BeatKind::Ending)
+    }
+}
+
+#[derive(Debug)]
+pub struct Beat {
+    pub stage: usize,
+    pub kind: BeatKind,
+    pub title: &'static str,
+    pub script: Script,
+    /// The options of a choice.
+    pub repairs: Vec<Repair>,
+}
+
+#[derive(Debug)]
+pub struct Repair {
+    pub text: &'static str,
+    pub is_right: bool,
+    /// Its explanation, with the run that refutes it if a cluster expresses it.
+    pub script: Script,
+}
+
+impl Construction {
+    /// The decks, in the order in which their constructions are offered.
+    pub fn decks() -> impl Iterator<Item = &'static Deck> {
+        SOURCES.iter().filter_map(|(key, ..)| decks().iter().find(|deck| deck.key == *key))
+    }
+
+    /// Returns a deck's construction, in the current language if it has been translated.
+    pub fn of(deck: &'static Deck) -> Self {
+        let (_, english, translations) =
+            SOURCES.iter().find(|(key, ..)| *key == deck.key).expect("every deck has a construction");
+        let translation = translations.iter().find(|(tag, _)| *tag == spoken()).map(|(_, text)| *text);
+        Construction::parse(deck, english, translation).expect("the tests read every construction")
+    }
+
+    /// The index of a stage's beat of some kind.
+    pub fn find(&self, stage: usize, kind: BeatKind) -> Option<usize> {
+        self.beats.iter().position(|beat| beat.stage == stage && beat.kind == kind)
+    }
+
+    pub fn first_beat(&self, stage: usize) -> usize {
+        self.beats.partition_point(|beat| beat.stage < stage)
+    }
+
+    /// The stage whose *More cases* list a lesson.
+    pub fn stage_of_case(&self, slug: &str) -> Option<usize> {
+        self.stages.iter().position(|stage| stage.cases.contains(&slug))
+    }
+
+    /// The keys of the rules that a stage adds to the one before it.
+    pub fn new_keys(&self, stage: usize) -> Vec<&'static str> {
+        let earlier = stage.checked_sub(1).map_or(&[][..], |earlier| &self.stages[earlier].rules);
+        let is_new = |rule: &&PlainRule| earlier.iter().all(|other| other.text != rule.text);
+        self.stages[stage].rules.iter().filter(is_new).flat_map(|rule| rule.keys.clone()).collect()
+    }
+}
+
+impl Stage {
+    pub fn faulty_keys(&self) -> Vec<&'static str> {
+        self.rules.iter().filter(|rule| rule.is_faulty).flat_map(|rule| rule.keys.clone()).collect()
+    }
+}
+
+impl Beat {
+    pub fn slide_count(&self) -> usize {
+        self.script.slides.len() + self.repairs.len()
+    }
+
+    /// The indices of the repairs in the order of their slides, which ends with the right one.
+    pub fn repair_order(&self) -> Vec<usize> {
+        let mut order: Vec<usize> = (0..self.repairs.len()).collect();
+        order.sort_by_key(|&repair| self.repairs[repair].is_right);
+        order
+    }
+}

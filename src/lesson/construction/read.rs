@@ -1,0 +1,83 @@
+//! Assembles a construction from the pieces of its file.
+
+use super::lines::{Fence, Kind, Piece, pieces, translate};
+use super::script::{Action, Script, Slide};
+use super::{Beat, BeatKind, Construction, PlainRule, Repair, Stage};
+use crate::lesson::Deck;
+
+/// Among a rule's keys, this word marks the line that causes the stage's problem.
+const FAULTY: &str = "faulty";
+
+impl Construction {
+    /// Only built-in files are read, so errors are for contributors and are not translated.
+    pub fn parse(
+        deck: &'static Deck,
+        source: &'static str,
+        translation: Option<&'static str>,
+    ) -> Result<Self, String> {
+        let mut all = pieces(source)?;
+        if let Some(translation) = translation {
+            translate(&mut all, &pieces(translation)?)?;
+        }
+        let mut construction =
+            Construction { deck, title: "", summary: "", stages: Vec::new(), beats: Vec::new() };
+        let mut role = "";
+        for piece in all {
+            if piece.kind == Kind::Role {
+                role = piece.text;
+            } else {
+                construction.add(piece, role).ok_or_else(|| format!("line {}: misplaced", piece.line))?;
+            }
+        }
+        Ok(construction)
+    }
+
+    fn add(&mut self, Piece { kind, text, code, .. }: Piece, role: &'static str) -> Option<()> {
+        match kind {
+            Kind::Title => self.title = text,
+            Kind::Caption if self.stages.is_empty() => self.summary = text,
+            Kind::Stage => self.stages.push(Stage { name: text, ..Stage::default() }),
+            Kind::Role => {}
+            Kind::Rule => {
+                let mut keys: Vec<&str> = code.split_whitespace().collect();
+                let is_faulty = keys.contains(&FAULTY);
+                keys.retain(|&key| key != FAULTY);
+                self.stages.last_mut()?.rules.push(PlainRule { role, text, keys, is_faulty });
+            }
+            Kind::Block(Fence::Cases) => self.stages.last_mut()?.cases.extend(code.split_whitespace()),
+            Kind::Block(Fence::Cluster) if self.stages.last()?.cluster.is_empty() => {
+                self.stages.last_mut()?.cluster = code;
+            }
+            Kind::Block(Fence::Cluster) => self.last_script()?.cluster = code,
+            Kind::Beat => {
+                let kind: BeatKind = code.parse().ok()?;
+                let cluster = self.stages.last()?.cluster;
+                let script = if kind.continues_run() {
+                    self.beats.last()?.script.sequel()
+                } else {
+                    Script::on(cluster)
+                };
+                let stage = self.stages.len() - 1;
+                self.beats.push(Beat { stage, kind, title: text, script, repairs: Vec::new() });
+            }
+            Kind::Repair => {
+                let is_right = ["wrong", "right"].contains(&code).then_some(code == "right")?;
+                let script = Script::on(self.stages.last()?.cluster);
+                self.beats.last_mut()?.repairs.push(Repair { text, is_right, script });
+            }
+            Kind::Caption => self.last_script()?.slides.push(Slide { caption: text, actions: Vec::new() }),
+            Kind::Remark => self.last_slide()?.actions.push(Action::Remark { node: code, text }),
+            Kind::Block(Fence::Run) => self.last_slide()?.actions.push(Action::Run(code)),
+        }
+        Some(())
+    }
+
+    fn last_script(&mut self) -> Option<&mut Script> {
+        let beat = self.beats.last_mut()?;
+        Some(beat.repairs.last_mut().map_or(&mut beat.script, |repair| &mut repair.script))
+    }
+
+    fn last_slide(&mut self) -> Option<&mut Slide> {
+        self.last_script()?.slides.last_mut()
+    }
+}

@@ -1,0 +1,53 @@
+//! The buttons below a beat.
+
+use crate::app::construction::{BeatView, ConstructionAction, StageView};
+use crate::app::{AppState, Jump, LayoutChange, Playback, Section};
+use crate::protocol::saturating_u32;
+use crate::share::{Route, write_route};
+use crate::text::say;
+use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
+use crate::ui::store::{Dispatch, send};
+use yew::prelude::*;
+
+pub fn footer(dispatch: &Dispatch, state: &AppState, view: &BeatView, stage: &StageView) -> Html {
+    let place = state
+        .player()
+        .map(|player| (player.lecture.slide_number(player.place), player.lecture.slides().len()));
+    let (number, count) = place.unwrap_or_default();
+    let deck = view.beat.construction.deck;
+    html! {
+        <footer class="beat-controls">
+            <div role="toolbar" aria-label={localized_attr("region-transport")}>
+                <button type="button" class="plain" disabled={number == 1} onclick={send(dispatch, Jump::Back)}>{ localized("beat-back") }</button>
+                { button("plain", localized("beat-break"), send(dispatch, ConstructionAction::BreakIt)) }
+                if !stage.cases.is_empty() { { more_cases(stage) } }
+                <button type="button" class="notation" aria-pressed={flag(state.layout().preferences.deck_notation)}
+                    onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ localized("beat-notation") }</button>
+                if number < count {
+                    { button("solid next-beat", say("beat-next-label", &[("words", state.next_words().into())]), send(dispatch, Playback::Step)) }
+                } else {
+                    <span class="next-beat">
+                        <a class="button line" href={Section::Deck(Some(deck)).address()}>{ localized("beat-deck") }</a>
+                        <a class="button solid" href={Section::Constructions.address()}>{ localized("beat-other-decks") }</a>
+                    </span>
+                }
+            </div>
+        </footer>
+    }
+}
+
+fn more_cases(stage: &StageView) -> Html {
+    html! {
+        <details class="popover more-cases" key={stage.name}>
+            <summary class="button plain">{ say("beat-cases", &[("count", saturating_u32(stage.cases.len()).into())]) }</summary>
+            <ul>
+                for case in &stage.cases {
+                    <li>
+                        <a href={write_route(&Route::Lesson { slug: case.slug.to_owned(), stop: 0 })}>{ case.title }</a>
+                        { leaf("span", "quiet", case.summary) }
+                    </li>
+                }
+            </ul>
+        </details>
+    }
+}

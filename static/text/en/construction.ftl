@@ -1,0 +1,71 @@
+# The frame of a construction. Its stages and captions are in static/constructions/.
+
+construction-start = Start ({ $count } stages)
+construction-again = Finished. Start again ({ $count } stages)
+construction-continue = Continue at “{ $stage }”
+construction-restart = Start over
+construction-lecture = The deck as a lecture
+stage-link = To the stage “{ $stage }”
+stage-back = back to the stage “{ $stage }”
+
+beat-stages = Stages
+beat-title = { $kind ->
+    [problem] The problem: { $title }
+    [choice] Change one rule: { $title }
+    [again] The same run: { $title }
+   *[other] { $title }
+}
+beat-protocol = The protocol so far
+beat-tried = Tried here
+beat-mark = { $mark ->
+    [faulty] Faulty rule:
+    [removed] Removed rule:
+    [added] New rule:
+   *[other] Rule on trial:
+}{ " " }
+beat-repairs = Possible repairs
+repair-right = (right)
+repair-wrong = (wrong)
+
+beat-unsafe = unsafe
+beat-blocked = blocked
+beat-lagging = { $node } is stuck
+beat-no-progress = no progress
+beat-safety = safety
+beat-progress = progress
+beat-restores = restores { $property }
+beat-safe = this run is safe
+beat-completes = this run completes
+
+beat-back = Back
+beat-break = Break it yourself
+beat-cases = More cases ({ $count })
+beat-notation = Deck’s notation
+beat-deck = The deck’s lessons
+beat-other-decks = Build it another way
+beat-next-label = Next: { $words }
+beat-next-step = what happens then?
+beat-next-first-repair = go through the options
+beat-next-repair = another option
+beat-next = { $kind ->
+    [first-problem] what can go wrong?
+    [problem] what can still go wrong?
+    [choice] change one rule
+    [again] the same run again
+    [ending] look back
+   *[other] { $title }
+}
+
+recap-problem = What went wrong
+recap-repair = The rule that it forced
+recap-restores = Restores
+
+attempt-invitation = This is the stage “{ $stage }”. Send requests, deliver or drop messages and crash nodes. Can you make it give a wrong result, or none?
+attempt-carry = Try this run on “{ $next }”
+attempt-back = Back to the construction
+attempt-no-failure = This run has not failed on “{ $stage }”: without further faults, it completes safely. Go on, and try again.
+attempt-other-cluster = This is no longer the cluster of “{ $stage }”, so its run says nothing about “{ $next }”.
+attempt-repaired = Repaired. This is your run on “{ $next }”: with the same requests and faults, the new rule takes effect and the run completes safely.
+attempt-still-fails = Still fails. This is your run on “{ $next }”: { $detail }.
+attempt-rule-unused = Does not apply. On “{ $next }” your run goes another way, as shown here, and the new rule plays no part.
+attempt-step-impossible = Does not apply. The step “{ $detail }” is not possible on “{ $next }”, so the run cannot be repeated there.
