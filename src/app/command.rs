@@ -137,9 +137,7 @@ static COMMANDS: &[Command] = &[
     command("guess", &["q"], "Q", AppState::shows_cluster, |_, _| Quiz::TogglePrediction.into()),
     command("present", &["f"], "F", has_slides, |_, _| Request::Presentation(PresentationAction::Present)),
     command("speaker", &["s"], "S", has_slides, |_, _| Request::Presentation(PresentationAction::Speaker)),
-    command("view", &["v"], "V", shows_presentation, |_, _| {
-        Request::Presentation(PresentationAction::NextView)
-    }),
+    command("view", &["v"], "V", has_views, |_, _| Request::Presentation(PresentationAction::NextView)),
     command("algorithm", &["Shift+a"], "Shift A", AppState::can_show_exhibits, |_, _| {
         LayoutChange::ToggleExhibit(super::Exhibit::Algorithm).into()
     }),
@@ -189,6 +187,10 @@ fn has_steps(state: &AppState) -> bool {
 
 fn shows_presentation(state: &AppState) -> bool {
     has_run(state) && state.presentation().is_seen()
+}
+
+fn has_views(state: &AppState) -> bool {
+    shows_presentation(state) || state.leads_with_diagram()
 }
 
 fn can_blank(state: &AppState) -> bool {

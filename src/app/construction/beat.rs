@@ -111,7 +111,7 @@ impl PlayedBeat {
         run.positions.iter().enumerate().map(slide).collect()
     }
 
-    /// Marks where a new rule takes effect, or what has stopped a run. The board traces a violation by itself.
+    /// Marks where a new rule takes effect, or the faults and the faulty rule of a run that has failed.
     fn marked_steps(&self, beat: &Beat, history: &History, outcome: Option<RunOutcome>) -> Vec<usize> {
         let steps = |is_marked: &dyn Fn(&Step) -> bool| {
             history.steps().filter(|(_, step)| is_marked(step)).map(|(position, _)| position).collect()
@@ -121,7 +121,7 @@ impl PlayedBeat {
                 let keys = self.construction.new_keys(beat.stage);
                 steps(&|step| applies(step, &keys))
             }
-            (_, None | Some(RunOutcome::Unsafe(_))) => Vec::new(),
+            (_, None) => Vec::new(),
             (_, Some(_)) => {
                 let keys = self.construction.stages[beat.stage].faulty_keys();
                 steps(&|step| applies(step, &keys) || is_fault(step))

@@ -18,12 +18,13 @@ impl Lectures {
     pub(in crate::app) fn report(
         &self,
         mut report: PresenterReport,
+        heading: Option<&str>,
         context: Context<'_>,
     ) -> PresenterReport {
         let Some(player) = self.shown(context) else { return report };
         let lecture = &player.lecture;
         report.trail = vec![lecture.title().to_owned(), player.item().title.clone()];
-        report.trail.extend(context.page.shown_lesson().map(|page| page.part().title.clone()));
+        report.trail.extend(heading.map(str::to_owned));
         report.trail.dedup();
         report.at = lecture.slide_number(player.place) - 1;
         report.last = lecture.slides().len() - 1;

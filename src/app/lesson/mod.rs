@@ -6,6 +6,7 @@ pub(crate) mod course;
 mod detour;
 pub(crate) mod editor;
 pub(crate) mod focus;
+mod heading;
 pub(crate) mod navigation;
 pub(crate) mod page;
 pub(crate) mod task;

@@ -87,6 +87,17 @@ impl LessonPage {
         (released.into_iter().chain(story).collect(), is_new || released.is_some())
     }
 
+    /// Whether the latest text led up to a question or task. It may no longer be true once the run has moved on.
+    pub(in crate::app) fn has_passed_question(&self) -> bool {
+        self.readable().iter().rfind(|item| !matches!(item, Item::Run(_))).is_some_and(Item::is_graded)
+    }
+
+    /// The stop at which the latest text appeared.
+    pub(in crate::app) fn story_origin(&self) -> usize {
+        let latest = self.readable().iter().rposition(|item| prose(item).is_some());
+        latest.map_or(0, |item| self.due(item, Pacing::WordsFirst))
+    }
+
     /// The story for a slide, on which a delayed paragraph's request to watch comes in time.
     pub(super) fn slide_story(&self, pacing: Pacing) -> (Vec<Block>, bool) {
         let (story, is_new) = self.story_with(pacing);

@@ -60,7 +60,8 @@ pub struct AudienceQuestion {
 impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
-        Self::of_page(state).map(|report| state.lectures().report(report, state.context()))
+        Self::of_page(state)
+            .map(|report| state.lectures().report(report, state.part_heading(), state.context()))
     }
 
     fn of_page(state: &AppState) -> Option<Self> {
@@ -82,7 +83,8 @@ impl PresenterReport {
             Page::Lesson(page) => {
                 let lesson = &page.course.lesson;
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
-                trail.extend([page.course.title_in(state.catalogue()).to_owned(), page.part().title.clone()]);
+                trail.push(page.course.title_in(state.catalogue()).to_owned());
+                trail.extend(state.part_heading().map(str::to_owned));
                 notes.extend(page.part().notes.lines().map(str::to_owned));
                 let task = page.task().and_then(|place| page.course.task(place));
                 notes.extend(

@@ -286,9 +286,7 @@ impl AppState {
     /// The author's text stays for as long as the description of a step has room beside it.
     fn story_slides(&self, page: &LessonPage, layout: &SlideLayout) -> Vec<Slide> {
         let (story, is_new) = page.slide_story(self.context().pacing());
-        // The text that led up to a question may no longer be true after it.
-        let latest = page.readable().iter().rfind(|item| !matches!(item, Item::Run(_)));
-        let text = if !is_new && latest.is_some_and(Item::is_graded) { Vec::new() } else { story };
+        let text = if !is_new && page.has_passed_question() { Vec::new() } else { story };
         // In a lecture, words that come with their steps need no second description of them.
         let is_narrated =
             is_new && page.course.is_excerpt() && page.is_on_path() && !self.narration().is_empty();

@@ -227,8 +227,20 @@ impl AppState {
     /// Returns the narration at this moment. It is empty when off the lesson's path.
     pub fn narration(&self) -> Vec<&Block> {
         match &self.page {
-            Page::Lesson(page) if page.follows_script() => page.story_with(self.context().pacing()).0,
+            Page::Lesson(page) if page.follows_script() => match page.story_with(self.context().pacing()) {
+                (_, false) if page.has_passed_question() => Vec::new(),
+                (story, _) => story,
+            },
             _ => Vec::new(),
         }
+    }
+
+    /// The stop at which the narration was new, if steps have been taken since. It describes the picture as it was then.
+    #[doc(hidden)]
+    pub fn narration_origin(&self) -> Option<usize> {
+        let page = self.page.shown_lesson()?;
+        let (_, is_new) = page.story_with(self.context().pacing());
+        let origin = page.story_origin();
+        (!is_new && page.course.run.stops[origin].events < page.at().events).then_some(origin)
     }
 }

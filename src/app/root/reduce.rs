@@ -12,8 +12,8 @@ use crate::app::measurement::Measuring;
 use crate::app::state::Extension;
 use crate::app::what_if::WhatIf;
 use crate::app::{
-    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, Problem, Quiz, Request, TimeChange,
-    Transfer, ViewChange,
+    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Problem, Quiz,
+    Request, TimeChange, Transfer, ViewChange,
 };
 use crate::text::say;
 use std::rc::Rc;
@@ -99,6 +99,9 @@ impl AppState {
             Request::Lab(action) => self.kept.extension.lab.update(action, &mut self.page, catalogue),
             Request::Lecture(action) => self.send(Lectures::update, action),
             Request::Measurement(action) => self.send(Measuring::update, action),
+            Request::Presentation(PresentationAction::NextView) if self.leads_with_diagram() => {
+                return self.switch_first_view();
+            }
             Request::Presentation(action) => self.presentation_mut().update(action),
             Request::Task(action) => {
                 return self.with_lesson(|study, page, scoring| study.update_task(action, page, scoring));

@@ -60,6 +60,8 @@ pub struct Layout {
     pub(crate) asked: Option<super::why::Asked>,
     /// The view that a lecture's item has asked for. It ends with that item.
     pub(crate) item_view: Option<ItemView>,
+    /// Whether the open lesson has chosen the view. That ends with the lesson.
+    pub(crate) has_first_view: bool,
     /// Where the sandbox's run stood when the tour of the duel began, unless that was its start.
     pub(crate) run_before_tour: Option<MomentId>,
 }
@@ -235,6 +237,7 @@ impl AppState {
             LayoutChange::Explain(Some(why)) => return self.ask_why(why),
             LayoutChange::Explain(None) => return self.end_why(),
             LayoutChange::ToggleWhy(focused) => return self.toggle_why(focused),
+            LayoutChange::ToggleBoard if self.leads_with_diagram() => return self.switch_first_view(),
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
             LayoutChange::ToggleTerms if matches!(self.page, Page::Sandbox(_)) => {
@@ -275,7 +278,8 @@ impl AppState {
         self.extension_mut().layout.is_duel_guided = false;
         self.extension_mut().layout.is_board_enlarged = false;
         self.extension_mut().layout.exhibit = None;
-        if self.extension_mut().layout.item_view.take().is_some() {
+        let had_first_view = std::mem::take(&mut self.extension_mut().layout.has_first_view);
+        if self.extension_mut().layout.item_view.take().is_some() || had_first_view {
             self.extension_mut().layout.wants_grid = None;
             self.presentation_mut().view = PresentationView::Stage;
         }
@@ -293,6 +297,7 @@ impl AppState {
                 self.time.tab = TimeTab::Diagram;
             }
         }
+        self.lead_with_diagram();
     }
 
     /// Closes the first open panel among the safety list, the checker and the settings.

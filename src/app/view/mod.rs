@@ -2,6 +2,7 @@
 
 pub(crate) mod announcement;
 mod change;
+mod diagram_first;
 pub(crate) mod dialog;
 mod labels;
 pub(crate) mod layout;

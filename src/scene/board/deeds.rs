@@ -5,10 +5,11 @@ use crate::protocol::{
     Ballot, Bug, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32,
 };
 use crate::scene::View;
-use crate::scene::causes::Record;
+use crate::scene::causes::{Record, value_of};
 use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::scene::stage::refusals::{Severity, refusal};
 use crate::sim::{Event, Packet, Report, Step};
+use crate::text::say;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Deed {
@@ -132,7 +133,12 @@ impl<'a> Turn<'a> {
         let kinds = [MessageKind::Vote, MessageKind::Found, MessageKind::State, MessageKind::Ack];
         let mut sent = self.step.sent.iter().chain(&self.step.lost);
         let answer = sent.find(|packet| kinds.contains(&packet.message.kind()))?;
-        Some(Deed::Answered(self.view.notation().short_content(&answer.message)))
+        let notation = self.view.notation();
+        if answer.message.kind() != MessageKind::Found {
+            return Some(Deed::Answered(notation.short_content(&answer.message)));
+        }
+        let vote = value_of(answer).map_or_else(|| say("board-no-vote", &[]), ToString::to_string);
+        Some(Deed::Answered(say("board-had", &[("vote", vote.into())])))
     }
 
     fn result(&self) -> Option<Deed> {

@@ -28,7 +28,7 @@ pub struct Plan {
     pub follows_twin: bool,
     /// The number of notes that are shown so far.
     pub shown_notes: usize,
-    /// The steps to highlight, unless there is a violation to trace.
+    /// The steps to highlight, besides the causes of a violation.
     pub marked: Vec<usize>,
     pub(crate) glow: Glow,
 }

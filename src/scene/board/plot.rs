@@ -238,6 +238,9 @@ impl<'a> Plot<'a> {
         }
         match (&step.event, step.consumed.as_deref()) {
             (_, Some(packet)) if step.is_unsent() => _ = self.arrows.remove(&packet.id),
+            (_, Some(packet)) if is_surplus_reply(story, position, packet) => {
+                _ = self.arrows.remove(&packet.id)
+            }
             _ if let Some(turn) = Turn::at(story, position) => self.take_turn(position, &turn),
             (Event::Drop(_), Some(packet)) => self.arrow_of(packet).fate = Fate::Lost { step: position },
             (Event::Deliver(_), Some(packet)) if self.has_crashed_under(packet) => {
@@ -423,6 +426,12 @@ impl<'a> Plot<'a> {
         self.lane_ends.insert(node, place);
         index
     }
+}
+
+/// A construction leaves out the replies that come after a quorum, and change nothing.
+fn is_surplus_reply(story: &Story<'_>, position: usize, packet: &Packet) -> bool {
+    let is_ignored = || Turn::at(story, position).is_some_and(|turn| turn.reason_for_ignoring().is_some());
+    story.plan.is_some() && leg_of(packet) == Leg::Return && is_ignored()
 }
 
 fn leg_of(packet: &Packet) -> Leg {

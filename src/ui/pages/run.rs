@@ -92,7 +92,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let has_details = layout.preferences.details;
     match &state.page {
         Page::Lesson(page) if has_details => {
-            html! { <LessonPanel page={page.clone()} order={state.option_order()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
+            html! { <LessonPanel page={page.clone()} heading={state.shown_heading().unwrap_or_default().to_owned()} order={state.option_order()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
             task={state.task()} standing={Standing::of(state)} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {
@@ -118,7 +118,7 @@ pub fn Beside(StateProps { state }: &StateProps) -> Html {
                     { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, ViewChange::Select(None))) }
                     <Inspector run={run.clone()} />
                 </div>
-            } else if let Some(figure) = figure(state).filter(|_| state.board_place() != BoardPlace::Alone) {
+            } else if let Some(figure) = figure(state).filter(|_| state.board_place() != BoardPlace::Alone || state.leads_with_diagram()) {
                 { figure }
             } else if state.exhibit() == Some(Exhibit::Algorithm) {
                 { algorithm(state) }

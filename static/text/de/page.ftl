@@ -386,6 +386,7 @@ share-events = JSON-Ereignisse
 nav-present = Vortragen
 command-present = Vortragsmodus ein oder aus
 command-speaker = Vortragsfenster: Notizen und was als Nächstes kommt
+lesson-told-at = Aus Schritt { $step }:
 command-view = Netz, Diagramm oder beides zeigen
 command-blank = Leinwand dunkel schalten
 command-spotlight = Lichtkegel

@@ -366,6 +366,7 @@ share-events = JSON events
 nav-present = Present
 command-present = Toggle presentation mode
 command-speaker = Speaker view: notes and next steps
+lesson-told-at = From step { $step }:
 command-view = Show the network, the diagram, or both
 command-blank = Blank the screen
 command-spotlight = Spotlight

@@ -92,6 +92,12 @@ impl Pen<'_> {
         if rect.right() > self.layout.ruler.right {
             return self.dot(point(rect.x, rect.centre().y), badge);
         }
+        // A timer's sign does not stretch to the width of its column.
+        let rect = if badge.ink == BoardInk::Timer {
+            Rect::around(rect.centre(), badge.width(), rect.height)
+        } else {
+            rect
+        };
         self.canvas.placer.occupy([rect]);
         self.badge(rect, badge)
     }
@@ -187,7 +193,9 @@ impl Pen<'_> {
             self.begin(stop.step);
             let short = self.layout.wording.short(reason);
             let forms = [say("board-refused", &[("reason", short.as_str().into())]), short];
-            if forms
+            // Right after the same words, the short form would run into them.
+            let is_repeat = given.iter().any(|&(_, earlier)| earlier == reason);
+            if forms[..if is_repeat { 1 } else { 2 }]
                 .iter()
                 .any(|text| self.canvas.note(rect.inset(-1.0), text, Font::STAGE, Tone::Ink).is_some())
             {

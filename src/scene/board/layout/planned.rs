@@ -14,6 +14,9 @@ use crate::scene::causes::Causes;
 use crate::sim::replay::purpose;
 use std::mem::{Discriminant, discriminant};
 
+/// Headings are pills, unless those need type that is smaller than this share of what narrow headings allow.
+const PILLS_SHARE: f32 = 0.9;
+
 /// What a column is about. The value is left out, because a new rule may change it.
 #[derive(PartialEq)]
 enum Subject {
@@ -47,11 +50,17 @@ impl<'a> Layout<'a> {
             twin.history.world().setup().size().saturating_sub(story.history.world().setup().size())
         });
         let unit_max = window.size.height / layout.rows.height_for_notes(more_lanes);
-        let (frame, [first, second]) = fitter.descending(unit_max).find_map(|frame| {
-            let ruler = fitter.ruler(frame);
-            let both = side_by_side(ruler, &runs, &anchors);
-            both.iter().all(|arrangement| ruler.fits(arrangement)).then_some((frame, both))
-        })?;
+        let [with_pills, without_pills] = [Detail::Full, Detail::Arrows].map(|detail| {
+            fitter.descending(unit_max).find_map(|frame| {
+                let ruler = fitter.ruler(frame);
+                let both = side_by_side(ruler, detail, &runs, &anchors);
+                both.iter().all(|arrangement| ruler.fits(arrangement)).then_some((frame, both))
+            })
+        });
+        let without_pills = without_pills?;
+        let (frame, [first, second]) = with_pills
+            .filter(|(frame, _)| frame.unit >= PILLS_SHARE * without_pills.0.unit)
+            .unwrap_or(without_pills);
         layout.use_frame(window, frame);
         let measured = layout.plain_columns();
         Some(layout.showing(measured, if plan.follows_twin { second } else { first }))
@@ -96,8 +105,8 @@ impl<'a> Layout<'a> {
 }
 
 /// Arranges two runs so that the columns that they share start at the same place.
-fn side_by_side(ruler: Ruler, runs: &[Outline; 2], anchors: &[Aligned]) -> [Arrangement; 2] {
-    let arrange = |rooms: &Vec<Room>| ruler.arrange(rooms, &vec![Detail::Full; rooms.len()]);
+fn side_by_side(ruler: Ruler, detail: Detail, runs: &[Outline; 2], anchors: &[Aligned]) -> [Arrangement; 2] {
+    let arrange = |rooms: &Vec<Room>| ruler.arrange(rooms, &vec![detail; rooms.len()]);
     let mut rooms = runs.each_ref().map(|run| run.rooms.clone());
     for &anchor in anchors {
         let Aligned::Both(first, second) = anchor else { continue };

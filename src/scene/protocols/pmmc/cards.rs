@@ -1,8 +1,11 @@
-//! The cards of replicas and leaders in Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
+//! The cards of Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
 
 use crate::protocol::{FieldKey, FieldValue, NodeSet, Setup};
-use crate::scene::stage::card::{CardBuilder, Dots, Line};
+use crate::scene::stage::card::{CardBuilder, Dots, Line, ValuePill};
 use crate::text::say;
+
+/// The log grid has the rest.
+pub(super) const PVALUES_SHOWN: u8 = 2;
 
 impl CardBuilder<'_> {
     /// Returns the lines for a replica's next slots and its application state.
@@ -28,6 +31,26 @@ impl CardBuilder<'_> {
             _ => say("card-keys", &[("count", pairs.len().to_string().into())]),
         };
         Some(Line { text, ..self.line(FieldKey::Store, String::new()) })
+    }
+
+    /// Returns an acceptor's ballot and the end of its list of accepted pvalues.
+    pub(crate) fn pvalue_lines(&self) -> Vec<Line> {
+        let mut lines: Vec<Line> = self.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect();
+        let Some(FieldValue::Pvalues(pvalues)) = self.field(FieldKey::Pvalues) else { return lines };
+        let label = self.label("card-accepted");
+        if pvalues.is_empty() {
+            lines.push(Line { text: self.view.terms.nothing(), ..self.line(FieldKey::Pvalues, label) });
+            return lines;
+        }
+        let hidden = pvalues.len().saturating_sub(PVALUES_SHOWN.into());
+        let labels = [if hidden > 0 { format!("{label} …") } else { label }, String::new()];
+        for (pvalue, label) in pvalues[hidden..].iter().zip(labels) {
+            let list = self.view.notation().value(&FieldValue::Pvalues(vec![pvalue.clone()]));
+            let pill =
+                ValuePill { text: list.trim_matches(['[', ']']).to_owned(), ..self.pill(&pvalue.value) };
+            lines.push(Line { value: Some(pill), ..self.line(FieldKey::Pvalues, label) });
+        }
+        lines
     }
 
     /// Returns the headline that marks an active leader, or an empty string.

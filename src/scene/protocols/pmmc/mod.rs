@@ -7,7 +7,7 @@ use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Styl
 use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
-use crate::protocol::{self, Cluster, FieldKey, Role};
+use crate::protocol::{self, Cluster, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 
 impl Depiction for Config {
@@ -29,9 +29,7 @@ impl Depiction for Config {
             Role::Client => (String::new(), builder.client_lines()),
             Role::Replica => (String::new(), builder.log_lines()),
             Role::Leader => (builder.leader_status(), builder.leader_lines()),
-            Role::Acceptor => {
-                (String::new(), builder.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect())
-            }
+            Role::Acceptor => (String::new(), builder.pvalue_lines()),
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }
@@ -53,7 +51,14 @@ impl Depiction for Config {
                 lines: vec![ballot, samples.count("card-silence")],
                 rows: 2 + u8::from(self.office == ElectionPolicy::Ping),
             },
-            _ => Template { headlines: Vec::new(), lines: vec![ballot], rows: 1 },
+            _ => {
+                let accepted = Line::plain(samples.word("card-accepted"), "<1.1, 1, A>".to_owned());
+                Template {
+                    headlines: Vec::new(),
+                    lines: vec![ballot, accepted],
+                    rows: 1 + cards::PVALUES_SHOWN,
+                }
+            }
         }
     }
 

@@ -199,8 +199,9 @@ fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
             }
             if place != BoardPlace::Below { { lane_menu(session) } }
             if !has_details && state.lab_stage().is_none() {
-                <button type="button" class="small" onclick={send(dispatch, LayoutChange::ToggleBoard)}>
+                <button type="button" class="small" aria-keyshortcuts={state.leads_with_diagram().then_some("V")} onclick={send(dispatch, LayoutChange::ToggleBoard)}>
                     { localized(if place == BoardPlace::Alone { "board-shrink" } else { "board-enlarge" }) }
+                    if state.leads_with_diagram() { <kbd aria-hidden="true">{ "V" }</kbd> }
                 </button>
             }
         </div>

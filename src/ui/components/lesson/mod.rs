@@ -23,6 +23,7 @@ use yew::prelude::*;
 pub struct LessonProps {
     /// The open lesson.
     pub page: LessonPage,
+    pub heading: String,
     /// The editor's state, if this is a custom lesson.
     pub author: Option<Author>,
     /// The task at the current stop.
@@ -78,7 +79,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     html! {
         <section class="panel lesson" aria-label={localized_attr("region-lesson")}>
             <p class="eyebrow">{ by }{ " · " }{ say("lesson-place", &at) }</p>
-            <h2 lang={language}>{ prose::title(&page.part().title) }</h2>
+            <h2 lang={language}>{ prose::title(&props.heading) }</h2>
             if let Some(author) = &props.author {
                 { author_bar(&dispatch, author) }
             }

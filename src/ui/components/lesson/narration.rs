@@ -31,6 +31,8 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     let lesson = state.page.shown_lesson();
     let met = Met::default();
     let story: Html = super::text_of(state).map(|block| prose::block(block, &met)).collect();
+    let has_story = super::text_of(state).next().is_some();
+    let earlier_stop = state.narration_origin().filter(|_| has_story);
     let question = lesson.zip(state.current_question()).and_then(|(page, at)| match &page.visible()[at] {
         Item::Ask(question) => {
             Some(quiz::of_lesson(dispatch, page, (at, question), state.option_order(), &met))
@@ -44,6 +46,8 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         .iter()
         .any(Option::is_some)
         .then(|| cards.into_iter().map(Option::unwrap_or_default).collect::<Html>());
+    // Without a text of its own, the step takes the text's place.
+    let is_step_in_story = lesson.is_some() && !has_story && state.shows_cluster();
     let lang = lesson.and_then(|page| lang_attr(page.course.language));
     let last_step = html! {
         <div class="last-step" tabindex="0">
@@ -59,7 +63,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
             if let Some(page) = lesson {
                 <div class="story" tabindex="0">
                     <header>
-                        <h2 {lang}>{ prose::title(&page.part().title) }</h2>
+                        <h2 {lang}>{ prose::title(state.shown_heading().unwrap_or_default()) }</h2>
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                         }
@@ -70,6 +74,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                             { button("line small", localized("command-explore"), send(dispatch, Navigation::Explore)) }
                         }
                     </header>
+                    if let Some(stop) = earlier_stop {
+                        <p class="told-at">{ say("lesson-told-at", &[("step", stop.to_string().into())]) }</p>
+                    }
                     <div class="told" {lang}>{ story }</div>
                     if !page.follows_script() {
                         <p>{ localized("lesson-off-path") }</p>
@@ -77,14 +84,14 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                     if page.course.lesson.slug == OWN && !state.author.is_open {
                         { author_bar(dispatch, &state.author) }
                     }
-                    if question.is_some() {
+                    if question.is_some() || is_step_in_story {
                         { last_step.clone() }
                     }
                 </div>
             }
             if let Some(question) = question {
                 <div class="question" {lang}>{ question }</div>
-            } else {
+            } else if !is_step_in_story {
                 { last_step }
             }
         </section>

@@ -1,0 +1,54 @@
+//! The lessons of some decks lead with the wide diagram, as their slides do. The stage is one key away.
+
+use crate::app::{AppState, PresentationView, TimeTab};
+use crate::lesson::Beside;
+
+/// The decks whose slides are space–time diagrams.
+const DECKS: [&str; 2] = ["meling", "helwer"];
+
+impl AppState {
+    pub(crate) fn leads_with_diagram(&self) -> bool {
+        let Some(lesson) = self.page.shown_lesson().map(|page| &page.course.lesson) else { return false };
+        let needs_other_tab = matches!(lesson.beside(), Some(Beside::Log | Beside::Rules | Beside::Spec));
+        lesson.deck.is_some_and(|deck| DECKS.contains(&deck.key))
+            && lesson.has_cluster()
+            && !needs_other_tab
+            && !self.is_writing()
+    }
+
+    /// Shows the diagram on a page that has just opened, unless the user has asked for the stage.
+    pub(super) fn lead_with_diagram(&mut self) {
+        if self.leads_with_diagram() {
+            let is_wanted = !self.layout().preferences.stage_first;
+            self.show_first(if is_wanted { PresentationView::Diagram } else { PresentationView::Stage });
+        }
+    }
+
+    /// Goes from the diagram to the stage and back, and remembers that. A slide can also show both.
+    pub(in crate::app) fn switch_first_view(&mut self) {
+        let is_presented = self.presentation().is_seen();
+        let next = match self.presentation().view {
+            PresentationView::Diagram if is_presented => PresentationView::Stage,
+            PresentationView::Stage if is_presented => PresentationView::Both,
+            _ if !is_presented && self.layout().is_board_enlarged => PresentationView::Stage,
+            _ => PresentationView::Diagram,
+        };
+        self.extension_mut().layout.preferences.stage_first = next != PresentationView::Diagram;
+        self.show_first(next);
+    }
+
+    fn show_first(&mut self, view: PresentationView) {
+        let is_diagram = view == PresentationView::Diagram;
+        self.presentation_mut().view = view;
+        if is_diagram {
+            self.time.is_open = true;
+            self.time.tab = TimeTab::Diagram;
+        }
+        let wants_table = self.page.lesson().and_then(|page| page.course.lesson.beside());
+        let layout = &mut self.extension_mut().layout;
+        layout.is_board_enlarged = is_diagram;
+        layout.wants_grid =
+            if is_diagram { Some(false) } else { wants_table.map(|beside| beside != Beside::Diagram) };
+        layout.has_first_view = true;
+    }
+}
