@@ -27,7 +27,8 @@ use super::hooks::saving::{
 };
 use super::hooks::tools::{busy_note, use_tools};
 use super::pages::article::{NotePage, printable_lesson};
-use super::pages::construction::{BeatPage, attempt, deck};
+use super::pages::construction::attempt::AttemptBar;
+use super::pages::construction::{BeatPage, deck};
 use super::pages::glossary::{GlossaryPage, TermNote};
 use super::pages::lab::LabPage;
 use super::pages::lectures::{self, PrintedLecture};
@@ -120,7 +121,10 @@ fn Shell(props: &ShellProps) -> Html {
                 if !shows_presentation(state) && !state.is_asking_what_if() {
                     <Banner ..BannerProps::of(state) />
                 }
-                <div class="bars">{ problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }{ attempt::bar(&dispatch, state) }</div>
+                <div class="bars">
+                    { problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }
+                    if let Some(view) = state.attempt() { <AttemptBar {view} /> }
+                </div>
                 { storage_warning }{ lecture_warning }
                 { notice(&dispatch, state) }
                 { busy_note(state) }

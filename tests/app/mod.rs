@@ -4,6 +4,8 @@ mod author;
 mod backup;
 mod challenges;
 mod checking;
+mod constructions;
+mod deck_lessons;
 mod requests;
 mod points;
 mod presentation;

@@ -60,7 +60,8 @@ impl Attempt {
 
     /// Replays the open run on the next stage, and shows that replay. The attempt then goes on there.
     pub(crate) fn carry(&mut self, context: Context<'_>) -> Option<Effect> {
-        let run = context.page.session()?.history.until_cursor();
+        let open = &context.page.session()?.history;
+        let run = open.until_cursor();
         let next_setup = Rc::clone(self.next_setup.as_ref()?);
         let stages = [("stage", self.name(self.stage).into()), ("next", self.name(self.stage + 1).into())];
         let words = |key, detail: String| {
@@ -72,7 +73,7 @@ impl Attempt {
             (RunOutcome::of(&run) == RunOutcome::Completes).then_some("attempt-no-failure")
         };
         if let Some(key) = obstacle {
-            self.finding = Some((Status::Neutral(words(key, String::new())), Rc::clone(run.world())));
+            self.finding = Some((Status::Neutral(words(key, String::new())), Rc::clone(open.world())));
             return None;
         }
         let change = RuleChange {
@@ -91,7 +92,7 @@ impl Attempt {
                 let step = event_words(&run.at(position - 1).world, Terms::Standard, event);
                 // What is left of the run is not worth showing.
                 self.finding =
-                    Some((Status::Neutral(words("attempt-step-impossible", step)), Rc::clone(run.world())));
+                    Some((Status::Neutral(words("attempt-step-impossible", step)), Rc::clone(open.world())));
                 return None;
             }
         };

@@ -51,7 +51,7 @@ impl Places {
     /// The stage at which the reader has stopped, unless they are at the first slide or at the ending.
     pub fn unfinished(&self, construction: &Construction) -> Option<StageLink> {
         let &Place { beat, slide } = self.0.get(construction.deck.key)?;
-        let is_under_way = (beat, slide) != (0, 0) && beat + 1 < construction.beats.len();
+        let is_under_way = (beat, slide) != (0, 0) && beat < construction.beats.len() - 1;
         is_under_way.then(|| StageLink {
             name: construction.stages[construction.beats[beat].stage].name,
             route: LectureRoute::Slide(

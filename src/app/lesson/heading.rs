@@ -31,7 +31,8 @@ impl AppState {
     }
 
     /// The part's heading, or the lesson's title while that waits.
-    pub(crate) fn shown_heading(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn shown_heading(&self) -> Option<&str> {
         self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title_in(self.catalogue())))
     }
 }

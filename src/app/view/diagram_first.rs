@@ -2,6 +2,7 @@
 
 use crate::app::{AppState, PresentationView, TimeTab};
 use crate::lesson::Beside;
+use crate::sim::MsgId;
 
 /// The decks whose slides are space–time diagrams.
 const DECKS: [&str; 2] = ["meling", "helwer"];
@@ -16,11 +17,35 @@ impl AppState {
             && !self.is_writing()
     }
 
+    /// The messages from earlier steps that the script never comes back to. An open question could be about any message.
+    #[doc(hidden)]
+    pub fn leftover_messages(&self) -> Vec<MsgId> {
+        let is_following = self.leads_with_diagram() && !self.is_driven_by_hand() && !self.keeps_secret();
+        let Some((page, latest)) = self.page.shown_lesson().zip(self.step_group()).filter(|_| is_following)
+        else {
+            return Vec::new();
+        };
+        let history = &page.session.history;
+        let end = &history.moment(page.course.moment(page.course.last_stop())).world;
+        let earlier =
+            history.world().in_flight().iter().filter(|packet| packet.sent_at as usize <= latest.start());
+        earlier
+            .filter(|packet| !packet.is_held && end.packet(packet.id).is_some())
+            .map(|packet| packet.id)
+            .collect()
+    }
+
     /// Shows the diagram on a page that has just opened, unless the user has asked for the stage.
     pub(super) fn lead_with_diagram(&mut self) {
         if self.leads_with_diagram() {
             let is_wanted = !self.layout().preferences.stage_first;
             self.show_first(if is_wanted { PresentationView::Diagram } else { PresentationView::Stage });
+        } else if self.attempt().is_some() {
+            // The reader compares their own run with the construction's pictures, and needs the stage's buttons.
+            self.show_first(PresentationView::Both);
+            self.time.is_open = true;
+            self.time.tab = TimeTab::Diagram;
+            self.extension_mut().layout.wants_grid = Some(false);
         }
     }
 

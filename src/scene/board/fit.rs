@@ -37,6 +37,8 @@ pub(super) struct Fitter<'a> {
     pub size: Size,
     pub form: Form,
     pub zoom: f32,
+    /// A construction's picture needs all the room for its run.
+    pub wants_states: bool,
     pub ends: &'a Ends,
     /// The usual unit, and the largest that the lanes' height allows.
     pub unit: f32,
@@ -52,7 +54,7 @@ pub(super) fn usual_unit(size: Size, height: f32) -> f32 {
 
 impl Fitter<'_> {
     pub fn usual(&self) -> Frame {
-        Frame { unit: self.unit, has_states: true, run: MODERATE_RUN }
+        Frame { unit: self.unit, has_states: self.wants_states, run: MODERATE_RUN }
     }
 
     pub fn ruler(&self, frame: Frame) -> Ruler {

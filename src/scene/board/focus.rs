@@ -5,7 +5,7 @@ use super::{Glow, Plan, Story};
 use crate::protocol::MessageKind;
 use crate::scene::Stretch;
 use crate::scene::causes::{Causes, Explanation, Record, Why};
-use crate::sim::Choice;
+use crate::sim::{Choice, Event, History};
 
 /// Old causes that are at most this many steps apart are drawn with the steps between them.
 const NEIGHBOURHOOD: usize = 24;
@@ -82,9 +82,17 @@ impl Focus {
         let mut causes = violation;
         for &step in plan.marked.iter().filter(|_| glow == plan.glow) {
             causes.extend(&Causes::only(story.history, step));
+            if glow == Glow::Repair {
+                causes.extend(&around_sending(story.history, step));
+            }
         }
         let thread = Some(Thread { causes: causes.clone(), glow });
-        Focus { required: current, wanted: vec![causes], thread, ..Focus::default() }
+        // A phone cannot hold the whole thread. It keeps the votes first.
+        let mut steps: Vec<usize> = causes.steps.iter().copied().collect();
+        steps.sort_by_key(|&step| !Record::new(story.history).votes_anew(step));
+        let parts = steps.into_iter().map(|step| Causes::only(story.history, step));
+        let wanted = [causes.clone()].into_iter().chain(parts).chain([current]).collect();
+        Focus { wanted, thread, ..Focus::default() }
     }
 
     fn on_changes(story: &Story<'_>, violation: Causes, current: Causes) -> Self {
@@ -169,4 +177,19 @@ pub(super) fn stretches(causes: &Causes, recent: Stretch) -> Vec<Stretch> {
     }
     stretches.push(recent);
     stretches
+}
+
+/// A node's own action has no box to highlight, so its causes and the messages that it sends stand for it.
+fn around_sending(history: &History, step: usize) -> Causes {
+    let record = Record::new(history);
+    if !matches!(history.at(step).event().map(Event::bare), Some(Event::Act(..))) {
+        return Causes::default();
+    }
+    let mut causes = Causes::of_step(history, step);
+    for later in step + 1..=history.position() {
+        if record.consumed(later).is_some_and(|packet| record.sending(packet) == step) {
+            causes.extend(&Causes::only(history, later));
+        }
+    }
+    causes
 }

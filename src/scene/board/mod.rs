@@ -43,6 +43,8 @@ pub struct Story<'a> {
     pub ghosts: &'a [Ghost],
     pub notes: &'a [Note],
     pub plan: Option<&'a Plan>,
+    /// The messages in flight that a lesson's script has left behind for good. Only their beginning is drawn.
+    pub leftovers: &'a [MsgId],
     /// In a replay, the steps that make its changes, and their first consequence.
     pub changes: &'a [usize],
     /// What the reader has asked about.
@@ -62,6 +64,7 @@ impl<'a> Story<'a> {
             ghosts: &[],
             notes: &[],
             plan: None,
+            leftovers: &[],
             changes: &[],
             why: None,
             knowledge: None,

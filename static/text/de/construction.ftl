@@ -60,7 +60,7 @@ recap-problem = Was schiefging
 recap-repair = Die Regel dagegen
 recap-restores = Bringt
 
-attempt-invitation = Das ist die Stufe „{ $stage }“. Sende Anfragen, stelle Nachrichten zu oder verwirf sie, und lass Knoten abstürzen. Schaffst du ein falsches Ergebnis, oder gar keines?
+attempt-invitation = Das ist die Stufe „{ $stage }“. Sende Anfragen, stelle Nachrichten zu oder verwirf sie, und lass Knoten abstürzen. Schaffst du ein falsches Ergebnis oder eine Blockade?
 attempt-carry = Diesen Lauf auf „{ $next }“ prüfen
 attempt-back = Zurück zur Konstruktion
 attempt-no-failure = Dieser Lauf ist auf „{ $stage }“ nicht gescheitert: Ohne weitere Fehler wird er sicher fertig. Mach weiter und versuch es noch einmal.

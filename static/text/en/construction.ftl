@@ -60,7 +60,7 @@ recap-problem = What went wrong
 recap-repair = The rule that it forced
 recap-restores = Restores
 
-attempt-invitation = This is the stage “{ $stage }”. Send requests, deliver or drop messages and crash nodes. Can you make it give a wrong result, or none?
+attempt-invitation = This is the stage “{ $stage }”. Send requests, deliver or drop messages and crash nodes. Can you get a wrong result, or make it block?
 attempt-carry = Try this run on “{ $next }”
 attempt-back = Back to the construction
 attempt-no-failure = This run has not failed on “{ $stage }”: without further faults, it completes safely. Go on, and try again.

@@ -18,6 +18,7 @@ const TIP: f32 = 13.0;
 const STUB: f32 = 14.0;
 /// The least size of a handle.
 const GRIP: f32 = 18.0;
+const LEFTOVER_LENGTH: f32 = 16.0;
 
 /// A point at which one or more messages arrive.
 #[derive(Clone, Copy)]
@@ -158,6 +159,9 @@ impl Pen<'_> {
             layout.x_of_step(last_step).filter(|_| home.is_timed).map(|x| x.max(start.x + SHORT_RUN));
         let aim = point(in_time.unwrap_or(home.edges(arrow.leg).0), y);
         let length = distance(start, aim).max(1.0);
+        if self.is_leftover(arrow) {
+            return Some(start.towards(aim, (LEFTOVER_LENGTH / length).min(0.5)));
+        }
         if is_original_request {
             let is_timely = arrow.fate == Fate::InFlight
                 && in_time.is_none()
@@ -173,11 +177,15 @@ impl Pen<'_> {
         Some(spot.map_or(start.towards(aim, 0.5), |spot| spot.centre()))
     }
 
+    fn is_leftover(&self, arrow: &Arrow<'_>) -> bool {
+        self.layout.story.leftovers.contains(&arrow.packet.id)
+    }
+
     /// Where a reply in flight would join the others. Its line runs on to there, to show whom it is for.
     fn meeting_point(&self, arrow: &Arrow<'_>) -> Option<Point> {
         let layout = self.layout;
         let is_awaited = arrow.leg == Leg::Return && arrow.fate == Fate::InFlight && layout.axis.is_none();
-        let place = layout.plot.timely_place(arrow).filter(|_| is_awaited)?;
+        let place = layout.plot.timely_place(arrow).filter(|_| is_awaited && !self.is_leftover(arrow))?;
         Some(point(layout.extent(place.column)?.converge, layout.rows.y(arrow.packet.to)?))
     }
 
@@ -194,7 +202,12 @@ impl Pen<'_> {
             if self.start(arrow).is_none() {
                 self.stub(arrow, tip, BoardInk::InFlight(tone));
             }
-            self.canvas.circle(tip, if arrow.leg == Leg::Arrive { 6.0 } else { 4.5 }, BoardInk::Frame(tone));
+            let radius = match arrow.leg {
+                _ if self.is_leftover(arrow) => 1.5,
+                Leg::Arrive => 6.0,
+                _ => 4.5,
+            };
+            self.canvas.circle(tip, radius, BoardInk::Frame(tone));
             self.canvas.placer.occupy([Rect::around(tip, TIP, TIP)]);
         } else {
             self.dead_end(

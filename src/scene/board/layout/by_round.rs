@@ -1,5 +1,6 @@
 //! Lays out a window with a column for each round.
 
+use super::planned::simplify;
 use super::{Layout, STEPS_MAX, rooms};
 use crate::scene::Stretch;
 use crate::scene::board::columns::Measured;
@@ -52,6 +53,9 @@ impl<'a> Layout<'a> {
             );
         }
         let mut measured = layout.measurer().latest(COLUMNS_MAX, |column| kept.contains(&column));
+        if story.plan.is_some() {
+            simplify(&mut measured);
+        }
         if let Some(first) = measured.first_mut() {
             first.room.follows_omission |= layout.plot.start > 0;
         }
@@ -77,7 +81,8 @@ impl<'a> Layout<'a> {
             let shows_focus = priorities.required.iter().all(|&column| fit.details[column] >= Detail::Arrows);
             shows_focus && fitter.ruler(fit.frame).holds(&rooms, &fit.details)
         };
-        let steady = self.story.changes.is_empty().then(|| self.steady_fit(window, measured, focus, round));
+        let may_be_driven = self.story.changes.is_empty() && self.story.plan.is_none();
+        let steady = may_be_driven.then(|| self.steady_fit(window, measured, focus, round));
         if let Some(fit) = steady.flatten().filter(still_holds) {
             return fit;
         }

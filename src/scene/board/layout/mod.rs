@@ -158,6 +158,7 @@ impl<'a> Layout<'a> {
             size,
             form,
             zoom,
+            wants_states: self.story.plan.is_none(),
             ends: &self.ends,
             unit: self.unit,
             unit_max: size.height / self.rows.roomy_height(),

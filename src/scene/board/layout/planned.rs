@@ -71,17 +71,9 @@ impl<'a> Layout<'a> {
         Layout::in_window(story, window, steps, None, Causes::default())
     }
 
-    /// A client's bar says what its request and its reply are, and the boxes say who has answered.
     fn plain_columns(&self) -> Vec<Measured> {
         let mut columns = self.measurer().earliest(0, usize::MAX);
-        for column in &mut columns {
-            column.summary = None;
-            column.room.summary_width = 0.0;
-            if !column.room.needs_heading {
-                column.heading = None;
-                column.room.line_width = 0.0;
-            }
-        }
+        simplify(&mut columns);
         columns
     }
 
@@ -101,6 +93,18 @@ impl<'a> Layout<'a> {
             _ => return Subject::Network,
         };
         Subject::Message { sender: name(packet.from), kind: purpose(packet.message.kind()), is_late }
+    }
+}
+
+/// A client's bar says what its request and its reply are, and the boxes say who has answered.
+pub(super) fn simplify(columns: &mut [Measured]) {
+    for column in columns {
+        column.summary = None;
+        column.room.summary_width = 0.0;
+        if !column.room.needs_heading {
+            column.heading = None;
+            column.room.line_width = 0.0;
+        }
     }
 }
 

@@ -64,6 +64,7 @@ pub fn use_drag(props: &BoardProps, board: &Rc<Board>, size: Size) -> Drag {
                 why: None,
                 past,
                 knowledge: None,
+                leftovers: Vec::new(),
                 settled: usize::MAX,
                 ..props.sight.clone()
             };

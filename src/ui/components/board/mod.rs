@@ -14,6 +14,7 @@ use crate::scene::board::{Board, Form, Plan, Story, Window};
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Past};
 use crate::scene::{Knowledge, Lanes, Marks, Rect, Size};
+use crate::sim::MsgId;
 use crate::text::{say, spoken};
 use crate::ui::hooks::size::use_size_callback;
 use crate::ui::store::{use_dispatch, use_language};
@@ -54,6 +55,7 @@ pub struct Sight {
     pub is_playing: bool,
     pub why: Option<Why>,
     pub plan: Option<Rc<Plan>>,
+    pub leftovers: Vec<MsgId>,
 }
 
 impl Sight {
@@ -70,6 +72,7 @@ impl Sight {
             is_playing: false,
             why: None,
             plan: None,
+            leftovers: Vec::new(),
         }
     }
 
@@ -79,6 +82,7 @@ impl Sight {
         let story = Story {
             ghosts: &ghosts,
             changes: &changes,
+            leftovers: &self.leftovers,
             why: self.why,
             knowledge: self.knowledge.as_ref(),
             is_secret: self.is_secret,

@@ -111,6 +111,7 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         is_playing: session.is_playing,
         why: state.why(),
         plan: None,
+        leftovers: state.leftover_messages(),
     };
     // A drag would give away the answer to an open question.
     let reach = if state.context().can_ask_what_if() && !sight.is_secret {

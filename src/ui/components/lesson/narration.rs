@@ -53,7 +53,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         <div class="last-step" tabindex="0">
             <p class="why">{ state.caption(caption_width(state)) }</p>
             { counters(state) }
-            if is_enabled(state, "return") && !state.is_off_script() {
+            if is_enabled(state, "return") && !state.is_off_script() && state.attempt().is_none() {
                 { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
             }
         </div>

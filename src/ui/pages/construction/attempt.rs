@@ -1,17 +1,26 @@
 //! The bar above the sandbox of *Break it yourself*.
 
-use crate::app::construction::ConstructionAction;
-use crate::app::{AppState, Navigation};
+use crate::app::Navigation;
+use crate::app::construction::{AttemptView, ConstructionAction};
 use crate::ui::components::common::words::{button, localized, localized_attr};
-use crate::ui::store::{Dispatch, send};
+use crate::ui::platform::dom;
+use crate::ui::store::{send, use_dispatch};
 use yew::prelude::*;
 
-pub fn bar(dispatch: &Dispatch, state: &AppState) -> Html {
-    let Some(view) = state.attempt() else { return Html::default() };
+#[derive(PartialEq, Properties)]
+pub struct AttemptProps {
+    pub view: AttemptView,
+}
+
+#[component]
+pub fn AttemptBar(AttemptProps { view }: &AttemptProps) -> Html {
+    let dispatch = &use_dispatch();
+    // A phone may have scrolled past it.
+    use_effect_with(view.finding.clone(), |_| dom::reveal(".attempt"));
     html! {
         <section class="attempt" aria-label={localized_attr("beat-break")}>
             <p role="status">{ view.finding.as_ref().map_or_else(|| Html::from(&view.invitation), super::status) }</p>
-            if let Some(label) = view.carry {
+            if let Some(label) = &view.carry {
                 <button type="button" class="solid" disabled={!view.has_steps} onclick={send(dispatch, ConstructionAction::Carry)}>{ label }</button>
             }
             { button("line", localized("attempt-back"), send(dispatch, Navigation::Return)) }

@@ -1,0 +1,295 @@
+//! Following a construction, through the reducer.
+
+use crate::common::runs::scheduled_events;
+use crate::common::seeds;
+use crate::common::student::{at, make};
+use paxoscope::app::construction::{BeatView, ConstructionAction, Places, RuleMark, Status};
+use paxoscope::app::lecture::{Clip, LectureAction};
+use paxoscope::app::{
+    AppState, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Simulation, Transfer,
+    request_for,
+};
+use paxoscope::check::{Property, judge, properties};
+use paxoscope::lesson::construction::{BeatKind, Construction};
+use paxoscope::scene::Size;
+use paxoscope::scene::board::{Board, Story, Window};
+use paxoscope::sim::{Event, History, RandomSchedule, Schedule, World};
+use paxoscope::text::speak;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The picture's room on a slide of 1280×720.
+const PICTURE: Size = Size { width: 925.0, height: 520.0 };
+
+fn press(state: &mut AppState, key: &str) {
+    let press = KeyPress { key: key.to_owned(), ..KeyPress::default() };
+    if let Some(request) = request_for(state, &press, None) {
+        state.handle_input(request);
+    }
+}
+
+fn beat(state: &AppState) -> BeatView {
+    state.beat().unwrap_or_else(|| panic!("{} is no beat", state.address()))
+}
+
+fn history(state: &AppState) -> &History {
+    &state.session().expect("a run").history
+}
+
+/// Presents a construction, and presses Page Down until that leads no further.
+fn slides(deck: &str) -> Vec<AppState> {
+    let mut state = at(&format!("#/build/{deck}"));
+    state.handle(PresentationAction::Stay);
+    let mut slides: Vec<AppState> = Vec::new();
+    while state.beat().is_some() && slides.last().is_none_or(|last| last.address() != state.address()) {
+        slides.push(state.clone());
+        press(&mut state, "PageDown");
+    }
+    slides
+}
+
+fn construction(deck: &str) -> Rc<Construction> {
+    Rc::clone(&beat(&at(&format!("#/build/{deck}"))).beat.construction)
+}
+
+/// Opens the first slide of a stage's beat.
+fn at_beat(deck: &str, stage: &str, kind: BeatKind) -> AppState {
+    let construction = construction(deck);
+    let stage = construction.stages.iter().position(|other| other.name == stage).expect("a stage");
+    at(&format!("#/build/{deck}/{}", construction.find(stage, kind).expect("a beat")))
+}
+
+fn board(state: &AppState) -> Board {
+    let session = state.session().expect("a run");
+    let view = beat(state);
+    let story = Story::new(&session.history, session.terms, &session.lanes).with_plan(Some(&view.plan));
+    Board::new(&story, Window { size: PICTURE, ..crate::scene::board::SLIDE })
+}
+
+fn has_text(state: &AppState, wanted: &str) -> bool {
+    let board = board(state);
+    board.texts.iter().chain(&board.bars).any(|(text, _)| text.contains(wanted))
+}
+
+fn marked_rules(state: &AppState, mark: RuleMark) -> Vec<&'static str> {
+    beat(state).rules.iter().filter(|rule| rule.mark == Some(mark)).map(|rule| rule.text).collect()
+}
+
+fn carry(state: &mut AppState) -> Status {
+    state.handle(ConstructionAction::Carry);
+    let attempt = state.attempt().expect("the attempt goes on");
+    attempt.finding.expect("a finding")
+}
+
+#[test]
+fn page_down_shows_every_slide_in_both_languages() {
+    for deck in Construction::decks() {
+        let [english, german] = ["en", "de"].map(|language| {
+            speak(language);
+            slides(deck.key).iter().map(|slide| (slide.address(), beat(slide).caption)).collect::<Vec<_>>()
+        });
+        speak("en");
+        let last = at(&english.last().expect("a slide").0);
+        assert_eq!(beat(&last).beat.beat().kind, BeatKind::Ending, "{}", deck.key);
+        assert_eq!(english.len(), german.len());
+        for ((address, caption), (german_address, german_caption)) in english.iter().zip(&german) {
+            assert_eq!(address, german_address);
+            assert_ne!(caption, german_caption, "{address}");
+        }
+    }
+}
+
+#[test]
+fn every_slide_opens_from_its_address_and_fits_unfolded() {
+    for slide in Construction::decks().flat_map(|deck| slides(deck.key)) {
+        let address = slide.address();
+        let opened = at(&address);
+        assert_eq!(beat(&opened).caption, beat(&slide).caption, "{address}");
+        assert_eq!(history(&opened).world(), history(&slide).world(), "{address}");
+        assert_eq!(board(&opened).scrollback, 0, "{address}");
+    }
+}
+
+#[test]
+fn marks_keep_their_place_within_a_beat() {
+    for deck in Construction::decks() {
+        for pair in slides(deck.key).windows(2) {
+            let view = beat(&pair[1]);
+            if view.beat.index != beat(&pair[0]).beat.index || view.beat.beat().kind == BeatKind::Choice {
+                continue;
+            }
+            let later = board(&pair[1]).landmarks;
+            for mark in board(&pair[0]).landmarks {
+                let is_same = |other: &paxoscope::scene::board::Landmark| {
+                    other.step == mark.step && (other.rect.centre().y - mark.rect.centre().y).abs() < 1.0
+                };
+                assert!(later.iter().any(is_same), "{}: step {}", pair[1].address(), mark.step);
+            }
+        }
+    }
+}
+
+#[test]
+fn repair_keeps_the_problems_first_vote_and_crash_in_place() {
+    let places =
+        [("Ballots", BeatKind::Problem, 2), ("Reports", BeatKind::Again, 1)].map(|(stage, kind, presses)| {
+            let mut state = at_beat("meling", stage, kind);
+            (0..presses).for_each(|_| press(&mut state, "PageDown"));
+            let texts = board(&state).texts;
+            ["(1, m1)", "crash"].map(|wanted| texts.iter().find(|(text, _)| text == wanted).expect(wanted).1)
+        });
+    assert_eq!(places[0], places[1]);
+}
+
+#[test]
+fn faulty_rule_is_marked_once_the_run_has_failed() {
+    let mut state = at_beat("helwer", "First value", BeatKind::Problem);
+    assert_eq!((beat(&state).status, marked_rules(&state, RuleMark::Faulty)), (None, vec![]));
+    press(&mut state, "PageDown");
+    assert_eq!(beat(&state).status, Some(Status::Bad("blocked".to_owned())));
+    assert_eq!(marked_rules(&state, RuleMark::Faulty), ["accept only the first value"]);
+}
+
+#[test]
+fn digit_picks_a_repair_and_gives_no_other_away() {
+    let mut state = at_beat("helwer", "First value", BeatKind::Choice);
+    let told =
+        |state: &AppState| beat(state).choices.iter().map(|choice| choice.is_right).collect::<Vec<_>>();
+    assert_eq!(told(&state), [None; 3]);
+    press(&mut state, "1");
+    assert_eq!(told(&state), [Some(false), None, None]);
+    assert_eq!(history(&state).world().setup().size(), 5);
+    press(&mut state, "2");
+    assert_eq!(beat(&state).status, Some(Status::Good("restores progress".to_owned())));
+    assert_eq!(marked_rules(&state, RuleMark::Added), ["accept every value"]);
+    press(&mut state, "PageDown");
+    assert_eq!(beat(&state).beat.beat().kind, BeatKind::Again);
+}
+
+#[test]
+fn decks_notation_is_a_switch() {
+    let mut state = at_beat("meling", "Two servers", BeatKind::Choice);
+    assert_eq!([has_text(&state, "m2 was first"), has_text(&state, "σ")], [true, false]);
+    state.handle(LayoutChange::ToggleTerms);
+    assert_eq!([has_text(&state, "m2 was first"), has_text(&state, "σ")], [false, true]);
+}
+
+#[test]
+fn place_is_remembered_across_visits() {
+    let deck = construction("helwer");
+    let state = at("#/build/helwer/5/1");
+    let stored = serde_json::to_string(state.construction_places()).expect("JSON");
+    assert_eq!(stored, r#"{"helwer":{"beat":5,"slide":1}}"#);
+    let mut later = at("#/constructions");
+    later.handle(ConstructionAction::Restore(serde_json::from_str(&stored).expect("places")));
+    let link = later.construction_places().unfinished(&deck).expect("a place");
+    assert_eq!((link.name, link.route.to_string()), ("Every value", state.address()));
+    let finished = slides("helwer").pop().expect("an ending");
+    assert!(finished.construction_places().is_finished(&deck));
+    assert_eq!(finished.construction_places().unfinished(&deck), None);
+}
+
+#[test]
+fn stored_place_beyond_the_end_starts_over() {
+    let stored = format!(r#"{{"helwer":{{"beat":{},"slide":7}}}}"#, usize::MAX);
+    let places: Places = serde_json::from_str(&stored).expect("places");
+    assert_eq!(places.unfinished(&construction("helwer")), None);
+}
+
+#[test]
+fn case_leads_back_to_the_slide_that_opened_it() {
+    let mut state = at_beat("helwer", "Every value", BeatKind::Choice);
+    let origin = state.address();
+    state.handle(Navigation::Arrive("#/lesson/attempt-2".to_owned()));
+    for _ in 0..100 {
+        if state.beat().is_none() {
+            state.handle(Playback::Step);
+        }
+    }
+    assert_eq!(state.address(), origin);
+}
+
+#[test]
+fn beat_goes_into_a_lecture() {
+    let mut state = at("#/");
+    state.handle(Transfer::Import("---\npaxoscope-lecture: 1\ntitle: T\n---\n".into()));
+    let outline = state.address();
+    state.handle(Navigation::Arrive("#/build/helwer/2".to_owned()));
+    let original = beat(&state);
+    assert!(state.clips().contains(&Clip::Beat));
+    state.handle(LectureAction::Add(Clip::Beat, outline.rsplit('.').next().map(str::to_owned)));
+    state.handle(Navigation::Arrive(format!("{}/1/0", outline.replace("lectures", "lecture"))));
+    assert_eq!((beat(&state).title, beat(&state).caption), (original.title, original.caption));
+}
+
+#[test]
+fn readers_failure_is_carried_from_stage_to_stage() {
+    let mut state = at_beat("helwer", "First value", BeatKind::Problem);
+    let origin = state.address();
+    state.handle(ConstructionAction::BreakIt);
+    make(&mut state, "S1 accepts?");
+    assert!(matches!(carry(&mut state), Status::Neutral(text) if text.contains("has not failed")));
+    make(&mut state, "S3 accepts?; crash S2; S3>S3; S1>S1");
+    assert!(matches!(carry(&mut state), Status::Good(text) if text.contains("“Every value”")));
+    assert!(history(&state).world().is_down(paxoscope::protocol::NodeId(1)));
+    state.handle(Navigation::Return);
+    assert_eq!((state.address(), state.attempt()), (origin, None));
+}
+
+#[test]
+fn failure_that_the_new_rule_does_not_address_still_fails() {
+    let mut state = at_beat("helwer", "First value", BeatKind::Problem);
+    state.handle(ConstructionAction::BreakIt);
+    make(&mut state, "crash S2; crash S3; S1 accepts?");
+    assert!(matches!(carry(&mut state), Status::Bad(text) if text.ends_with("blocked.")));
+}
+
+fn crashes(history: &History) -> Vec<Event> {
+    history.events().filter(|event| matches!(event, Event::Crash(_))).cloned().collect()
+}
+
+fn is_unsafe(world: &World) -> bool {
+    let for_slots = Some(Property::SlotAgreement).filter(|property| property.applies_to(world.setup()));
+    let mut judged = properties(world.setup()).iter().copied().chain(for_slots);
+    judged.any(|property| property != Property::Durability && judge(property, world).is_violated())
+}
+
+/// The verdict is compared with the run that the page shows for it.
+#[test]
+fn verdict_on_a_random_failure_is_true_of_its_replay() {
+    let mut verdicts = BTreeSet::new();
+    for deck in ["meling", "helwer"] {
+        let construction = construction(deck);
+        for stage in 0..construction.stages.len() {
+            let mut start = at(&format!("#/build/{deck}/{}", construction.first_beat(stage)));
+            start.handle(ConstructionAction::BreakIt);
+            for seed in
+                seeds::of(0..60).filter(|_| start.attempt().is_some_and(|attempt| attempt.carry.is_some()))
+            {
+                let mut state = start.clone();
+                let schedule = Schedule::Random(RandomSchedule::stormy(seed));
+                for event in scheduled_events(history(&start).world().setup(), &schedule, 30) {
+                    state.handle(Simulation::Do(event));
+                }
+                let original = history(&state).clone();
+                let status = carry(&mut state);
+                let replay = history(&state);
+                let is_unsafe = is_unsafe(replay.world());
+                let case = format!("{deck}, stage {stage}, seed {seed}: {status:?}");
+                match &status {
+                    Status::Good(_) => {
+                        assert!(!is_unsafe, "{case}");
+                        assert_eq!(crashes(replay), crashes(&original), "{case}");
+                        assert_ne!(replay.world().setup(), original.world().setup(), "{case}");
+                    }
+                    Status::Bad(text) => assert_eq!(text.ends_with("unsafe."), is_unsafe, "{case}"),
+                    Status::Neutral(text) if text.contains("has not failed") => assert!(!is_unsafe, "{case}"),
+                    Status::Neutral(text) => assert!(text.starts_with("Does not apply."), "{case}"),
+                }
+                let (Status::Good(text) | Status::Bad(text) | Status::Neutral(text)) = status;
+                verdicts.extend(text.split(['.', ' ']).next().map(str::to_owned));
+            }
+        }
+    }
+    assert!(["Repaired", "Still", "This"].iter().all(|word| verdicts.contains(*word)), "{verdicts:?}");
+}
