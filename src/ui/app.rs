@@ -110,7 +110,7 @@ fn Shell(props: &ShellProps) -> Html {
         saved::LAYOUT.save(&serde_json::json!(preferences).to_string());
     });
     use_effect_with(state.construction_places().clone(), |places| {
-        if *places != Places::default() {
+        if !places.is_empty() {
             saved::CONSTRUCTIONS.save(&serde_json::json!(places).to_string());
         }
     });

@@ -6,8 +6,8 @@ use crate::common::student::{at, make};
 use paxoscope::app::construction::{BeatView, ConstructionAction, Places, RuleMark, Status};
 use paxoscope::app::lecture::{Clip, LectureAction};
 use paxoscope::app::{
-    AppState, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Simulation, Transfer,
-    request_for,
+    AppState, Backup, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Progress, Scores,
+    Simulation, Transfer, request_for,
 };
 use paxoscope::check::{Property, judge, properties};
 use paxoscope::lesson::construction::{BeatKind, Construction};
@@ -160,7 +160,8 @@ fn digit_picks_a_repair_and_gives_no_other_away() {
     assert_eq!(told(&state), [Some(false), None, None]);
     assert_eq!(history(&state).world().setup().size(), 5);
     press(&mut state, "2");
-    assert_eq!(beat(&state).status, Some(Status::Good("restores progress".to_owned())));
+    assert_eq!(beat(&state).choices[1].restores.as_deref(), Some("restores progress"));
+    assert_eq!(beat(&state).status, Some(Status::Bad("before: blocked".to_owned())));
     assert_eq!(marked_rules(&state, RuleMark::Added), ["accept every value"]);
     press(&mut state, "PageDown");
     assert_eq!(beat(&state).beat.beat().kind, BeatKind::Again);
@@ -187,6 +188,22 @@ fn place_is_remembered_across_visits() {
     let finished = slides("helwer").pop().expect("an ending");
     assert!(finished.construction_places().is_finished(&deck));
     assert_eq!(finished.construction_places().unfinished(&deck), None);
+}
+
+#[test]
+fn backup_keeps_the_later_place() {
+    let mut state = at("#/build/helwer/5/1");
+    state.handle(Transfer::ExportBackup(Rc::new(Backup::new(Progress::default(), Scores::default(), ""))));
+    let file = state.errands.finished().last().expect("a download").text.clone();
+    for (own, kept) in
+        [("#/build/helwer/2/0", "#/build/helwer/5/1"), ("#/build/helwer/7/0", "#/build/helwer/7/0")]
+    {
+        let mut other = at(own);
+        other.handle(Navigation::Arrive("#/".to_owned()));
+        other.handle(Transfer::Import(file.clone()));
+        let link = other.construction_places().unfinished(&construction("helwer")).expect("a place");
+        assert_eq!(link.route.to_string(), kept);
+    }
 }
 
 #[test]
@@ -230,10 +247,34 @@ fn readers_failure_is_carried_from_stage_to_stage() {
     make(&mut state, "S1 accepts?");
     assert!(matches!(carry(&mut state), Status::Neutral(text) if text.contains("has not failed")));
     make(&mut state, "S3 accepts?; crash S2; S3>S3; S1>S1");
-    assert!(matches!(carry(&mut state), Status::Good(text) if text.contains("“Every value”")));
+    assert!(
+        matches!(carry(&mut state), Status::Good(text) if text.ends_with("the rule “accept every value”."))
+    );
     assert!(history(&state).world().is_down(paxoscope::protocol::NodeId(1)));
     state.handle(Navigation::Return);
     assert_eq!((state.address(), state.attempt()), (origin, None));
+}
+
+#[test]
+fn blocked_run_is_acknowledged_and_survives_a_reload() {
+    let mut state = at_beat("meling", "One server", BeatKind::Problem);
+    let slide = state.address();
+    state.handle(ConstructionAction::BreakIt);
+    make(&mut state, "C1 sends");
+    assert_eq!(state.attempt().expect("an attempt").finding, None);
+    make(&mut state, "crash S1");
+    let finding = state.attempt().expect("an attempt").finding;
+    assert!(
+        matches!(&finding, Some(Status::Bad(text)) if text.starts_with("You have broken")),
+        "{finding:?}"
+    );
+    for _ in 0..2 {
+        let mut reloaded = at(&slide);
+        reloaded.restore_tab(&state.tab_state());
+        assert_eq!(history(&reloaded).world(), history(&state).world());
+        assert_eq!(reloaded.attempt().expect("an attempt").carry, state.attempt().expect("an attempt").carry);
+        carry(&mut state);
+    }
 }
 
 #[test]

@@ -16,9 +16,9 @@ fn lesson_picks_its_companion_view() {
     let mut state = opened("#/");
     for (slug, on_page, presented) in [
         ("specification", false, false),
-        ("all-to-all", true, true),
-        // The first part leaves its log empty.
-        ("multi-paxos", true, false),
+        // Meling's lessons lead with the diagram.
+        ("all-to-all", false, false),
+        ("multi-paxos", false, false),
         ("phase-two", true, true),
         ("duel", true, true),
         ("two-proposers", true, false),

@@ -142,7 +142,7 @@ fn before_two_promises() -> AppState {
 fn scripted_moves_in_another_order_continue_the_lesson() {
     let mut state = before_two_promises();
     make(&mut state, "A2>P1 promise");
-    assert!(page(&state).follows_script() && !state.narration().is_empty());
+    assert!(page(&state).follows_script());
     assert_eq!(state.next_words(), "deliver promise 1 → P₁");
     make(&mut state, "A1>P1 promise");
     assert_eq!(page(&state).stop, 5);

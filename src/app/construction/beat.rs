@@ -37,7 +37,7 @@ fn planned(run: &ScriptedRun) -> PlannedRun {
     PlannedRun { history: run.history.clone(), notes: notes.collect() }
 }
 
-fn is_fault(step: &Step) -> bool {
+pub(super) fn is_fault(step: &Step) -> bool {
     matches!(step.event, Event::Crash(_)) || step.notice == Some(Notice::Dropped) && !step.is_unsent()
 }
 

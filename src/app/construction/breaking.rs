@@ -1,30 +1,46 @@
 //! *Break it yourself*: a stage's protocol in the sandbox, and what the next stage makes of the reader's run.
 
+use super::beat::is_fault;
 use super::view::{Status, describe_failure};
 use crate::app::{Context, Effect, Page, Sandbox, Session};
-use crate::check::continuation::{Retrial, RetrialVerdict, RuleChange, RunOutcome};
+use crate::check::continuation::{Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
 use crate::lesson::construction::{Construction, Script};
 use crate::protocol::Setup;
+use crate::scene::board::{Glow, Plan, PlannedRun};
 use crate::scene::event_words;
-use crate::sim::{History, World};
+use crate::sim::{History, Step, World};
 use crate::text::{Terms, say};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {
     construction: Rc<Construction>,
-    stage: usize,
+    pub stage: usize,
     setup: Rc<Setup>,
     /// The next stage's cluster, if it has another one.
     next_setup: Option<Rc<Setup>>,
-    /// What *Carry* has found, with the state that this is about.
-    finding: Option<(Status, Rc<World>)>,
+    finding: Option<Finding>,
+    /// The outcome of the state that was last shown. Finding it means playing the run to its end.
+    outlook: RefCell<Option<(Rc<World>, RunOutcome)>>,
+}
+
+/// What *Carry* has found.
+#[derive(Clone, Debug)]
+struct Finding {
+    status: Status,
+    /// The state that this is about.
+    world: Rc<World>,
+    /// How the diagram shows the replay.
+    plan: Option<Rc<Plan>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub struct AttemptView {
     pub invitation: String,
     pub finding: Option<Status>,
+    pub plan: Option<Rc<Plan>>,
     /// The label of the button that carries the run, if there is a next stage for it.
     pub carry: Option<String>,
     pub has_steps: bool,
@@ -41,21 +57,55 @@ fn show(history: History) -> Effect {
     Effect::ShowItem(Box::new(Page::Sandbox(Sandbox { link, ..Sandbox::new(session, None) })))
 }
 
+/// Keeps a replay's faults in view, with the steps that follow a new rule.
+fn plan(history: &History, new_keys: &[&str], glow: Glow) -> Rc<Plan> {
+    let is_marked = |step: &Step| is_fault(step) || applies(step, new_keys);
+    Rc::new(Plan {
+        whole: PlannedRun { history: history.clone(), notes: Vec::new() },
+        twin: None,
+        follows_twin: false,
+        shown_notes: 0,
+        marked: history.steps().filter(|(_, step)| is_marked(step)).map(|(position, _)| position).collect(),
+        glow,
+    })
+}
+
 impl Attempt {
-    fn new(construction: &Rc<Construction>, stage: usize) -> Self {
-        let setup = setup_of(construction, stage).expect("the tests play every stage");
+    fn new(construction: &Rc<Construction>, stage: usize) -> Option<Self> {
+        let setup = setup_of(construction, stage)?;
         let next_setup = setup_of(construction, stage + 1).filter(|next| *next != setup);
-        Attempt { construction: Rc::clone(construction), stage, setup, next_setup, finding: None }
+        let construction = Rc::clone(construction);
+        Some(Attempt { construction, stage, setup, next_setup, finding: None, outlook: RefCell::default() })
     }
 
-    pub(crate) fn begin(construction: &Rc<Construction>, stage: usize) -> (Self, Effect) {
-        let attempt = Attempt::new(construction, stage);
-        let effect = show(History::new(Rc::clone(&attempt.setup)));
-        (attempt, effect)
+    /// Opens a stage in the sandbox, with the run that a reload has interrupted if there is one.
+    pub(crate) fn begin(
+        construction: &Rc<Construction>,
+        stage: usize,
+        run: Option<History>,
+    ) -> Option<(Self, Effect)> {
+        let attempt = Attempt::new(construction, stage)?;
+        let effect = show(run.unwrap_or_else(|| History::new(Rc::clone(&attempt.setup))));
+        Some((attempt, effect))
     }
 
-    fn name(&self, stage: usize) -> &'static str {
-        self.construction.stages[stage].name
+    fn words(&self, key: &str, detail: &str) -> String {
+        let name = |stage: usize| self.construction.stages.get(stage).map_or("", |stage| stage.name).into();
+        say(key, &[("stage", name(self.stage)), ("next", name(self.stage + 1)), ("detail", detail.into())])
+    }
+
+    /// Leaves the open run where it is, and says why.
+    fn decline(&mut self, open: &History, key: &str, detail: &str) -> Option<Effect> {
+        let status = Status::Neutral(self.words(key, detail));
+        self.finding = Some(Finding { status, world: Rc::clone(open.world()), plan: None });
+        None
+    }
+
+    /// The first of the next stage's new rules that a replay applies. A rule that makes a node wait may show in no step.
+    fn repairing_rule(&self, replay: &History) -> &'static str {
+        let new_rules = || self.construction.new_rules(self.stage + 1).filter(|rule| !rule.keys.is_empty());
+        let applied = replay.steps().find_map(|(_, step)| new_rules().find(|rule| applies(step, &rule.keys)));
+        applied.or_else(|| new_rules().next()).map_or("", |rule| rule.text)
     }
 
     /// Replays the open run on the next stage, and shows that replay. The attempt then goes on there.
@@ -63,59 +113,71 @@ impl Attempt {
         let open = &context.page.session()?.history;
         let run = open.until_cursor();
         let next_setup = Rc::clone(self.next_setup.as_ref()?);
-        let stages = [("stage", self.name(self.stage).into()), ("next", self.name(self.stage + 1).into())];
-        let words = |key, detail: String| {
-            say(key, &[stages[0].clone(), stages[1].clone(), ("detail", detail.into())])
-        };
-        let obstacle = if *run.world().setup() != self.setup {
-            Some("attempt-other-cluster")
-        } else {
-            (RunOutcome::of(&run) == RunOutcome::Completes).then_some("attempt-no-failure")
-        };
-        if let Some(key) = obstacle {
-            self.finding = Some((Status::Neutral(words(key, String::new())), Rc::clone(open.world())));
-            return None;
+        if *run.world().setup() != self.setup {
+            return self.decline(open, "attempt-other-cluster", "");
         }
-        let change = RuleChange {
-            faulty: &self.construction.stages[self.stage].faulty_keys(),
-            new: &self.construction.new_keys(self.stage + 1),
-        };
+        let failure = RunOutcome::of(&run);
+        if failure == RunOutcome::Completes {
+            return self.decline(open, "attempt-no-failure", "");
+        }
+        let new_keys = self.construction.new_keys(self.stage + 1);
+        let change =
+            RuleChange { faulty: &self.construction.stages[self.stage].faulty_keys(), new: &new_keys };
         let Retrial { verdict, history } = Retrial::new(&run, Setup::clone(&next_setup), change);
         let status = match verdict {
-            RetrialVerdict::Repaired => Status::Good(words("attempt-repaired", String::new())),
-            RetrialVerdict::StillFails(outcome) => {
-                Status::Bad(words("attempt-still-fails", describe_failure(outcome, &next_setup)))
+            RetrialVerdict::Repaired => {
+                Status::Good(self.words("attempt-repaired", self.repairing_rule(&history)))
             }
-            RetrialVerdict::RuleUnused => Status::Neutral(words("attempt-rule-unused", String::new())),
+            RetrialVerdict::StillFails(outcome) => {
+                let is_unsafe = |outcome| matches!(outcome, RunOutcome::Unsafe(_));
+                let is_alike = is_unsafe(outcome) == is_unsafe(failure);
+                let key = if is_alike { "attempt-still-fails" } else { "attempt-fails-anew" };
+                Status::Bad(self.words(key, &describe_failure(outcome, &next_setup)))
+            }
+            RetrialVerdict::RuleUnused => Status::Neutral(self.words("attempt-rule-unused", "")),
             RetrialVerdict::StepImpossible(position) => {
                 let event = run.at(position).event().expect("a step leads there");
                 let step = event_words(&run.at(position - 1).world, Terms::Standard, event);
                 // What is left of the run is not worth showing.
-                self.finding =
-                    Some((Status::Neutral(words("attempt-step-impossible", step)), Rc::clone(open.world())));
-                return None;
+                return self.decline(open, "attempt-step-impossible", &step);
             }
         };
-        let finding = Some((status, Rc::clone(history.world())));
-        *self = Attempt { finding, ..Attempt::new(&self.construction, self.stage + 1) };
+        let plan = match status {
+            Status::Good(_) => plan(&history, &new_keys, Glow::Repair),
+            _ => plan(&history, &[], Glow::Violation),
+        };
+        let finding = Some(Finding { status, world: Rc::clone(history.world()), plan: Some(plan) });
+        *self = Attempt { finding, ..Attempt::new(&self.construction, self.stage + 1)? };
         Some(show(history))
     }
 
-    pub(crate) fn view(&self, history: &History) -> AttemptView {
+    fn outcome(&self, history: &History) -> RunOutcome {
+        let mut outlook = self.outlook.borrow_mut();
+        outlook.take_if(|(world, _)| !Rc::ptr_eq(world, history.world()));
+        outlook.get_or_insert_with(|| (Rc::clone(history.world()), RunOutcome::of(&history.until_cursor()))).1
+    }
+
+    pub(crate) fn view(&self, session: &Session) -> AttemptView {
+        let history = &session.history;
         // The reader may step back through a replay, but a move of their own makes it another run.
         let end = &history.at(history.line().len() - 1).world;
-        let finding = self
-            .finding
-            .as_ref()
-            .filter(|(_, world)| Rc::ptr_eq(world, end) || Rc::ptr_eq(world, history.world()));
+        let is_current =
+            |finding: &&Finding| [end, history.world()].iter().any(|world| Rc::ptr_eq(world, &finding.world));
+        let finding = self.finding.as_ref().filter(is_current);
+        let has_steps = history.position() > 0;
+        let broken = || {
+            let is_judged = has_steps && !session.is_playing && *history.world().setup() == self.setup;
+            let failure = is_judged
+                .then(|| self.outcome(history))
+                .filter(|&outcome| outcome != RunOutcome::Completes)?;
+            Some(Status::Bad(self.words("attempt-broken", &describe_failure(failure, &self.setup))))
+        };
         AttemptView {
-            invitation: say("attempt-invitation", &[("stage", self.name(self.stage).into())]),
-            finding: finding.map(|(status, _)| status.clone()),
-            carry: self
-                .next_setup
-                .as_ref()
-                .map(|_| say("attempt-carry", &[("next", self.name(self.stage + 1).into())])),
-            has_steps: history.position() > 0,
+            invitation: self.words("attempt-invitation", ""),
+            finding: finding.map(|finding| finding.status.clone()).or_else(broken),
+            plan: finding.and_then(|finding| finding.plan.clone()).filter(|plan| plan.ends_at(history)),
+            carry: self.next_setup.as_ref().map(|_| self.words("attempt-carry", "")),
+            has_steps,
         }
     }
 }

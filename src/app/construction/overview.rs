@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Places(BTreeMap<String, Place>);
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct Place {
     beat: usize,
     slide: usize,
@@ -46,6 +46,18 @@ impl StageView {
 impl Places {
     pub(crate) fn remember(&mut self, deck: &Deck, place: Bookmark) {
         self.0.insert(deck.key.to_owned(), Place { beat: place.item, slide: place.cue.step });
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Keeps the later of two places in a construction.
+    pub(crate) fn add(&mut self, other: &Places) {
+        for (deck, &place) in &other.0 {
+            let own = self.0.entry(deck.clone()).or_insert(place);
+            *own = place.max(*own);
+        }
     }
 
     /// The stage at which the reader has stopped, unless they are at the first slide or at the ending.

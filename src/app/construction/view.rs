@@ -12,6 +12,7 @@ use crate::text::{Notation, Terms, say};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
+#[doc(hidden)]
 pub struct BeatView {
     pub beat: Rc<PlayedBeat>,
     pub title: String,
@@ -25,6 +26,7 @@ pub struct BeatView {
 }
 
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub enum Status {
     Bad(String),
     Good(String),
@@ -33,6 +35,7 @@ pub enum Status {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
+#[doc(hidden)]
 pub enum RuleMark {
     Faulty,
     Removed,
@@ -42,6 +45,7 @@ pub enum RuleMark {
 }
 
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub struct RuleView {
     pub role: &'static str,
     pub text: &'static str,
@@ -49,16 +53,20 @@ pub struct RuleView {
 }
 
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub struct ChoiceView {
     pub text: &'static str,
     /// The slide that discusses it.
     pub place: Bookmark,
     /// Whether it is right, if this slide says so.
     pub is_right: Option<bool>,
+    /// What the right repair restores, once it has been picked.
+    pub restores: Option<String>,
 }
 
 /// A failure, and the rule that it has forced.
 #[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
 pub struct RecapRow {
     pub problem: &'static str,
     pub repair: &'static str,
@@ -136,15 +144,17 @@ impl PlayedBeat {
 
     fn status(&self, slide: &BeatSlide) -> Option<Status> {
         let beat = self.beat();
+        let failure = |outcome| describe_failure(outcome, slide.history.world().setup());
         Some(match (beat.kind, slide.outcome?) {
-            _ if self.is_right(slide) => {
-                Status::Good(say("beat-restores", &[("property", self.restored(beat.stage).into())]))
+            // The picture is still that of the problem.
+            (_, outcome) if slide.repair.is_some_and(|repair| !beat.repairs[repair].script.has_steps()) => {
+                Status::Bad(say("beat-before", &[("failure", failure(outcome).into())]))
             }
             (BeatKind::Again, RunOutcome::Completes) if self.is_about_safety(beat.stage - 1) => {
                 Status::Good(say("beat-safe", &[]))
             }
             (BeatKind::Again, RunOutcome::Completes) => Status::Good(say("beat-completes", &[])),
-            (_, outcome) => Status::Bad(describe_failure(outcome, slide.history.world().setup())),
+            (_, outcome) => Status::Bad(failure(outcome)),
         })
     }
 
@@ -178,6 +188,8 @@ impl PlayedBeat {
                 text: repair.text,
                 place: Bookmark::new(item, step),
                 is_right: is_told.then_some(repair.is_right),
+                restores: (is_told && repair.is_right)
+                    .then(|| say("beat-restores", &[("property", self.restored(self.beat().stage).into())])),
             }
         };
         self.beat().repairs.iter().enumerate().map(choice).collect()
@@ -203,13 +215,13 @@ impl RuleView {
     }
 }
 
-/// Lists a stage's rules with those that they replace. Where nothing stays, the old protocol is left out.
+/// Lists a stage's rules with those that they replace. Where nothing stays, the new protocol stands alone.
 fn changes(old: &[PlainRule], new: &[PlainRule]) -> Vec<RuleView> {
     let aligned = align(old, new, |one, other| one.text == other.text);
     let keeps_any = aligned.iter().any(|row| matches!(row, Aligned::Both(..)));
     let row = |aligned| match aligned {
         Aligned::Old(index) => keeps_any.then(|| RuleView::new(&old[index], Some(RuleMark::Removed))),
-        Aligned::New(index) => Some(RuleView::new(&new[index], Some(RuleMark::Added))),
+        Aligned::New(index) => Some(RuleView::new(&new[index], keeps_any.then_some(RuleMark::Added))),
         Aligned::Both(_, index) => Some(RuleView::new(&new[index], None)),
     };
     let mut rows: Vec<RuleView> = aligned.into_iter().filter_map(row).collect();

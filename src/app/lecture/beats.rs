@@ -4,6 +4,7 @@ use super::Lectures;
 use crate::app::construction::{Attempt, AttemptView, BeatView, ConstructionAction, StageLink};
 use crate::app::{Context, Effect, Location, Page};
 use crate::share::Route;
+use crate::sim::History;
 
 impl Lectures {
     /// The beat on the screen. A move by hand leaves it for the ordinary page of its run.
@@ -15,10 +16,21 @@ impl Lectures {
         Some(BeatView { title: player.item().title.clone(), ..view })
     }
 
+    pub(crate) fn open_attempt(&self, context: Context<'_>) -> Option<&Attempt> {
+        let is_open =
+            matches!(context.page, Page::Sandbox(_)) && self.player().is_some() && !context.is_in_what_if;
+        self.attempt.as_ref().filter(|_| is_open)
+    }
+
     pub(crate) fn attempt_view(&self, context: Context<'_>) -> Option<AttemptView> {
-        let Page::Sandbox(sandbox) = context.page else { return None };
-        let is_open = self.player().is_some() && !context.is_in_what_if;
-        Some(self.attempt.as_ref().filter(|_| is_open)?.view(&sandbox.session.history))
+        Some(self.open_attempt(context)?.view(context.page.session()?))
+    }
+
+    /// Opens a stage of the current beat's construction in the sandbox.
+    pub(in crate::app) fn begin_attempt(&mut self, stage: usize, run: Option<History>) -> Option<Effect> {
+        let (attempt, effect) = Attempt::begin(&self.player()?.item().beat()?.construction, stage, run)?;
+        self.attempt = Some(attempt);
+        Some(effect)
     }
 
     pub(super) fn update_construction(
@@ -28,13 +40,11 @@ impl Lectures {
     ) -> Option<Effect> {
         match action {
             ConstructionAction::BreakIt => {
-                let beat = self.beat_view(context)?.beat;
-                let (attempt, effect) = Attempt::begin(&beat.construction, beat.beat().stage);
-                self.attempt = Some(attempt);
-                Some(effect)
+                let stage = self.beat_view(context)?.beat.beat().stage;
+                self.begin_attempt(stage, None)
             }
             ConstructionAction::Carry => {
-                self.attempt_view(context)?;
+                self.open_attempt(context)?;
                 self.attempt.as_mut()?.carry(context)
             }
             ConstructionAction::Restore(places) => {

@@ -1,7 +1,8 @@
 //! Keeps a part's heading from running ahead of its picture.
 
-use crate::app::AppState;
+use crate::app::LessonPage;
 use crate::app::lecture::item::Material;
+use crate::lesson::Catalogue;
 
 /// The headings of built-in lessons that state an event.
 const DELAYS: &str = include_str!("../../../static/headings.txt");
@@ -13,26 +14,19 @@ fn delay(slug: &str, part: usize) -> Option<usize> {
     entries.find_map(|entry| entry.strip_prefix(&prefix))?.parse().ok()
 }
 
-impl AppState {
-    /// The heading of the open lesson's part, unless it states something that has yet to happen.
-    #[doc(hidden)]
-    pub fn part_heading(&self) -> Option<&str> {
-        let page = self.page.shown_lesson()?;
-        let part = page.at().part;
-        // A lecture's item numbers its parts afresh.
-        let (whole, first) = match self.shown_lecture().map(|player| &player.item().material) {
-            Some(Material::Lesson(cited, parts)) => (&cited.whole, *parts.start()),
-            _ => (&page.course, 0),
+impl LessonPage {
+    /// The part's heading, unless it states something that has yet to happen. `cited` is what a lecture's item shows.
+    pub(in crate::app) fn due_heading(&self, cited: Option<&Material>, catalogue: Catalogue) -> Option<&str> {
+        let part = self.at().part;
+        let title = &self.part().title;
+        // A lecture's item numbers its parts afresh, and may reword them.
+        let (lesson, original) = match cited {
+            Some(Material::Lesson(cited, parts)) => (&cited.whole.lesson, parts.start() + part),
+            _ => (&self.course.lesson, part),
         };
-        let slug = &whole.lesson.slug;
-        let is_built_in = self.catalogue().find(slug).is_some_and(|entry| !entry.is_own());
-        let steps = delay(slug, first + part).filter(|_| is_built_in).unwrap_or(0);
-        (page.stop >= page.first_stop(part) + steps).then_some(&page.part().title)
-    }
-
-    /// The part's heading, or the lesson's title while that waits.
-    #[doc(hidden)]
-    pub fn shown_heading(&self) -> Option<&str> {
-        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title_in(self.catalogue())))
+        let is_ours = catalogue.find(&lesson.slug).is_some_and(|entry| !entry.is_own())
+            && lesson.parts.get(original).is_some_and(|part| part.title == *title);
+        let steps = delay(&lesson.slug, original).filter(|_| is_ours).unwrap_or(0);
+        (self.stop >= self.first_stop(part) + steps).then_some(title)
     }
 }

@@ -101,7 +101,7 @@ impl AppState {
             && sandbox.session.history.is_empty()
             && self.lab_stage().is_none()
         {
-            if self.player().is_some() && self.attempt().is_none() {
+            if self.player().is_some() && self.lectures().open_attempt(self.context()).is_none() {
                 return say("lecture-sandbox-empty", &[]);
             }
             let can_step = sandbox.session.next_event().is_some();

@@ -87,9 +87,12 @@ impl LessonPage {
         (released.into_iter().chain(story).collect(), is_new || released.is_some())
     }
 
-    /// Whether the latest text led up to a question or task. It may no longer be true once the run has moved on.
+    /// Whether the latest text led up to a question. It may no longer be true once the run has moved on.
     pub(in crate::app) fn has_passed_question(&self) -> bool {
-        self.readable().iter().rfind(|item| !matches!(item, Item::Run(_))).is_some_and(Item::is_graded)
+        self.readable()
+            .iter()
+            .rfind(|item| !matches!(item, Item::Run(_)))
+            .is_some_and(|item| item.is_graded() && item.task().is_none())
     }
 
     /// The stop at which the latest text appeared.

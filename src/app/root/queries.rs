@@ -235,6 +235,19 @@ impl AppState {
         }
     }
 
+    /// The heading of the open lesson's part, unless it states something that has yet to happen.
+    #[doc(hidden)]
+    pub fn part_heading(&self) -> Option<&str> {
+        let cited = self.shown_lecture().map(|player| &player.item().material);
+        self.page.shown_lesson()?.due_heading(cited, self.catalogue())
+    }
+
+    /// The part's heading, or the lesson's title while that waits.
+    #[doc(hidden)]
+    pub fn shown_heading(&self) -> Option<&str> {
+        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title_in(self.catalogue())))
+    }
+
     /// The stop at which the narration was new, if steps have been taken since. It describes the picture as it was then.
     #[doc(hidden)]
     pub fn narration_origin(&self) -> Option<usize> {

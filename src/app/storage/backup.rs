@@ -1,6 +1,7 @@
 //! A file with all drafts and progress, for another browser or for one that has cleared its storage.
 
 use super::drafts::Drafts;
+use crate::app::construction::Places;
 use crate::app::{Alert, AppState, Download, Effect, LabRecord, Progress, Scores};
 use crate::protocol::saturating_u32;
 use crate::text::say;
@@ -23,6 +24,8 @@ pub struct Backup {
     drafts: Vec<String>,
     #[serde(default)]
     lab: LabRecord,
+    #[serde(default, skip_serializing_if = "Places::is_empty")]
+    constructions: Places,
     /// The source of each lecture, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     lectures: Vec<String>,
@@ -32,7 +35,15 @@ impl Backup {
     /// Creates a backup. The drafts are in their storage format.
     pub fn new(progress: Progress, scores: Scores, drafts: &str) -> Self {
         let drafts = Drafts::parse(drafts).into_iter().map(str::to_owned).collect();
-        Backup { version: VERSION, progress, scores, drafts, lab: LabRecord::default(), lectures: Vec::new() }
+        Backup {
+            version: VERSION,
+            progress,
+            scores,
+            drafts,
+            lab: LabRecord::default(),
+            constructions: Places::default(),
+            lectures: Vec::new(),
+        }
     }
 
     /// Adds the student's work in the lab.
@@ -76,8 +87,9 @@ impl AppState {
         let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
             .with_lab(LabRecord::clone(self.lab().record()));
         let lectures = self.lectures().saved.list().iter().map(|lecture| lecture.source.to_owned()).collect();
-        let text =
-            serde_json::to_string_pretty(&Backup { lectures, ..backup }).expect("a backup is serializable");
+        let constructions = self.construction_places().clone();
+        let text = serde_json::to_string_pretty(&Backup { constructions, lectures, ..backup })
+            .expect("a backup is serializable");
         Effect::Download {
             kind: Download::Backup,
             name: "paxoscope-backup.json".to_owned(),
@@ -115,6 +127,7 @@ impl AppState {
         let mut effects = self.extension_mut().study.add_scores(&backup.scores, catalogue);
         effects.extend(self.kept.extension.lab.add_record(&backup.lab, &mut self.page, catalogue));
         self.perform(effects);
+        self.lectures_mut().places.add(&backup.constructions);
         for source in backup.lectures.iter().rev() {
             self.lectures_mut().saved.add(source);
         }

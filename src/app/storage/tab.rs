@@ -25,6 +25,9 @@ struct LecturePlace {
     slide: String,
     /// The link to the run of a live sandbox.
     run: Option<String>,
+    /// The stage of a construction that this sandbox runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    attempt: Option<usize>,
 }
 
 /// The place in a sandbox that was opened from a custom lesson. Its address holds only the lesson's steps.
@@ -98,11 +101,14 @@ impl AppState {
     }
 
     fn lecture_place(&self) -> Option<LecturePlace> {
-        let live = self.player()?.kept_page().filter(|page| page.has_changes());
+        let attempt = self.lectures().open_attempt(self.context()).map(|attempt| attempt.stage);
+        let kept = self.player()?.kept_page().filter(|page| page.has_changes());
+        let live = attempt.map(|_| &self.page).or(kept);
         let session = live.and_then(Page::session).filter(|session| !session.is_playing);
         Some(LecturePlace {
             slide: self.player()?.route().to_string(),
             run: session.and_then(|session| session.link().ok()),
+            attempt,
         })
     }
 
@@ -116,11 +122,18 @@ impl AppState {
         matches!(self.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
     }
 
-    fn restore_live_run(&mut self, LecturePlace { slide, run }: LecturePlace) {
-        if self.player().is_some_and(|player| player.route().to_string() == slide)
-            && let Some(Ok(Route::Run(run))) = run.as_deref().map(parse_route)
-            && let (Ok(session), Page::Sandbox(sandbox)) = (Session::of_run(&run), &mut self.page)
-        {
+    fn restore_live_run(&mut self, LecturePlace { slide, run, attempt }: LecturePlace) {
+        if self.player().is_none_or(|player| player.route().to_string() != slide) {
+            return;
+        }
+        let session = match run.as_deref().map(parse_route) {
+            Some(Ok(Route::Run(run))) => Session::of_run(&run).ok(),
+            _ => None,
+        };
+        if let Some(stage) = attempt {
+            let effect = self.lectures_mut().begin_attempt(stage, session.map(|session| session.history));
+            self.perform(effect);
+        } else if let (Some(session), Page::Sandbox(sandbox)) = (session, &mut self.page) {
             sandbox.session = session;
             self.with_context(|lectures: &mut Lectures, context| lectures.bookmark(0, context));
         }

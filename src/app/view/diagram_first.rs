@@ -40,7 +40,7 @@ impl AppState {
         if self.leads_with_diagram() {
             let is_wanted = !self.layout().preferences.stage_first;
             self.show_first(if is_wanted { PresentationView::Diagram } else { PresentationView::Stage });
-        } else if self.attempt().is_some() {
+        } else if self.lectures().open_attempt(self.context()).is_some() {
             // The reader compares their own run with the construction's pictures, and needs the stage's buttons.
             self.show_first(PresentationView::Both);
             self.time.is_open = true;

@@ -130,11 +130,15 @@ impl Construction {
         self.stages.iter().position(|stage| stage.cases.contains(&slug))
     }
 
-    /// The keys of the rules that a stage adds to the one before it.
-    pub fn new_keys(&self, stage: usize) -> Vec<&'static str> {
+    /// The rules that a stage adds to the one before it.
+    pub fn new_rules(&self, stage: usize) -> impl Iterator<Item = &PlainRule> {
         let earlier = stage.checked_sub(1).map_or(&[][..], |earlier| &self.stages[earlier].rules);
         let is_new = |rule: &&PlainRule| earlier.iter().all(|other| other.text != rule.text);
-        self.stages[stage].rules.iter().filter(is_new).flat_map(|rule| rule.keys.clone()).collect()
+        self.stages[stage].rules.iter().filter(is_new)
+    }
+
+    pub fn new_keys(&self, stage: usize) -> Vec<&'static str> {
+        self.new_rules(stage).flat_map(|rule| rule.keys.clone()).collect()
     }
 }
 

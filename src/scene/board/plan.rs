@@ -34,6 +34,11 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Whether a history's cursor is at the end of the planned run.
+    pub(crate) fn ends_at(&self, history: &History) -> bool {
+        history.position() == self.whole.history.position()
+    }
+
     pub(super) fn notes(&self) -> &[Note] {
         &self.whole.notes[..self.shown_notes]
     }

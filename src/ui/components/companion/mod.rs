@@ -110,7 +110,7 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         settled: new_steps.map_or(usize::MAX, |steps| steps.start()),
         is_playing: session.is_playing,
         why: state.why(),
-        plan: None,
+        plan: state.attempt().and_then(|attempt| attempt.plan),
         leftovers: state.leftover_messages(),
     };
     // A drag would give away the answer to an open question.

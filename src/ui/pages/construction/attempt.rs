@@ -16,7 +16,7 @@ pub struct AttemptProps {
 pub fn AttemptBar(AttemptProps { view }: &AttemptProps) -> Html {
     let dispatch = &use_dispatch();
     // A phone may have scrolled past it.
-    use_effect_with(view.finding.clone(), |_| dom::reveal(".attempt"));
+    use_effect_with(view.carry.clone(), |_| dom::reveal(".attempt"));
     html! {
         <section class="attempt" aria-label={localized_attr("beat-break")}>
             <p role="status">{ view.finding.as_ref().map_or_else(|| Html::from(&view.invitation), super::status) }</p>

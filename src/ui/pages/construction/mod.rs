@@ -127,7 +127,7 @@ fn choices(dispatch: &Dispatch, choices: &[ChoiceView]) -> Html {
         html! {
             <button type="button" class="line" data-right={choice.is_right.map(flag)} onclick={send(dispatch, LectureAction::Go(choice.place))}>
                 { verdict.map_or_else(|| leaf("kbd", "", index + 1), |(symbol, _)| icon(symbol)) }
-                { choice.text }
+                <span>{ choice.text }{ for choice.restores.as_ref().map(|words| leaf("b", "", words)) }</span>
                 { for verdict.map(|(_, key)| leaf("span", "visually-hidden", localized(key))) }
             </button>
         }

@@ -12,18 +12,6 @@ ladder-some-apply = { $count ->
 ladder-go = Dort weitermachen
 ladder-end = In dieser Richtung gibt es keine Sprosse.
 ladder-too-long = Abläufe mit mehr als { $count } Schritten werden auf anderen Sprossen nicht versucht.
-ladder-lead = Jede der neunzehn Sprossen ändert eine Sache an der Sprosse darunter. Steig sie der Reihe nach hinauf. Beispielläufe zeigen, was eine Sprosse behebt und woran sie noch scheitern kann: Geh sie durch, ändere sie und probiere sie auf der nächsten Sprosse aus.
-ladder-slides = { $several ->
-    [yes] Folien { $slides }
-   *[no] Folie { $slides }
-}
-ladder-adds = Ändert
-ladder-fixes = Behebt
-ladder-breaks = Offenes Problem
-ladder-messages = Neue Nachrichten
-ladder-fields = Neuer Zustand
-ladder-code = Was sich in den Regeln von { $title } ändert
-ladder-try = Von Hand ausprobieren
 rung-single-server-adds = Ein Server führt Anfragen in der Reihenfolge ihrer Ankunft aus und antwortet mit seinem neuen Zustand.
 rung-single-server-fixes = Noch nichts. Das ist die Ausgangslage: Alle Clients sehen eine einzige Folge von Zuständen.
 rung-single-server-breaks = Liveness: Ein einziger Absturz stoppt den Dienst. Frühere Antworten bleiben gültig.

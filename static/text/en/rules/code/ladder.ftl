@@ -12,18 +12,6 @@ ladder-some-apply = { $count ->
 ladder-go = Continue there
 ladder-end = There is no rung in this direction.
 ladder-too-long = Schedules of more than { $count } steps are not tried on other rungs.
-ladder-lead = Each of the nineteen rungs makes one change to the rung below it. Climb them in order. Example runs show what a rung fixes and how it can still fail: step through them, change them and try them on the next rung.
-ladder-slides = { $several ->
-    [yes] Slides { $slides }
-   *[no] Slide { $slides }
-}
-ladder-adds = Changes
-ladder-fixes = Fixes
-ladder-breaks = Remaining problem
-ladder-messages = New messages
-ladder-fields = New state
-ladder-code = Rule changes in { $title }
-ladder-try = Try it by hand
 rung-single-server-adds = A server executes requests in the order they arrive and replies with its new state.
 rung-single-server-fixes = Nothing yet. This is the baseline: all clients see one sequence of states.
 rung-single-server-breaks = Liveness: a single crash stops the service. Earlier replies remain valid.

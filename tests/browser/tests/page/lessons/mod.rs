@@ -2,7 +2,8 @@
 
 pub mod author;
 pub mod catalogue;
-pub mod course;
+pub mod constructions;
+mod course;
 pub mod editor;
 pub mod glossary;
 mod hand_in;

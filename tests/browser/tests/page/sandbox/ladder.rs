@@ -1,4 +1,4 @@
-//! The ladder: playing a rung by hand, replaying a schedule on a neighbouring rung, and the overview page.
+//! The ladder: playing a rung by hand, and replaying a schedule on a neighbouring rung.
 
 use anyhow::{Result, ensure};
 use paxoscope_browser::Pointer;
@@ -70,40 +70,6 @@ async fn schedule_is_replayed_and_continued_on_the_next_rung() -> Result<()> {
         page.shows("Space–time", "not possible there").await?;
         page.key("Control+z").await?;
         page.wait_for_hash("#/explore/accepts-reordered/17").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn ladder_page_lists_every_rung_and_its_problem() -> Result<()> {
-    visit("#/deck/meling", async |page| {
-        let link = page.by_role("link", "All rungs of the ladder").await?;
-        page.press_on(Pointer::Mouse, &link).await?;
-        page.wait_for_hash("#/ladder").await?;
-        page.wait_until("document.querySelectorAll('.rung').length === 19").await?;
-        let rung = "document.getElementById('two-servers').textContent";
-        let text = page.eval_text(rung).await?;
-        for part in
-            ["Changes", "Fixes", "Remaining problem", "4 steps", "Replicas diverge without a common order"]
-        {
-            ensure!(text.contains(part), "{part} is not in {text}");
-        }
-        ensure!(
-            !page.holds(r"/\[[a-z]+(-[a-z0-9]+)+\]/.test(document.body.innerHTML)").await?,
-            "missing translations"
-        );
-        ensure!(
-            !page.holds("document.querySelector('.banner nav').textContent.includes('Share')").await?,
-            "there is no run to share"
-        );
-        // Each rung links to the lesson that shows its failure, and to the sandbox.
-        let link = page.by_role("link", "Replicas diverge without a common order").await?;
-        page.press_on(Pointer::Mouse, &link).await?;
-        page.wait_for_hash("#/lesson/whoops/0").await?;
-        page.client.back().await?;
-        page.wait_for_hash("#/ladder").await?;
-        page.client.find(fantoccini::Locator::Css("#multi-paxos .ways a:last-child")).await?.click().await?;
-        page.wait_until("location.hash.startsWith('#/sandbox?protocol=multi-paxos')").await
     })
     .await
 }

@@ -39,6 +39,8 @@ const SCREENS: &[Screen<'static>] = &[
     Screen { name: "home-starts", route: "#/scenarios", steps: &[] },
     Screen { name: "learn", route: "#/learn", steps: &[] },
     Screen { name: "deck", route: "#/deck/meling", steps: &[] },
+    Screen { name: "constructions", route: "#/constructions", steps: &[] },
+    Screen { name: "construction", route: "#/build/helwer/12/1", steps: &[] },
     Screen { name: "practice", route: "#/practice/acceptor/1", steps: &[] },
     Screen { name: "challenges", route: "#/challenges", steps: &[] },
     Screen { name: "german-home", route: "#/?lang=de", steps: &[Step::Wait(500)] },
