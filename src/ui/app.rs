@@ -40,7 +40,7 @@ use super::platform::document::site_catalogue;
 use super::platform::{document, dom, saved, url};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
-use crate::app::construction::{ConstructionAction, Places};
+use crate::app::construction::ConstructionAction;
 use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
     PreferenceChange, Request, Scores, Screen,

@@ -5,7 +5,7 @@
 
 use super::card::{Dots, Line, ValuePill, content};
 use super::fit::{Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, line_width};
-use crate::protocol::{Ballot, NodeId, Role};
+use crate::protocol::{Ballot, NodeId, Role, Setup};
 use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::scene::typesetting::Font;
@@ -41,6 +41,10 @@ impl<'a> Samples<'a> {
             ballot: widest(ballots).unwrap_or_default(),
             value: widest(values).unwrap_or_default(),
         }
+    }
+
+    pub fn setup(&self) -> &Setup {
+        self.view.setup()
     }
 
     pub fn word(&self, key: &str) -> String {

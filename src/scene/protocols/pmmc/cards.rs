@@ -1,11 +1,17 @@
 //! The cards of Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
 
-use crate::protocol::{FieldKey, FieldValue, NodeSet, Setup};
+use crate::protocol::{FieldKey, FieldValue, NodeSet, Role, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line, ValuePill};
 use crate::text::say;
 
-/// The log grid has the rest.
-pub(super) const PVALUES_SHOWN: u8 = 2;
+/// The number of pvalues on an acceptor's card. More would make the type too small, and the log grid has them all.
+pub(super) fn pvalues_shown(setup: &Setup) -> u8 {
+    match setup.nodes().filter(|&node| setup.role(node) == Role::Acceptor).count() {
+        0..=3 => 2,
+        4..=5 => 1,
+        _ => 0,
+    }
+}
 
 impl CardBuilder<'_> {
     /// Returns the lines for a replica's next slots and its application state.
@@ -36,14 +42,18 @@ impl CardBuilder<'_> {
     /// Returns an acceptor's ballot and the end of its list of accepted pvalues.
     pub(crate) fn pvalue_lines(&self) -> Vec<Line> {
         let mut lines: Vec<Line> = self.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect();
-        let Some(FieldValue::Pvalues(pvalues)) = self.field(FieldKey::Pvalues) else { return lines };
-        let label = self.label("card-accepted");
+        let shown = pvalues_shown(self.view.setup());
+        let Some(FieldValue::Pvalues(pvalues)) = self.field(FieldKey::Pvalues).filter(|_| shown > 0) else {
+            return lines;
+        };
         if pvalues.is_empty() {
+            let label = self.label("card-accepted");
             lines.push(Line { text: self.view.terms.nothing(), ..self.line(FieldKey::Pvalues, label) });
             return lines;
         }
-        let hidden = pvalues.len().saturating_sub(PVALUES_SHOWN.into());
-        let labels = [if hidden > 0 { format!("{label} …") } else { label }, String::new()];
+        let hidden = pvalues.len().saturating_sub(shown.into());
+        // A label would leave no room for the command.
+        let labels = [if hidden > 0 { "…" } else { "" }, ""].map(str::to_owned);
         for (pvalue, label) in pvalues[hidden..].iter().zip(labels) {
             let list = self.view.notation().value(&FieldValue::Pvalues(vec![pvalue.clone()]));
             let pill =

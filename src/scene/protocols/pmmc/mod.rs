@@ -52,12 +52,10 @@ impl Depiction for Config {
                 rows: 2 + u8::from(self.office == ElectionPolicy::Ping),
             },
             _ => {
-                let accepted = Line::plain(samples.word("card-accepted"), "<1.1, 1, A>".to_owned());
-                Template {
-                    headlines: Vec::new(),
-                    lines: vec![ballot, accepted],
-                    rows: 1 + cards::PVALUES_SHOWN,
-                }
+                let accepted = Line::plain(String::new(), "… <10.1, 10, no-op>".to_owned());
+                let pvalues = cards::pvalues_shown(samples.setup());
+                let lines = if pvalues > 0 { vec![ballot, accepted] } else { vec![ballot] };
+                Template { headlines: Vec::new(), lines, rows: 1 + pvalues }
             }
         }
     }

@@ -3,30 +3,19 @@
 use anyhow::{Result, ensure};
 use paxoscope_browser::{Pointer, Viewport};
 
-use crate::support::visit;
+use crate::support::{PHONE, first_visit};
 
 const DECKS: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurthy"];
 
-/// Presses Page Down until the address stays, and lists the slides on which something is cut off or folded.
-const OVERFLOWS: &str = "(async () => {
-    const frame = () => new Promise(requestAnimationFrame);
-    const overflows = part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1;
-    const faults = [];
-    let slides = 0;
-    for (let last; last !== location.hash; slides++) {
-        last = location.hash;
-        const parts = document.querySelectorAll('.construction, .stage-row, .beat-protocol, .beat-recap');
-        if ([...parts].some(overflows) || document.querySelector('.board-earlier')) faults.push(last);
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
-        for (let waited = 0; waited < 40 && last === location.hash; waited++) await frame();
-        await frame();
-    }
-    return slides < 10 ? `only ${slides} slides` : faults.join(' ');
-})()";
+/// Whether a part of the slide is cut off, or its diagram is folded.
+const OVERFLOWS: &str =
+    "[...document.querySelectorAll('.construction, .stage-row, .beat-protocol, .beat-recap')]
+    .some(part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1)
+    || document.querySelector('.board-earlier') !== null";
 
 #[tokio::test]
 async fn two_clicks_lead_to_a_picture_and_the_place_is_kept() -> Result<()> {
-    visit("#/", async |page| {
+    first_visit("#/", async |page| {
         page.click("link", "Build Paxos step by step").await?;
         page.wait_for(".constructions").await?;
         page.check_light_and_dark("the choice of decks").await?;
@@ -47,10 +36,10 @@ async fn two_clicks_lead_to_a_picture_and_the_place_is_kept() -> Result<()> {
 
 #[tokio::test]
 async fn readers_failure_is_repaired_on_the_next_stage() -> Result<()> {
-    visit("#/build/meling/1", async |page| {
+    first_visit("#/build/meling/1", async |page| {
         page.click("button", "Break it yourself").await?;
-        page.click("button", "Send m1").await?;
-        page.click_on_stage(&page.card("S₁").await?).await?;
+        page.key("ArrowRight").await?;
+        page.click_on_stage(&page.card("server S₁").await?).await?;
         page.choose("Crash").await?;
         page.click("button", "Try this run on “Two servers”").await?;
         page.wait_until("document.querySelector('.attempt').textContent.startsWith('Repaired.')").await?;
@@ -63,7 +52,7 @@ async fn readers_failure_is_repaired_on_the_next_stage() -> Result<()> {
 
 #[tokio::test]
 async fn ladder_address_lists_melings_stages() -> Result<()> {
-    visit("#/ladder", async |page| {
+    first_visit("#/ladder", async |page| {
         page.click("link", "2. Two servers").await?;
         page.wait_until("document.querySelector('.stage-row [aria-current]')?.textContent === 'Two servers'")
             .await
@@ -71,22 +60,28 @@ async fn ladder_address_lists_melings_stages() -> Result<()> {
     .await
 }
 
+/// German has the longest lines.
 #[tokio::test]
-async fn every_slide_fits_a_projector_in_both_languages() -> Result<()> {
-    visit("#/constructions", async |page| {
+async fn every_german_slide_fits_a_projector() -> Result<()> {
+    first_visit("#/constructions?lang=de", async |page| {
         page.set_viewport(Viewport { width: 1280, height: 720 }).await?;
-        for language in ["en", "de"] {
-            for deck in DECKS {
-                page.goto_route(&format!("#/build/{deck}/0/0?lang={language}")).await?;
-                page.wait_until(&format!("document.documentElement.lang === '{language}'")).await?;
-                page.wait_for(".construction").await?;
-                if page.holds("!document.documentElement.dataset.hall").await? {
-                    page.key("f").await?;
-                    page.wait_for("[data-hall]").await?;
+        for deck in DECKS {
+            page.open(&page.server.url(&format!("/?present&{deck}#/build/{deck}?lang=de"))).await?;
+            page.wait_until(
+                "document.documentElement.lang === 'de' && document.querySelector('.construction')",
+            )
+            .await?;
+            let mut captions = Vec::new();
+            loop {
+                let caption = page.eval_text("document.querySelector('.beat-caption').textContent").await?;
+                if captions.last() == Some(&caption) {
+                    break;
                 }
-                let faults = page.eval_text(OVERFLOWS).await?;
-                ensure!(faults.is_empty(), "{deck} in {language}: {faults}");
+                ensure!(!page.holds(OVERFLOWS).await?, "{deck}: {caption}");
+                captions.push(caption);
+                page.key("PageDown").await?;
             }
+            ensure!(captions.len() >= 10, "{deck} ends after {captions:?}");
         }
         Ok(())
     })
@@ -95,8 +90,8 @@ async fn every_slide_fits_a_projector_in_both_languages() -> Result<()> {
 
 #[tokio::test]
 async fn next_stays_in_view_on_a_phone() -> Result<()> {
-    visit("#/build/meling/2", async |page| {
-        page.set_viewport(Viewport { width: 390, height: 844 }).await?;
+    first_visit("#/build/meling/2", async |page| {
+        page.set_viewport(PHONE).await?;
         page.wait_until("document.querySelector('.next-beat').getBoundingClientRect().bottom <= innerHeight")
             .await?;
         ensure!(

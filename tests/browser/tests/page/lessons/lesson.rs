@@ -73,7 +73,7 @@ async fn check_at_end(page: &Visit) -> Result<()> {
 
 async fn check_at_start(page: &Visit) -> Result<()> {
     page.wait_for_hash(START).await?;
-    page.by_role("heading", "A prepares ballot (8,A)").await?;
+    page.shows("Lesson", "A prepares ballot (8,A)").await?;
     page.wait_for_status("Nothing has happened yet").await?;
     page.shows("Network", "nothing chosen yet").await?;
     assert_eq!(
@@ -160,11 +160,11 @@ async fn wrong_answer_links_to_a_run_without_the_rule() -> Result<()> {
 async fn list_and_shortcuts_jump_between_parts() -> Result<()> {
     visit(START, async |page| {
         page.click_in("Lesson", "button", "A quorum chooses bar").await?;
-        page.by_role("heading", "A quorum chooses bar").await?;
+        page.wait_for_status("A quorum chooses bar.").await?;
         page.key("]").await?;
-        page.by_role("heading", "B learns the result").await?;
+        page.wait_for_status("B learns the result.").await?;
         page.keys(&["[", "["]).await?;
-        page.by_role("heading", "B proposes bar").await?;
+        page.wait_for_status("B proposes bar.").await?;
         page.key("Shift+ArrowRight").await?;
         page.wait_for_status("bar is chosen in ballot (9,B) by mid, bot.").await
     })

@@ -56,7 +56,7 @@ async fn invalid_url_shows_an_error_and_keeps_the_lesson() -> Result<()> {
             page.goto_route(route).await?;
             page.wait_for_alert(message).await?;
             assert_eq!(page.status().await?, before, "after {route}");
-            page.by_role("heading", "The acceptors promise").await?;
+            page.shows("Lesson", "The acceptors promise").await?;
             page.click("button", "Close").await?;
         }
         check_no_injection(page).await?;

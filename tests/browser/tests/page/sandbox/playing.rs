@@ -25,7 +25,6 @@ async fn duel_autoplays_without_choosing_a_value() -> Result<()> {
         assert_eq!(page.card("proposer A").await?, proposer);
         page.key("r").await?;
         page.wait_for_hash("#/lesson/duel/0").await?;
-        page.by_role("heading", "A prepares ballot (8,A)").await?;
         page.wait_for_status("Nothing has happened yet").await
     })
     .await

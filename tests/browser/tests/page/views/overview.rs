@@ -114,6 +114,7 @@ async fn badge_opens_on_a_violation_and_a_card_opens_the_inspector() -> Result<(
     first_visit("#/lesson/split-brain/16", async |page| {
         wait_for_text(page, ".badge > p", "neither is a prefix").await?;
         page.check_light_and_dark("a split brain").await?;
+        page.key("v").await?;
         press(page, ".card[data-role=server]").await?;
         page.shows("Inspector", "{1:").await?;
         page.key("Escape").await?;
@@ -126,7 +127,8 @@ async fn badge_opens_on_a_violation_and_a_card_opens_the_inspector() -> Result<(
 async fn cards_show_all_their_text() -> Result<()> {
     const CLIPPED: &str = "[...document.querySelectorAll('.card :is(.card-head, .card-line, .card-text, .card-label, .card-headline, .value)')]
         .filter(it => it.scrollWidth > it.clientWidth + 1).map(it => it.textContent)";
-    first_visit("#/", async |page| {
+    first_visit("#/lesson/all-to-all/0", async |page| {
+        page.key("v").await?;
         for viewport in [LAPTOP, PHONE] {
             page.resize(viewport).await?;
             for step in
