@@ -62,3 +62,15 @@ fn shared_label_counts_only_senders() {
         assert_eq!(votes.count(), 2, "one for the proposer and one for the learner: {labels:?}");
     }
 }
+
+#[test]
+fn pmmc_acceptor_lists_its_pvalues_whole() {
+    let state = crate::common::student::at("#/lesson/pmmc-invariant/37");
+    for (width, height) in SIZES {
+        let nodes = last(&state.session().expect("a run").history, Size { width, height }).nodes;
+        let card = &nodes.iter().find(|node| node.card.name == "a₂").expect("an acceptor").card;
+        let pills: Vec<&str> =
+            card.lines.iter().filter_map(|line| Some(&*line.value.as_ref()?.text)).collect();
+        assert!(pills.len() == 2 && pills.iter().all(|pill| pill.contains(", A")), "{width}: {pills:?}");
+    }
+}

@@ -288,7 +288,7 @@ impl Lectures {
             Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.next_page(),
             Request::Jump(Jump::Back) if leaves(Direction::Back) => player.previous_page(),
             &Request::Simulation(Simulation::Choose(number)) if let Some(view) = self.beat_view(context) => {
-                usize::from(number).checked_sub(1).and_then(|index| Some(view.choices.get(index)?.place))
+                number.checked_sub(1).and_then(|index| Some(view.choices.get(index)?.place))
             }
             Request::Jump(Jump::NextPart) if is_last_part => player.start_of_next(),
             Request::Jump(Jump::PreviousPart) if lesson.is_none_or(|page| page.stop == 0) => {

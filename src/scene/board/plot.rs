@@ -239,7 +239,7 @@ impl<'a> Plot<'a> {
         match (&step.event, step.consumed.as_deref()) {
             (_, Some(packet)) if step.is_unsent() => _ = self.arrows.remove(&packet.id),
             (_, Some(packet)) if is_surplus_reply(story, position, packet) => {
-                _ = self.arrows.remove(&packet.id)
+                _ = self.arrows.remove(&packet.id);
             }
             _ if let Some(turn) = Turn::at(story, position) => self.take_turn(position, &turn),
             (Event::Drop(_), Some(packet)) => self.arrow_of(packet).fate = Fate::Lost { step: position },
