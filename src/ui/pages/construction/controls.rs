@@ -9,7 +9,7 @@ use crate::ui::components::common::words::{button, flag, leaf, localized, locali
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
-pub fn footer(dispatch: &Dispatch, state: &AppState, view: &BeatView, stage: &StageView) -> Html {
+pub fn footer(dispatch: &Dispatch, state: &AppState, view: &BeatView, current: &StageView) -> Html {
     let place = state
         .player()
         .map(|player| (player.lecture.slide_number(player.place), player.lecture.slides().len()));
@@ -20,7 +20,7 @@ pub fn footer(dispatch: &Dispatch, state: &AppState, view: &BeatView, stage: &St
             <div role="toolbar" aria-label={localized_attr("region-transport")}>
                 <button type="button" class="plain" disabled={number == 1} onclick={send(dispatch, Jump::Back)}>{ localized("beat-back") }</button>
                 { button("plain", localized("beat-break"), send(dispatch, ConstructionAction::BreakIt)) }
-                if !stage.cases.is_empty() { { more_cases(stage) } }
+                if !current.cases.is_empty() { { more_cases(current) } }
                 <button type="button" class="notation" aria-pressed={flag(state.layout().preferences.deck_notation)}
                     onclick={send(dispatch, LayoutChange::ToggleTerms)}>{ localized("beat-notation") }</button>
                 if number < count {

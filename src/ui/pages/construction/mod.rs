@@ -30,7 +30,7 @@ pub fn BeatPage(StateProps { state }: &StateProps) -> Html {
     use_pointer_activity();
     let view = state.beat();
     use_effect_with(view.as_ref().map(|view| view.beat.beat().stage), |_| {
-        dom::reveal(".stage-row [aria-current]")
+        dom::reveal(".stage-row [aria-current]");
     });
     let Some(view) = view else { return nothing() };
     let presentation = *state.presentation();
