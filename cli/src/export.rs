@@ -1,8 +1,8 @@
 //! `export`: writes the same pictures and traces as the page, without a browser.
 
 use paxoscope::share::{
-    EVENTS_MAX, FILE_MAX, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning, parse_cluster,
-    parse_file, stream_itf, write_events, write_file, write_link, write_shiviz, write_shiviz_file,
+    EVENTS_MAX, FILE_MAX, MarkedRun, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning,
+    parse_cluster, parse_file, stream_itf, write_events, write_link, write_shiviz, write_shiviz_file,
 };
 use std::path::Path;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub struct LoadedRun {
     /// The title, as on the page.
     pub title: String,
     /// The run with its branches, names and schedule, if it came from a file or a link.
-    pub tree: Option<Run>,
+    pub tree: Option<MarkedRun>,
     /// Whether the source is a run file that was read without dropping anything.
     pub is_complete_file: bool,
 }
@@ -58,17 +58,18 @@ pub fn run(options: &Export) -> Result<()> {
         }
         wanted => Ok(export(subject, wanted)),
     };
-    let line = Run::of_line(&run.history, run.terms, None);
+    let marked = MarkedRun::of_line(&run.history, run.terms, None);
+    let line = &marked.run;
     let formats: [(_, &dyn Fn() -> Result<Output>); 9] = [
         (&options.svg, &|| picture(Form::Svg).map(Output::Text)),
         (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_characters(tikz)).map(Output::Text)),
         (&options.mermaid, &|| picture(Form::Mermaid).map(Output::Text)),
-        (&options.json, &|| Ok(Output::Text(run_file(run.tree.as_ref().unwrap_or(&line))))),
+        (&options.json, &|| Ok(Output::Text(run_file(run.tree.as_ref().unwrap_or(&marked))))),
         (&options.itf, &|| Ok(Output::Trace)),
-        (&options.shiviz, &|| Ok(Output::Text(write_shiviz(&line)))),
-        (&options.shiviz_file, &|| Ok(Output::Text(write_shiviz_file(&line)))),
-        (&options.events, &|| Ok(Output::Text(write_events(&line)))),
-        (&options.link, &|| Ok(Output::Text(write_link(&line).map_err(|why| anyhow!(why.words()))? + "\n"))),
+        (&options.shiviz, &|| Ok(Output::Text(write_shiviz(line)))),
+        (&options.shiviz_file, &|| Ok(Output::Text(write_shiviz_file(line)))),
+        (&options.events, &|| Ok(Output::Text(write_events(line)))),
+        (&options.link, &|| Ok(Output::Text(write_link(line).map_err(|why| anyhow!(why.words()))? + "\n"))),
     ];
     // Nothing is written until every output is ready.
     let mut outputs: Vec<(&Path, Output)> = Vec::new();
@@ -88,7 +89,7 @@ pub fn run(options: &Export) -> Result<()> {
     }
     outputs.iter().try_for_each(|(file, output)| match output {
         Output::Text(text) => files::write(file, text),
-        Output::Trace => write_trace(file, &line),
+        Output::Trace => write_trace(file, line),
     })
 }
 
@@ -98,8 +99,8 @@ enum Output {
     Trace,
 }
 
-fn run_file(run: &Run) -> String {
-    let text = write_file(run);
+fn run_file(run: &MarkedRun) -> String {
+    let text = run.to_file();
     if text.len() > FILE_MAX {
         eprintln!("warning: {}", file_warning());
     }
@@ -196,8 +197,10 @@ fn import_run(source: &str) -> Result<LoadedRun> {
     let is_whole_file = fenced.is_none();
     let text = fenced.unwrap_or(text);
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
-    let history = run.history().map_err(|why| anyhow!(why.words()))?;
-    let warnings = ignored_settings(&text, &run);
+    let marked = MarkedRun::read_from(run, &text);
+    let run = &marked.run;
+    let history = marked.history().map_err(|why| anyhow!(why.words()))?;
+    let warnings = ignored_settings(&text, run);
     for warning in &warnings {
         eprintln!("warning: {warning}");
     }
@@ -209,7 +212,7 @@ fn import_run(source: &str) -> Result<LoadedRun> {
         history,
         terms: run.terms,
         title: title_of(&run.setup),
-        tree: Some(run),
+        tree: Some(marked),
         is_complete_file,
     })
 }
@@ -229,7 +232,7 @@ fn lesson_run(name: &str) -> Result<LoadedRun> {
 fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun> {
     let slug = &lesson.slug;
     let played = lesson::run(lesson)?;
-    let mut history = played.history(&lesson.setup).expect("the events are enabled");
+    let mut history = played.history(lesson).expect("the events are enabled");
     let last = played.stops.len() - 1;
     let stop = match stop {
         Some(stop) => stop.parse().with_context(|| format!("step `{stop}` is not a whole number"))?,

@@ -7,6 +7,7 @@ mod errors;
 mod file;
 mod keys;
 mod link;
+mod marked;
 mod migration;
 mod route;
 mod run;
@@ -29,6 +30,8 @@ pub(crate) use link::packed::Unpacker;
 pub use link::packed::{parse_packed, write_packed};
 pub use link::qr::Qr;
 pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
+#[doc(hidden)]
+pub use marked::MarkedRun;
 pub use route::cluster::{ClusterError, default_cluster, parse_cluster, write_cluster};
 pub use route::escape::escaped;
 pub use route::{

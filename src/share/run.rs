@@ -2,6 +2,7 @@
 //!
 //! States are never serialized. Opening a run replays its events, so input cannot introduce an unreachable state.
 
+use super::MarkedRun;
 use crate::protocol::saturating_u32;
 use crate::protocol::{Role, Setup};
 use crate::sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
@@ -26,10 +27,6 @@ pub struct Run {
     pub cursor: MomentId,
     /// The last moment of the current branch.
     pub end: MomentId,
-    /// The moments whose event drops a copy that a script has left out of a broadcast, in order.
-    #[cfg(feature = "full")]
-    #[doc(hidden)]
-    pub unsent: Vec<MomentId>,
 }
 
 /// An error from replaying a run.
@@ -58,72 +55,19 @@ pub(super) const WEIGHT_MAX: usize = 16_000_000;
 impl Run {
     /// Captures a history with all its branches.
     pub fn of(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
-        let all = (0..u32::try_from(history.len()).expect("fewer than four billion moments")).map(MomentId);
-        let all = all.filter(|&id| !history.glance(id).is_hidden);
-        Self::from_moments(history, all, terms, schedule)
+        MarkedRun::of(history, terms, schedule).run
     }
 
     /// Captures only the current branch of a history.
     pub fn of_line(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
-        Self::from_moments(history, history.line().iter().copied(), terms, schedule)
-    }
-
-    /// Renumbers these moments in order. The initial moment comes first, and parents precede their children.
-    fn from_moments(
-        history: &History,
-        moments: impl Iterator<Item = MomentId>,
-        terms: Terms,
-        schedule: Option<Schedule>,
-    ) -> Self {
-        let mut number: Vec<Option<MomentId>> = vec![None; history.len()];
-        let mut events = Vec::new();
-        let mut unsent = Vec::new();
-        for id in moments {
-            let moment = history.moment(id);
-            match (moment.parent, moment.event()) {
-                (Some(parent), Some(event)) => {
-                    // The descendants of an omitted moment are also omitted.
-                    let Some(parent) = number[parent.index()] else { continue };
-                    events.push((parent, event.clone()));
-                }
-                _ => assert!(events.is_empty(), "only the initial moment has no parent"),
-            }
-            let count = u32::try_from(events.len()).expect("fewer than four billion moments");
-            number[id.index()] = Some(MomentId(count));
-            if moment.step.as_ref().is_some_and(|step| step.is_unsent()) {
-                unsent.push(MomentId(count));
-            }
-        }
-        let renumbered = |id: MomentId| number[id.index()];
-        let end = history.line().last().copied().and_then(renumbered).unwrap_or(MomentId(0));
-        let run = Run {
-            schedule,
-            names: history
-                .names()
-                .filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned())))
-                .collect(),
-            cursor: renumbered(history.cursor()).unwrap_or(end),
-            end,
-            ..Run::new(Rc::clone(history.world().setup()), terms, events)
-        };
-        run.with_unsent(unsent)
+        MarkedRun::of_line(history, terms, schedule).run
     }
 
     /// Creates a run whose current moment is its last.
     #[doc(hidden)]
     pub fn new(setup: Rc<Setup>, terms: Terms, events: Vec<(MomentId, Event)>) -> Self {
         let end = MomentId(saturating_u32(events.len()));
-        Run {
-            setup,
-            terms,
-            schedule: None,
-            events,
-            names: Vec::new(),
-            cursor: end,
-            end,
-            #[cfg(feature = "full")]
-            unsent: Vec::new(),
-        }
+        Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
     }
 
     /// Rebuilds the history by replaying every event.
@@ -160,7 +104,7 @@ impl Run {
     }
 
     /// Returns the moments of the current branch, excluding the initial one.
-    pub(super) fn path(&self) -> Vec<MomentId> {
+    fn path(&self) -> Vec<MomentId> {
         let mut path = Vec::new();
         let mut at = self.end;
         while at != MomentId(0) {
@@ -184,30 +128,6 @@ impl Run {
         }
         let is_on_line = self.cursor == MomentId(0) || self.path().contains(&self.cursor);
         if is_on_line { Ok(()) } else { Err(RunError::Moment(self.cursor.0)) }
-    }
-}
-
-#[cfg(feature = "full")]
-impl Run {
-    pub(super) fn unsent(&self) -> &[MomentId] {
-        &self.unsent
-    }
-
-    pub(super) fn with_unsent(self, unsent: Vec<MomentId>) -> Self {
-        Run { unsent, ..self }
-    }
-}
-
-/// The released `Run` has no field for the marks, so its unsent copies are losses.
-#[cfg(not(feature = "full"))]
-#[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
-impl Run {
-    pub(super) fn unsent(&self) -> &[MomentId] {
-        &[]
-    }
-
-    pub(super) fn with_unsent(self, _: Vec<MomentId>) -> Self {
-        self
     }
 }
 
@@ -249,9 +169,6 @@ impl HistoryBuilder {
         let mut history = self.history;
         for (id, name) in &run.names {
             history.load_name(*id, name);
-        }
-        for &id in run.unsent() {
-            history.mark_unsent_at(id);
         }
         history.travel(run.end);
         history.leave_line();

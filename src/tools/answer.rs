@@ -9,8 +9,7 @@ use crate::lesson;
 use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
-    LinkError, OWN, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
-    write_packed, write_shiviz_file,
+    LinkError, MarkedRun, OWN, Qr, RunError, itf_states_exceed, write_events, write_itf, write_shiviz_file,
 };
 use crate::text::say;
 
@@ -65,15 +64,16 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         // A text that is too long for a QR code gets an empty reply.
         Task::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
         Task::Write(writing, run) => {
-            let run = unpack(run)?;
+            let marked = unpack(run)?;
+            let run = &marked.run;
             Ok(match writing {
-                Writing::File => write_file(&run),
-                Writing::Itf if itf_states_exceed(&run, TRACE_MEGABYTES_MAX as usize * 1_000_000) => {
+                Writing::File => marked.to_file(),
+                Writing::Itf if itf_states_exceed(run, TRACE_MEGABYTES_MAX as usize * 1_000_000) => {
                     return Err(say("export-itf-huge", &[("megabytes", TRACE_MEGABYTES_MAX.into())]));
                 }
-                Writing::Itf => write_itf(&run),
-                Writing::ShiViz => write_shiviz_file(&run),
-                Writing::Events => write_events(&run),
+                Writing::Itf => write_itf(run),
+                Writing::ShiViz => write_shiviz_file(run),
+                Writing::Events => write_events(run),
                 Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
@@ -86,8 +86,8 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
                 .ok_or_else(|| say("problem-tools-other", &[]))
         }),
         Task::Record(title, run) => {
-            let run = unpack(run)?;
-            drafts::record(title, &run.history().map_err(RunError::words)?, run.terms)
+            let marked = unpack(run)?;
+            drafts::record(title, &marked.history().map_err(RunError::words)?, marked.run.terms)
         }
         Task::Lesson(source) => play_lesson(source),
         Task::Sound(source) => play_lesson(&drafts::without_errors(source)),
@@ -99,7 +99,7 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
             Err(say("problem-tools-other", &[]))
         }
         Task::Open(text) => match read_run(text) {
-            Ok(run) => Ok(write_packed(&run)),
+            Ok(run) => Ok(MarkedRun::read_from(run, text).pack()),
             Err(error) => Err(error.words()),
         },
     }
@@ -114,17 +114,17 @@ fn play_lesson(source: &str) -> Result<String, String> {
     Ok(format!("{}\n{}", drafts::code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }
 
-fn unpack(run: &str) -> Result<Run, String> {
-    parse_packed(run).map_err(LinkError::words)
+fn unpack(run: &str) -> Result<MarkedRun, String> {
+    MarkedRun::unpack(run).map_err(LinkError::words)
 }
 
 fn draw(
     picture: &Picture<'_>,
     export: impl Fn(Subject<'_>, Wanted) -> Result<String, String>,
 ) -> Result<String, String> {
-    let run = unpack(picture.run)?;
-    let history = run.history().map_err(RunError::words)?;
+    let marked = unpack(picture.run)?;
+    let history = marked.history().map_err(RunError::words)?;
     let lanes = Lanes::parse(picture.lanes).unwrap_or_default();
-    let subject = Subject { history: &history, terms: run.terms, lanes: &lanes, title: picture.title };
+    let subject = Subject { history: &history, terms: marked.run.terms, lanes: &lanes, title: picture.title };
     export(subject, picture.wanted)
 }

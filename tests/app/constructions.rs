@@ -248,7 +248,7 @@ fn readers_failure_is_carried_from_stage_to_stage() {
     assert!(matches!(carry(&mut state), Status::Neutral(text) if text.contains("has not failed")));
     make(&mut state, "S3 accepts?; crash S2; S3>S3; S1>S1");
     assert!(
-        matches!(carry(&mut state), Status::Good(text) if text.ends_with("the rule “accept every value”."))
+        matches!(carry(&mut state), Status::Good(text) if text.ends_with("the change “Acceptors accept every value”."))
     );
     assert!(history(&state).world().is_down(paxoscope::protocol::NodeId(1)));
     state.handle(Navigation::Return);
@@ -274,6 +274,20 @@ fn blocked_run_is_acknowledged_and_survives_a_reload() {
         assert_eq!(history(&reloaded).world(), history(&state).world());
         assert_eq!(reloaded.attempt().expect("an attempt").carry, state.attempt().expect("an attempt").carry);
         carry(&mut state);
+    }
+}
+
+#[test]
+fn five_servers_repair_the_crash_of_any_two() {
+    for crashes in ["crash S1; crash S2", "crash S1; crash S3", "crash S2; crash S3"] {
+        let mut state = at_beat("meling", "Reports", BeatKind::Problem);
+        state.handle(ConstructionAction::BreakIt);
+        make(&mut state, &format!("C1 sends; {crashes}"));
+        let status = carry(&mut state);
+        assert!(
+            matches!(&status, Status::Good(text) if text.contains("Use five servers")),
+            "{crashes}: {status:?}"
+        );
     }
 }
 

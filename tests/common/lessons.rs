@@ -5,7 +5,7 @@ use paxoscope::scene::View;
 use paxoscope::sim::History;
 
 fn history(lesson: &Lesson) -> History {
-    run(lesson).expect("the lesson passes").history(&lesson.setup).expect("enabled")
+    run(lesson).expect("the lesson passes").history(lesson).expect("enabled")
 }
 
 /// Plays a script, whose lines may be separated by semicolons.

@@ -8,9 +8,7 @@ use crate::common::student::at;
 use paxoscope::check::Property;
 use paxoscope::protocol::Role;
 use paxoscope::scene::{View, node_slot, spoken};
-use paxoscope::share::{
-    Run, parse_cluster, parse_file, parse_link, parse_packed, write_file, write_link, write_packed,
-};
+use paxoscope::share::{MarkedRun, parse_cluster, parse_file};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
 use std::collections::BTreeSet;
@@ -26,17 +24,15 @@ fn copies_that_a_script_leaves_out_are_not_losses() {
     let history = played(DUEL, "A prepares 1 to X, Y; drop prepare A -> Y; B prepares 2 to Z");
     assert_eq!((history.position(), losses(&history)), (6, 1));
     assert_eq!(spoken(&View::of(&history, Terms::Standard)), "B does not send prepare 2 to Y.");
-    let run = Run::of(&history, Terms::Standard, None);
-    let link = write_link(&run).expect("a short run");
-    for read in
-        [parse_link(&link).ok(), parse_file(&write_file(&run)).ok(), parse_packed(&write_packed(&run)).ok()]
-    {
-        let read = read.expect("the run opens").history().expect("its events are enabled");
+    let marked = MarkedRun::of(&history, Terms::Standard, None);
+    let file = marked.to_file();
+    let from_file = MarkedRun::read_from(parse_file(&file).expect("a run file"), &file);
+    for read in [from_file, MarkedRun::unpack(&marked.pack()).expect("a packed run")] {
+        let read = read.history().expect("its events are enabled");
         assert!(read.events().eq(history.events()));
         assert_eq!(losses(&read), 1);
     }
-    let unmarked = Run { unsent: Vec::new(), ..run };
-    assert_eq!(losses(&unmarked.history().expect("the same events")), 4);
+    assert_eq!(losses(&marked.run.history().expect("the same events")), 4);
 }
 
 #[test]

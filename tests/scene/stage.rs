@@ -66,7 +66,8 @@ fn shared_label_counts_only_senders() {
 #[test]
 fn pmmc_acceptor_lists_its_pvalues_whole() {
     let state = crate::common::student::at("#/lesson/pmmc-invariant/37");
-    for (width, height) in SIZES {
+    // A phone shortens them, because the standard notation has long ballots.
+    for (width, height) in SIZES.into_iter().filter(|(width, _)| *width > 400.0) {
         let nodes = last(&state.session().expect("a run").history, Size { width, height }).nodes;
         let card = &nodes.iter().find(|node| node.card.name == "a₂").expect("an acceptor").card;
         let pills: Vec<&str> =

@@ -101,11 +101,10 @@ impl Attempt {
         None
     }
 
-    /// The first of the next stage's new rules that a replay applies. A rule that makes a node wait may show in no step.
-    fn repairing_rule(&self, replay: &History) -> &'static str {
-        let new_rules = || self.construction.new_rules(self.stage + 1).filter(|rule| !rule.keys.is_empty());
-        let applied = replay.steps().find_map(|(_, step)| new_rules().find(|rule| applies(step, &rule.keys)));
-        applied.or_else(|| new_rules().next()).map_or("", |rule| rule.text)
+    /// The name of the change that leads to the next stage.
+    fn change(&self) -> &'static str {
+        let first_rule = || self.construction.new_rules(self.stage + 1).next().map_or("", |rule| rule.text);
+        self.construction.right_repair(self.stage).map_or_else(first_rule, |repair| repair.text)
     }
 
     /// Replays the open run on the next stage, and shows that replay. The attempt then goes on there.
@@ -125,9 +124,7 @@ impl Attempt {
             RuleChange { faulty: &self.construction.stages[self.stage].faulty_keys(), new: &new_keys };
         let Retrial { verdict, history } = Retrial::new(&run, Setup::clone(&next_setup), change);
         let status = match verdict {
-            RetrialVerdict::Repaired => {
-                Status::Good(self.words("attempt-repaired", self.repairing_rule(&history)))
-            }
+            RetrialVerdict::Repaired => Status::Good(self.words("attempt-repaired", self.change())),
             RetrialVerdict::StillFails(outcome) => {
                 let is_unsafe = |outcome| matches!(outcome, RunOutcome::Unsafe(_));
                 let is_alike = is_unsafe(outcome) == is_unsafe(failure);

@@ -198,10 +198,12 @@ impl PlayedBeat {
     fn recap(&self) -> Vec<RecapRow> {
         let construction = &self.construction;
         let row = |stage| {
-            let [problem, choice] = [BeatKind::Problem, BeatKind::Choice]
-                .map(|kind| Some(&construction.beats[construction.find(stage, kind)?]));
-            let repair = choice?.repairs.iter().find(|repair| repair.is_right)?;
-            Some(RecapRow { problem: problem?.title, repair: repair.text, restores: self.restored(stage) })
+            let problem = construction.beats[construction.find(stage, BeatKind::Problem)?].title;
+            Some(RecapRow {
+                problem,
+                repair: construction.right_repair(stage)?.text,
+                restores: self.restored(stage),
+            })
         };
         let rows: Vec<RecapRow> = (0..construction.stages.len()).filter_map(row).collect();
         // A single row is no summary, so the last picture stays.

@@ -27,6 +27,8 @@ pub enum Pace {
 pub(super) struct Excerpt {
     lesson: Lesson,
     run: Run,
+    /// The numbers of the events that drop a copy which a script has left out.
+    unsent: Vec<usize>,
 }
 
 impl Excerpt {
@@ -44,7 +46,13 @@ impl Excerpt {
             intro: Vec::new(),
             parts: Vec::new(),
         };
-        Excerpt { lesson, run: Run::default() }
+        Excerpt { lesson, run: Run::default(), unsent: Vec::new() }
+    }
+
+    /// Takes the events of a history, up to its cursor.
+    fn with_events(mut self, history: &History) -> Self {
+        self.run.events = history.events().cloned().collect();
+        Excerpt { unsent: history.unsent().collect(), ..self }
     }
 
     /// Takes some parts of a lesson. The earlier events stay, but have no stops, so the first part opens in its own state.
@@ -64,8 +72,7 @@ impl Excerpt {
         }
         let mut history = whole.history.clone();
         history.seek(run.stops.last().map_or(0, |stop| stop.events));
-        run.take_events(&history);
-        Excerpt { lesson, run }
+        Excerpt { lesson, run, unsent: Vec::new() }.with_events(&history)
     }
 
     /// Takes some steps of a run's current branch, as one part. A step with a caption gets a slide at any pace.
@@ -83,8 +90,8 @@ impl Excerpt {
         // A part with a script shows the stage.
         excerpt.add_part(vec![Item::Run(Vec::new())]);
         history.seek(*steps.end());
+        let mut excerpt = excerpt.with_events(&history);
         let run = &mut excerpt.run;
-        run.take_events(&history);
         run.stops[0].events = *steps.start();
         for events in steps.clone().skip(1) {
             history.seek(events);
@@ -108,10 +115,9 @@ impl Excerpt {
 
     /// Shows the end of a run, with one line of text.
     pub(super) fn of_state(title: &str, history: &History, terms: Terms, caption: &str) -> Self {
-        let mut excerpt = Excerpt::new(title);
+        let mut excerpt = Excerpt::new(title).with_events(history);
         excerpt.lesson.setup = Rc::clone(history.world().setup());
         excerpt.lesson.terms = terms;
-        excerpt.run.take_events(history);
         let text = Block::Paragraph(vec![Inline::Text(caption.to_owned())]);
         excerpt.add_part(vec![Item::Run(Vec::new()), Item::Prose(text)]);
         excerpt
@@ -132,9 +138,8 @@ impl Excerpt {
         let lesson =
             Lesson { setup: Rc::clone(history.world().setup()), terms, ..Lesson::clone(&slides.lesson) };
         let mut run = slides.run.clone();
-        run.take_events(history);
         run.stops.iter_mut().for_each(|stop| stop.events = history.position());
-        Excerpt { lesson, run }
+        Excerpt { lesson, run, unsent: Vec::new() }.with_events(history)
     }
 
     /// Puts the lecturer's text before the lesson's own.
@@ -153,9 +158,9 @@ impl Excerpt {
     }
 
     pub(super) fn play(self) -> Rc<PlayedLesson> {
-        Rc::new(
-            PlayedLesson::new(Rc::new(self.lesson), self.run).expect("these events have been played before"),
-        )
+        let history = self.run.marked_history(&self.lesson.setup, self.unsent);
+        let history = history.expect("these events have been played before");
+        Rc::new(PlayedLesson::with_history(Rc::new(self.lesson), self.run, history))
     }
 }
 

@@ -41,9 +41,13 @@ impl PlayedLesson {
 
     /// Builds the history by replaying the lesson's run.
     pub fn new(lesson: Rc<Lesson>, run: Run) -> Result<Self, NotEnabled> {
-        let mut history = run.history(&lesson.setup)?;
+        let history = run.history(&lesson)?;
+        Ok(Self::with_history(lesson, run, history))
+    }
+
+    pub(crate) fn with_history(lesson: Rc<Lesson>, run: Run, mut history: History) -> Self {
         history.seek(0);
-        Ok(PlayedLesson { lesson, run, history, language: "", code: Rc::default() })
+        PlayedLesson { lesson, run, history, language: "", code: Rc::default() }
     }
 
     /// Plays a timed lesson again as the first clock did. Returns `None` unless that is another run.

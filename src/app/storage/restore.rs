@@ -4,10 +4,11 @@
 //! run, are restored as branches of one history.
 
 use super::runs::{Saved, SavedRun};
+use crate::app::ExportFormat;
 use crate::app::lesson::cache::Library;
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
 use crate::protocol::saturating_u32;
-use crate::share::{MOMENT_NAME_MAX, Route, Run, Unpacker, write_packed, write_route};
+use crate::share::{MOMENT_NAME_MAX, Route, Run, Unpacker, write_route};
 use crate::sim::{Event, History, MomentId, Schedule};
 use std::rc::Rc;
 
@@ -45,7 +46,7 @@ impl Page {
         let session = self.session().filter(|_| self.has_changes())?;
         Some(SavedRun {
             address: write_route(&self.route()).into(),
-            data: Some(write_packed(&session.run()).into()),
+            data: Some(session.packed(ExportFormat::Run).into()),
         })
     }
 

@@ -121,6 +121,11 @@ impl Construction {
         self.beats.iter().position(|beat| beat.stage == stage && beat.kind == kind)
     }
 
+    /// The repair that leads from a stage to the next.
+    pub fn right_repair(&self, stage: usize) -> Option<&Repair> {
+        self.beats[self.find(stage, BeatKind::Choice)?].repairs.iter().find(|repair| repair.is_right)
+    }
+
     pub fn first_beat(&self, stage: usize) -> usize {
         self.beats.partition_point(|beat| beat.stage < stage)
     }

@@ -82,7 +82,7 @@ impl Script {
         };
         let lesson = parse_current("construction", &source).map_err(describe)?;
         let run = run(&lesson).map_err(describe)?;
-        let history = run.history(&lesson.setup).expect("these events have just been played");
+        let history = run.history(&lesson).expect("these events have just been played");
         let end_of = |part| run.stops.iter().rfind(|stop| stop.part == part).map_or(0, |stop| stop.events);
         let mut played = ScriptedRun { history, positions: Vec::new(), remarks: Vec::new() };
         let mut blocks = self.prelude.len();

@@ -34,32 +34,44 @@ pub struct Run {
     pub verdicts: Vec<Verdict>,
     /// The runs that demonstrate the consequences of wrong answers.
     pub trials: Vec<Tried>,
-    /// The numbers of the events, from 1, that drop the copies which a line such as `P prepares 1 to A1, A2` leaves out.
-    #[cfg(feature = "full")]
-    #[doc(hidden)]
-    pub unsent: Vec<usize>,
 }
 
 impl Run {
-    /// Plays the events. The cursor is at their end.
+    /// Plays the events of a lesson's run. The cursor is at their end.
     #[doc(hidden)]
-    pub fn history(&self, setup: &Rc<Setup>) -> Result<History, NotEnabled> {
+    pub fn history(&self, lesson: &Lesson) -> Result<History, NotEnabled> {
+        self.marked_history(&lesson.setup, self.unsent(lesson))
+    }
+
+    pub(crate) fn marked_history(
+        &self,
+        setup: &Rc<Setup>,
+        unsent: Vec<usize>,
+    ) -> Result<History, NotEnabled> {
         let mut history = History::new(Rc::clone(setup));
         for event in &self.events {
             history.act(event)?;
         }
-        #[cfg(feature = "full")]
-        history.mark_unsent(self.unsent.iter().copied());
+        history.mark_unsent(unsent);
         Ok(history)
     }
 
-    /// Takes the events of a history, up to its cursor.
-    pub(crate) fn take_events(&mut self, history: &History) {
-        self.events = history.events().cloned().collect();
-        #[cfg(feature = "full")]
-        {
-            self.unsent = history.unsent().collect();
-        }
+    /// The numbers of the events, from 1, that drop the copies which a line such as `P prepares 1 to A1, A2` leaves out.
+    fn unsent(&self, lesson: &Lesson) -> Vec<usize> {
+        let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
+        let commands = lines.flat_map(|line| match &line.order {
+            Order::Do(commands) if !line.order.starts_group() => commands.as_slice(),
+            _ => &[],
+        });
+        // Each of these commands leads from one stop to the next in the same part.
+        let commands = commands.filter(|command| !matches!(command, Command::Given(_)));
+        let spans = self.stops.windows(2).filter(|pair| pair[0].part == pair[1].part);
+        let broadcasts = commands.zip(spans).filter(|(command, _)| command.names_receivers());
+        // The first event is the broadcast itself.
+        let copies = broadcasts.flat_map(|(_, pair)| pair[0].events + 2..=pair[1].events);
+        copies
+            .filter(|number| matches!(self.events.get(number - 1).map(Event::bare), Some(Event::Drop(_))))
+            .collect()
     }
 
     /// Returns the first stop at which an item is visible.
@@ -270,10 +282,6 @@ impl Player<'_> {
                 self.warnings.push(shared_ballot(&self.world, shared, place));
             }
             self.steps.push(step);
-            #[cfg(feature = "full")]
-            if command.names_receivers() && self.steps.len() > 1 && matches!(event.bare(), Event::Drop(_)) {
-                self.run.unsent.push(self.run.events.len() + 1);
-            }
             self.run.events.push(event);
         }
         Ok(())

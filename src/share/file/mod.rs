@@ -5,6 +5,7 @@ pub(crate) mod json;
 pub(crate) mod lint;
 pub(crate) mod schema;
 
+use super::MarkedRun;
 use super::migration::{needs_mark, read_unmarked};
 use super::{Run, RunError};
 use crate::protocol::saturating_u32;
@@ -89,9 +90,27 @@ const UNSENT_KEY: &str = "unsent";
 
 /// Serializes a run as JSON. The output is byte-identical on every platform.
 pub fn write_file(run: &Run) -> String {
+    write_marked(run, &[])
+}
+
+impl MarkedRun {
+    pub fn to_file(&self) -> String {
+        write_marked(&self.run, &self.unsent)
+    }
+
+    /// Adds the marks to a run that has been read from some text, if that is a run file.
+    pub fn read_from(run: Run, text: &str) -> Self {
+        let json = text.contains(UNSENT_KEY).then(|| parse(text).ok()).flatten();
+        let events = json.iter().filter_map(|json| as_list(json.get("events")?)).flatten();
+        let marked = (1..).map(MomentId).zip(events).filter(|(_, event)| event[UNSENT_KEY] == true);
+        MarkedRun { run, unsent: marked.map(|(id, _)| id).collect() }
+    }
+}
+
+fn write_marked(run: &Run, unsent: &[MomentId]) -> String {
     let event = |(id, (parent, event)): (u32, &(MomentId, _))| {
         let mut json = write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event);
-        if run.unsent().contains(&MomentId(id)) {
+        if unsent.contains(&MomentId(id)) {
             json[UNSENT_KEY] = true.into();
         }
         compact(&json)
@@ -145,17 +164,14 @@ fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
     let moment = |value: &Json| as_number(value).map(MomentId);
     let cursor = optional(json, "cursor", moment)?;
     let end = optional(json, "end", moment)?.or(cursor).unwrap_or(last);
-    let listed = (1..).zip(member(json, "events", as_list)?);
-    let unsent = listed.filter(|(_, event)| event[UNSENT_KEY] == true).map(|(id, _)| MomentId(id)).collect();
     let terms = read_terms(json)?;
-    let run = Run {
+    Ok(Run {
         schedule: optional(json, "schedule", Some)?.map(read_schedule).transpose()?,
         names: read_names(json)?,
         cursor: cursor.unwrap_or(end),
         end,
         ..Run::new(Rc::new(setup), terms, events)
-    };
-    Ok(run.with_unsent(unsent))
+    })
 }
 
 /// Reads the cluster of a file or a trace, with its nodes in the stored order.

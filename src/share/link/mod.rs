@@ -7,9 +7,7 @@
 //! 3. Each event: `1` and a message for a delivery, `01` for a node's local step, or `00` and five bits for other
 //!    kinds, with room for more. A message is its index among those in flight, in as many bits as their count
 //!    requires.
-//! 4. If the run has copies that a script left out of a broadcast: `10`, and then a bit for each drop, which is set for
-//!    those copies.
-//! 5. A `0`, which a later version may change to signal more data.
+//! 4. A `0`, which a later version may change to signal more data.
 //!
 //! Codes never change meaning (`tests/share/links.rs` checks old links), and unknown codes are reported as coming from
 //! a newer version. A link contains no states: the parser replays its events.
@@ -29,7 +27,7 @@ use super::run::WorkLimit;
 use super::{Run, RunError};
 use crate::protocol::script::remote;
 use crate::protocol::{ConfigError, Setup};
-use crate::sim::{Event, MomentId, World};
+use crate::sim::{MomentId, World};
 use base64::{Signs, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{Head, Rules, read_cluster, write_cluster};
@@ -100,7 +98,6 @@ fn encode_link(run: &Run, rules: Rules) -> Result<String, LinkTooLong> {
         bits.below(run.position(), count);
     }
     bits.append(&events);
-    write_unsent(&mut bits, run, run.path().into_iter().take(count));
     bits.bit(false);
     let link = [PREFIX, &seal(bits)].concat();
     if link.len() > length_limit(&run.setup) { Err(LinkTooLong { length: link.len() }) } else { Ok(link) }
@@ -195,44 +192,8 @@ fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, 
         events.push((MomentId(moment - 1), event));
     }
     let cursor = u32::try_from(position).map(MomentId).map_err(|_| LinkError::Damaged)?;
-    read_unsent(bits, Run { schedule: head.schedule.clone(), cursor, ..Run::new(setup, head.terms, events) })
-}
-
-/// Writes which of the drops that lead to some moments are copies that were never sent, if any are.
-fn write_unsent(bits: &mut BitWriter, run: &Run, moments: impl Iterator<Item = MomentId>) {
-    let marks: Vec<bool> =
-        moments.filter(|&id| is_drop(run, id)).map(|id| run.unsent().contains(&id)).collect();
-    if marks.contains(&true) {
-        for bit in [true, false].into_iter().chain(marks) {
-            bits.bit(bit);
-        }
-    }
-}
-
-/// Reads those marks, and the last bit.
-fn read_unsent(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
-    if !bits.bit()? {
-        return if bits.is_at_end() { Ok(run) } else { Err(LinkError::Damaged) };
-    }
-    if bits.bit().unwrap_or(true) {
-        return Err(LinkError::Newer);
-    }
-    let mut unsent = Vec::new();
-    for id in (1..).map(MomentId).take(run.events.len()).filter(|&id| is_drop(&run, id)) {
-        if bits.bit()? {
-            unsent.push(id);
-        }
-    }
-    // This version never writes marks unless one is set.
-    if unsent.is_empty() {
-        return Err(LinkError::Newer);
-    }
     read_end(bits)?;
-    Ok(run.with_unsent(unsent))
-}
-
-fn is_drop(run: &Run, moment: MomentId) -> bool {
-    matches!(run.events[moment.index() - 1].1.bare(), Event::Drop(_))
+    Ok(Run { schedule: head.schedule.clone(), cursor, ..Run::new(setup, head.terms, events) })
 }
 
 /// Reads the length of a list whose items each take at least one bit.

@@ -8,7 +8,8 @@
 //!    event as in a link.
 //! 3. The end of the current branch and the cursor position.
 //! 4. The number of names, then the moment and text of each.
-//! 5. The marks on unsent copies, as in a link.
+//! 5. If the run has copies that a script left out of a broadcast: `10`, and then a bit for each drop, which is set for
+//!    those copies.
 //! 6. A `0`, which a later version may change to signal more data.
 //!
 //! Every later version must read this format, because a browser may store a run for years.
@@ -16,18 +17,32 @@
 use super::bits::{BitReader, BitWriter};
 use super::cluster::{Head, Rules, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
-use super::{read_count, read_unsent, seal, unseal, write_unsent};
+use super::{read_count, read_end, seal, unseal};
 use crate::protocol::Setup;
 use crate::protocol::script::remote;
 use crate::share::migration::read_unmarked;
 use crate::share::run::HistoryBuilder;
-use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
-use crate::sim::{History, MomentId, World};
+use crate::share::{LinkError, MOMENT_NAME_MAX, MarkedRun, Run};
+use crate::sim::{Event, History, MomentId, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Encodes a run with all its branches.
 pub fn write_packed(run: &Run) -> String {
+    pack(run, &[])
+}
+
+impl MarkedRun {
+    pub fn pack(&self) -> String {
+        pack(&self.run, &self.unsent)
+    }
+
+    pub fn unpack(text: &str) -> Result<Self, LinkError> {
+        Ok(Unpacker::new(text)?.finish_marked()?.0)
+    }
+}
+
+fn pack(run: &Run, unsent: &[MomentId]) -> String {
     let mut bits = BitWriter::default();
     // Finding out whether the mark is needed would take another replay.
     let rules = if run.setup.as_released().is_some() { Rules::Corrected } else { Rules::Unmarked };
@@ -64,7 +79,12 @@ pub fn write_packed(run: &Run) -> String {
         bits.below(moment.index(), moments);
         bits.text(name);
     }
-    write_unsent(&mut bits, run, (1..).map(MomentId).take(run.events.len()));
+    let marks: Vec<bool> = drops(run).map(|id| unsent.contains(&id)).collect();
+    if marks.contains(&true) {
+        for bit in [true, false].into_iter().chain(marks) {
+            bits.bit(bit);
+        }
+    }
     bits.bit(false);
     seal(bits)
 }
@@ -126,11 +146,15 @@ impl Unpacker {
     }
 
     /// Replays the remaining events.
-    pub fn finish(mut self) -> Result<(Run, History), LinkError> {
+    pub fn finish(self) -> Result<(Run, History), LinkError> {
+        self.finish_marked().map(|(marked, history)| (marked.run, history))
+    }
+
+    fn finish_marked(mut self) -> Result<(MarkedRun, History), LinkError> {
         self.advance(usize::MAX)?;
-        let run = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
-        let history = self.builder.finish(&run);
-        Ok((run, history))
+        let marked = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
+        let history = marked.mark(self.builder.finish(&marked.run));
+        Ok((marked, history))
     }
 }
 
@@ -138,8 +162,8 @@ fn moment(index: usize) -> Result<MomentId, LinkError> {
     u32::try_from(index).map(MomentId).map_err(|_| LinkError::Damaged)
 }
 
-/// Reads the fields after the events: the branch end, the cursor and the names.
-fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
+/// Reads the fields after the events: the branch end, the cursor, the names and the marks.
+fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<MarkedRun, LinkError> {
     let count = run.events.len();
     let end = moment(bits.below(count + 1)?)?;
     let cursor = moment(bits.below(count + 1)?)?;
@@ -153,7 +177,36 @@ fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
         }
         names.push((moment, name));
     }
-    let run = read_unsent(bits, Run { names, cursor, end, ..run })?;
+    let run = Run { names, cursor, end, ..run };
+    let unsent = read_unsent(bits, &run)?;
     run.check_moments().map_err(LinkError::Run)?;
-    Ok(run)
+    Ok(MarkedRun { run, unsent })
+}
+
+/// Reads the marks, if there are any, and the last bit.
+fn read_unsent(bits: &mut BitReader<'_>, run: &Run) -> Result<Vec<MomentId>, LinkError> {
+    let mut unsent = Vec::new();
+    if !bits.bit()? {
+        return if bits.is_at_end() { Ok(unsent) } else { Err(LinkError::Damaged) };
+    }
+    if bits.bit().unwrap_or(true) {
+        return Err(LinkError::Newer);
+    }
+    for id in drops(run) {
+        if bits.bit()? {
+            unsent.push(id);
+        }
+    }
+    // This version never writes marks unless one is set.
+    if unsent.is_empty() {
+        return Err(LinkError::Newer);
+    }
+    read_end(bits)?;
+    Ok(unsent)
+}
+
+/// The moments to which a drop leads.
+fn drops(run: &Run) -> impl Iterator<Item = MomentId> {
+    let events = (1..).map(MomentId).zip(&run.events);
+    events.filter(|(_, (_, event))| matches!(event.bare(), Event::Drop(_))).map(|(id, _)| id)
 }

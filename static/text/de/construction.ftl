@@ -62,12 +62,12 @@ recap-repair = Die Regel dagegen
 recap-restores = Bringt
 
 attempt-invitation = Das ist die Stufe „{ $stage }“. Sende Anfragen, stelle Nachrichten zu oder verwirf sie, und lass Knoten abstürzen. Schaffst du ein falsches Ergebnis oder eine Blockade?
-attempt-broken = Du hast „{ $stage }“ geknackt. Sich selbst überlassen, endet dieser Lauf so: { $detail }.
+attempt-broken = Du hast „{ $stage }“ geknackt. Der Ausgang dieses Laufs: { $detail }.
 attempt-carry = Diesen Lauf auf „{ $next }“ prüfen
 attempt-back = Zurück zur Konstruktion
-attempt-no-failure = Dieser Lauf ist auf „{ $stage }“ nicht gescheitert: Ohne weitere Fehler wird er sicher fertig. Versuch es weiter.
+attempt-no-failure = Dieser Lauf ist bisher nicht gescheitert: Kein Ergebnis ist falsch, und keine Anfrage steckt fest. Versuch es weiter.
 attempt-other-cluster = Das ist nicht mehr der Cluster von „{ $stage }“, also sagt sein Lauf nichts über „{ $next }“.
-attempt-repaired = Repariert. Das ist dein Lauf auf „{ $next }“, mit denselben Anfragen und Fehlern. Er wird sicher fertig, dank der Regel „{ $detail }“.
+attempt-repaired = Repariert. Das ist dein Lauf auf „{ $next }“, mit denselben Anfragen und Fehlern. Nach der Änderung „{ $detail }“ endet er gut.
 attempt-still-fails = Scheitert weiterhin. Das ist dein Lauf auf „{ $next }“: { $detail }.
 attempt-fails-anew = Scheitert weiterhin, aber anders. Das ist dein Lauf auf „{ $next }“: { $detail }.
 attempt-rule-unused = Nicht übertragbar. Auf „{ $next }“ nimmt dein Lauf den hier gezeigten anderen Weg, und die neue Regel spielt keine Rolle.

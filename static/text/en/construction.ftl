@@ -62,12 +62,12 @@ recap-repair = The rule that it forced
 recap-restores = Restores
 
 attempt-invitation = This is the stage “{ $stage }”. Send requests, deliver or drop messages and crash nodes. Can you get a wrong result, or make it block?
-attempt-broken = You have broken “{ $stage }”. Left to itself, this run ends like this: { $detail }.
+attempt-broken = You have broken “{ $stage }”. The outcome of this run: { $detail }.
 attempt-carry = Try this run on “{ $next }”
 attempt-back = Back to the construction
-attempt-no-failure = This run has not failed on “{ $stage }”: without further faults, it completes safely. Keep trying.
+attempt-no-failure = This run has not failed so far: no result is wrong, and no request is stuck. Keep trying.
 attempt-other-cluster = This is no longer the cluster of “{ $stage }”, so its run says nothing about “{ $next }”.
-attempt-repaired = Repaired. This is your run on “{ $next }”, with the same requests and faults. It completes safely, thanks to the rule “{ $detail }”.
+attempt-repaired = Repaired. This is your run on “{ $next }”, with the same requests and faults. It ends well after the change “{ $detail }”.
 attempt-still-fails = Still fails. This is your run on “{ $next }”: { $detail }.
 attempt-fails-anew = Still fails, but in another way. This is your run on “{ $next }”: { $detail }.
 attempt-rule-unused = Does not apply. On “{ $next }” your run goes another way, as shown here, and the new rule plays no part.
