@@ -118,3 +118,16 @@ fn text_grows_on_a_board_with_room_to_spare() {
     let long = drawn(&played(DUEL, &rounds), PROJECTOR);
     assert!(short.font_size() > 23.0 && (18.0..19.0).contains(&long.font_size()));
 }
+
+#[test]
+fn unsent_copies_are_found_in_later_parts() {
+    let parts = "## One\n```run\nA prepares 1 to X, Y\ndeliver prepare A -> X, Y\ndrop promise X -> A\n```\n\
+                 ## Two\nText.\n## Three\n```run\nB prepares 2\ndrop every prepare\nA prepares 3 to Z\n```";
+    let source = format!("---\ntitle: T\n{DUEL}\n---\n{parts}");
+    let lesson = paxoscope::lesson::parse("t", &source).expect("a lesson");
+    let history = paxoscope::lesson::run(&lesson).expect("it passes").history(&lesson).expect("enabled");
+    assert_eq!(
+        MarkedRun::of(&history, Terms::Standard, None).unsent.iter().map(|id| id.0).collect::<Vec<_>>(),
+        [2, 11, 12]
+    );
+}

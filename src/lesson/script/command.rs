@@ -241,7 +241,6 @@ impl Command {
     }
 
     /// Whether the command's drops only take copies out of broadcasts.
-    #[cfg(feature = "full")]
     pub(in crate::lesson) fn names_receivers(&self) -> bool {
         matches!(self, Command::Multicast(..))
     }
