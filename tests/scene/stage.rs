@@ -66,12 +66,13 @@ fn shared_label_counts_only_senders() {
 #[test]
 fn pmmc_acceptor_lists_its_pvalues_whole() {
     let state = crate::common::student::at("#/lesson/pmmc-invariant/37");
-    // A phone shortens them, because the standard notation has long ballots.
-    for (width, height) in SIZES.into_iter().filter(|(width, _)| *width > 400.0) {
+    for (width, height) in SIZES {
         let nodes = last(&state.session().expect("a run").history, Size { width, height }).nodes;
         let card = &nodes.iter().find(|node| node.card.name == "a₂").expect("an acceptor").card;
         let pills: Vec<&str> =
             card.lines.iter().filter_map(|line| Some(&*line.value.as_ref()?.text)).collect();
-        assert!(pills.len() == 2 && pills.iter().all(|pill| pill.contains(", A")), "{width}: {pills:?}");
+        assert!(pills.len() == 2 && pills.iter().all(|pill| *pill == "A"), "{width}: {pills:?}");
+        let ballots: Vec<&str> = card.lines[1..].iter().map(|line| &*line.text).collect();
+        assert!(width < 400.0 || ballots == ["(0,L₁)", "(1,L₀)"], "{width}: {ballots:?}");
     }
 }

@@ -4,7 +4,9 @@
 //! only for content that does not fit even in its shortest form.
 
 use super::card::{Dots, Line, ValuePill, content};
-use super::fit::{Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, line_width};
+use super::fit::{
+    Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, is_slot_entry, line_width,
+};
 use crate::protocol::{Ballot, NodeId, Role, Setup};
 use crate::scene::View;
 use crate::scene::protocols::depiction;
@@ -126,8 +128,10 @@ pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSi
         let usual = if is_narrow { Brevity::Label } else { Brevity::Value };
         let expected = stacked(&template.headlines, &template.lines, usual);
         let needed = stacked(&headlines, &cards.concat(), Brevity::Label);
-        let in_a_row =
-            |lines: &Vec<Line>| lines.iter().map(|line| GAP + line_width(&fitter.flat_line(line))).sum();
+        let in_a_row = |lines: &Vec<Line>| {
+            let shown = lines.iter().filter(|line| !is_slot_entry(line));
+            shown.map(|line| GAP + line_width(&fitter.flat_line(line))).sum()
+        };
         let down = GAP + Font::STAGE_BOLD.width(&say("card-down", &[]));
         let row = cards.iter().chain([&template.lines]).map(in_a_row).fold(down, f32::max);
         [expected.max(needed), head_width(&name, "") + row].map(|text| (text + PADDING_X).ceil() + 1.0)

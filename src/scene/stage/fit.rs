@@ -81,6 +81,10 @@ impl Fitter {
         }
         if brevity >= Brevity::Label && !self.keeps_labels {
             line.label = short_label(&line);
+            // A slot's line gives up its ballot before its command.
+            if self.is_narrow && is_slot_entry(&line) {
+                line.text.clear();
+            }
             // A ballot is never cut, because that would make it another ballot.
             if !line.text.starts_with('(') {
                 line.text = Font::STAGE_BOLD.truncated(&line.text, TEXT_WIDTH_MAX);
@@ -123,6 +127,7 @@ impl Fitter {
         let headlines = Brevity::ALL.into_iter().map(|brevity| self.headline(&card.headline, brevity));
         let headline = Font::STAGE_BOLD.fitting(headlines, room - head_width(&card.name, "") - GAP);
         card.headline = headline.filter(|_| !is_flat).unwrap_or_default();
+        card.lines.retain(|line| !is_flat || !is_slot_entry(line));
         for line in &mut card.lines {
             if is_flat {
                 *line = self.flat_line(line);
@@ -132,6 +137,11 @@ impl Fitter {
         }
         card
     }
+}
+
+/// Whether a line has a slot, a ballot and a command. A flat card has no room for a list of these.
+pub(super) fn is_slot_entry(line: &Line) -> bool {
+    line.label.ends_with(':') && line.value.is_some() && line.dots.is_none()
 }
 
 /// Writes a count as a number, beside its dots or in their place.

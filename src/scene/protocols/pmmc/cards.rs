@@ -1,7 +1,7 @@
 //! The cards of Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
 
 use crate::protocol::{FieldKey, FieldValue, NodeSet, Role, Setup};
-use crate::scene::stage::card::{CardBuilder, Dots, Line, ValuePill};
+use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::say;
 
 /// The number of pvalues on an acceptor's card. More would make the type too small, and the log grid has them all.
@@ -39,26 +39,18 @@ impl CardBuilder<'_> {
         Some(Line { text, ..self.line(FieldKey::Store, String::new()) })
     }
 
-    /// Returns an acceptor's ballot and the end of its list of accepted pvalues.
+    /// Returns an acceptor's ballot and its last accepted pvalues, each as a slot, a ballot and a command.
     pub(crate) fn pvalue_lines(&self) -> Vec<Line> {
         let mut lines: Vec<Line> = self.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect();
         let shown = pvalues_shown(self.view.setup());
         let Some(FieldValue::Pvalues(pvalues)) = self.field(FieldKey::Pvalues).filter(|_| shown > 0) else {
             return lines;
         };
-        if pvalues.is_empty() {
-            let label = self.label("card-accepted");
-            lines.push(Line { text: self.view.terms.nothing(), ..self.line(FieldKey::Pvalues, label) });
-            return lines;
-        }
         let hidden = pvalues.len().saturating_sub(shown.into());
-        // A label would leave no room for the command.
-        let labels = [if hidden > 0 { "…" } else { "" }, ""].map(str::to_owned);
-        for (pvalue, label) in pvalues[hidden..].iter().zip(labels) {
-            let list = self.view.notation().value(&FieldValue::Pvalues(vec![pvalue.clone()]));
-            let pill =
-                ValuePill { text: list.trim_matches(['[', ']']).to_owned(), ..self.pill(&pvalue.value) };
-            lines.push(Line { value: Some(pill), ..self.line(FieldKey::Pvalues, label) });
+        for pvalue in &pvalues[hidden..] {
+            let line = self.line(FieldKey::Pvalues, format!("{}:", pvalue.slot));
+            let text = self.view.notation().ballot(pvalue.round);
+            lines.push(Line { text, value: Some(self.pill(&pvalue.value)), ..line });
         }
         lines
     }

@@ -8,7 +8,7 @@ use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
 use crate::protocol::{self, Cluster, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::scene::stage::card::{CardBuilder, Line, ValuePill};
 
 impl Depiction for Config {
     fn style(&self) -> Style {
@@ -52,9 +52,10 @@ impl Depiction for Config {
                 rows: 2 + u8::from(self.office == ElectionPolicy::Ping),
             },
             _ => {
-                let accepted = Line::plain(String::new(), "… <10.1, 10, no-op>".to_owned());
+                let command = Some(ValuePill { text: "no-op".to_owned(), slot: 0 });
+                let accepted = Line { label: "10:".to_owned(), value: command, ..ballot.clone() };
                 let pvalues = cards::pvalues_shown(samples.setup());
-                let lines = if pvalues > 0 { vec![ballot, accepted] } else { vec![ballot] };
+                let lines = [vec![ballot], vec![accepted; pvalues.into()]].concat();
                 Template { headlines: Vec::new(), lines, rows: 1 + pvalues }
             }
         }
