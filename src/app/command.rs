@@ -2,8 +2,9 @@
 
 use super::lecture::{Direction, LectureAction, LectureDialog};
 use super::{
-    AppState, CheckAction, DialogKind, Fate, Goal, Jump, LayoutChange, Location, Navigation, Page, Playback,
-    Pointer, PresentationAction, Quiz, Request, Screen, Simulation, TimeChange, ViewChange, WhatIfAction,
+    AppState, CheckAction, DialogKind, Fate, Goal, Jump, KeyHint, LayoutChange, Location, Mode, Navigation,
+    Page, Playback, Pointer, PresentationAction, Quiz, Request, Screen, Simulation, TimeChange, ViewChange,
+    WhatIfAction,
 };
 use crate::scene::{Target, Verb};
 use crate::share::Route;
@@ -129,7 +130,7 @@ static COMMANDS: &[Command] = &[
     command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Location::Route(Route::Home)).into()),
     command("search", &["/"], "/", is_home, |_, _| ViewChange::FocusSearch.into()),
     command("time", &["g"], "G", AppState::shows_cluster, |_, _| Request::Time(TimeChange::Toggle)),
-    command("grid", &["j"], "J", AppState::shows_cluster, |_, _| LayoutChange::ToggleGrid.into()),
+    command("grid", &["j"], "J", has_grid, |_, _| LayoutChange::ToggleGrid.into()),
     command("details", &["z"], "Z", AppState::shows_cluster, |_, _| LayoutChange::ToggleDetails.into()),
     command("table", &["a"], "A", AppState::shows_cluster, |_, _| ViewChange::ToggleTable.into()),
     command("check", &["k"], "K", can_check, |_, _| Request::Check(CheckAction::Open)),
@@ -167,6 +168,10 @@ fn always(_: &AppState) -> bool {
 fn has_run(state: &AppState) -> bool {
     // In an article, the keys for stepping scroll.
     state.session().is_some() && !state.shows_article()
+}
+
+fn has_grid(state: &AppState) -> bool {
+    state.shows_cluster() && state.grid_kind().is_some()
 }
 
 fn has_choices(state: &AppState) -> bool {
@@ -251,14 +256,7 @@ pub fn is_enabled(state: &AppState, id: &str) -> bool {
 
 /// Returns the request that a key press triggers for the focused target, if any.
 pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) -> Option<Request> {
-    if state.progress.lacks_letters && press.types_character() {
-        return None;
-    }
-    let shortcuts = COMMANDS.iter().flat_map(|command| command.keys.iter().map(move |key| (command, key)));
-    // Shift+P also matches `p`, so a shortcut that names Shift wins.
-    let (command, _) = shortcuts
-        .filter(|(_, key)| matches_key(key, press))
-        .min_by_key(|(_, key)| !key.contains("Shift+"))?;
+    let command = command_for(state, press)?;
     if !state.admits_key(&press.key, command.id) {
         return None;
     }
@@ -274,6 +272,31 @@ pub fn request_for(state: &AppState, press: &KeyPress, focused: Option<Target>) 
         _ => return (command.enabled)(state).then(|| (command.request)(focused, press)),
     };
     Some(in_lecture.into())
+}
+
+/// For a key that triggers no request, returns the one that says so.
+pub fn hint_for(state: &AppState, press: &KeyPress) -> Option<Request> {
+    /// Where these do not apply, they scroll or reload the page.
+    const BROWSER_KEYS: [&str; 6] = ["step", "back", "first", "last", "play", "stay"];
+    const PRESENTER_KEYS: [&str; 7] = ["view", "algorithm", "proof", "costs", "blank", "spotlight", "pen"];
+    let id = command_for(state, press)?.id;
+    let expects_keys = has_steps(state) && !state.modes().contains(&Mode::Dialog);
+    if !expects_keys || BROWSER_KEYS.contains(&id) && state.beat().is_none() || id == "stay" {
+        return None;
+    }
+    let needs_presentation = PRESENTER_KEYS.contains(&id) && !state.presentation().is_on;
+    let hint = if needs_presentation { KeyHint::OnlyWhilePresenting(id) } else { KeyHint::NotHere(id) };
+    Some(ViewChange::ShowKeyHint(hint).into())
+}
+
+fn command_for(state: &AppState, press: &KeyPress) -> Option<&'static Command> {
+    if state.progress.lacks_letters && press.types_character() {
+        return None;
+    }
+    let shortcuts = COMMANDS.iter().flat_map(|command| command.keys.iter().map(move |key| (command, key)));
+    // Shift+P also matches `p`, so a shortcut that names Shift wins.
+    let matching = shortcuts.filter(|(_, key)| matches_key(key, press));
+    matching.min_by_key(|(_, key)| !key.contains("Shift+")).map(|(command, _)| command)
 }
 
 fn matches_key(pattern: &str, press: &KeyPress) -> bool {

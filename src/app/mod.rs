@@ -119,6 +119,8 @@ pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use what_if::{ComparedProtocol, FoundView, SearchView, WhatIfAction, WhatIfView};
 pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
+#[doc(hidden)]
+pub use {command::hint_for, view::key_hint::KeyHint};
 #[cfg(feature = "ui")]
 pub(crate) use {
     measurement::Measuring, sandbox::restrictions::describe_restrictions, view::announcement::task_feedback,

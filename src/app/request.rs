@@ -96,6 +96,9 @@ pub enum Playback {
     Tick,
     /// Toggle playback.
     Play,
+    /// Pause, whether or not the run is playing.
+    #[doc(hidden)]
+    Pause,
     /// Play faster.
     Faster,
     /// Play slower.
@@ -258,6 +261,12 @@ pub enum ViewChange {
     /// Make this row of the round bar show its next round.
     #[doc(hidden)]
     NextRound(usize),
+    /// Select a node and show its full state.
+    #[doc(hidden)]
+    Inspect(NodeId),
+    /// Say why a key has done nothing.
+    #[doc(hidden)]
+    ShowKeyHint(super::KeyHint),
 }
 
 /// A change to the settings that persist between visits.
@@ -324,6 +333,7 @@ impl Request {
             Request::View(change) => !matches!(
                 change,
                 ViewChange::ShowError(_)
+                    | ViewChange::ShowKeyHint(_)
                     | ViewChange::Close
                     | ViewChange::ToggleDialog(_)
                     | ViewChange::Highlight(_)

@@ -158,8 +158,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
         .unwrap_or_default();
     let view = View { hidden: layout.idle, is_secret: state.keeps_secret(), ..session.view() };
     let table = || {
-        let window =
-            GridWindow { length: Some(layout.grid?.1.length), is_tight: true, ..GridWindow::default() };
+        let window = GridWindow { is_one_line: false, ..layout.grid?.1.window() };
         Some(InlineSvg::grid(&grid(&session.history, &state.view()?, window)?))
     };
     let run = |share: f32| {

@@ -1,7 +1,6 @@
 //! The released placement of labels beside tokens. Tokens with the same text share one label.
 
 use super::stage::{Pill, PillState, Stage};
-use crate::scene::stage::arrange::BUTTON;
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Point, Rect};
 use crate::sim::MsgId;
@@ -21,6 +20,9 @@ pub struct Caption {
     /// The label's bounds.
     pub rect: Rect,
 }
+
+/// The space below a card for its button, at unit 1.
+const BUTTON: f32 = 20.0;
 
 impl Stage {
     /// Places the labels clear of cards, tokens and each other, newest message first.

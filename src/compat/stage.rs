@@ -1,6 +1,7 @@
 //! The released description of the stage, converted from and to [`StageLayout`].
 
 use crate::protocol::{MessageKind, NodeId};
+use crate::scene::stage::emphasis::Prominence;
 use crate::scene::stage::refusals::refusal_at;
 use crate::scene::{
     Card, Column, Drawing, Label, Medium, NodeLayout, Point, Rect, Region, Route, Size, StageLayout,
@@ -207,6 +208,8 @@ impl Stage {
             },
             owner: Some(pill.owner),
             shares_label: false,
+            prominence: Prominence::Usual,
+            fits_finger: false,
             stands_for: vec![pill.id],
             is_dot: false,
             is_copy: pill.is_copy,
@@ -216,6 +219,7 @@ impl Stage {
 
 fn node(placed: &PlacedCard) -> NodeLayout {
     NodeLayout {
+        footprint: placed.rect,
         countdown: None,
         buttons: Vec::new(),
         tag: None,

@@ -75,7 +75,7 @@ pub(crate) use protocols::raft::comparison;
 #[doc(hidden)]
 pub use protocols::raft::reach::raft_reach_view;
 #[doc(hidden)]
-pub use protocols::synod::phases::{BallotPhase, LatestBallot, latest_ballot};
+pub use protocols::synod::phases::{BallotPhase, StepPhase, step_phase};
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
 pub(crate) use protocols::synod::reach::quorum_reports;
 pub use protocols::synod::reach::{ReachView, reach_view};
@@ -94,8 +94,8 @@ pub use stage::route::Route;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};
-pub(crate) use summary::caption;
 pub use summary::summary;
+pub(crate) use summary::{SENTENCES_MAX, caption};
 pub(crate) use tables::grid::format::{GridFormat, slots_used};
 pub(crate) use tables::grid::sketch::Fit as GridFit;
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
@@ -109,6 +109,7 @@ pub use {
     controls::rounds::round_name,
     panels::algorithm::{algorithm, is_single_decree},
     panels::sheet::{LineMark, SheetLine},
+    tables::grid::one_line::grid_beside_stage,
     tables::grid::proof::{Lemma, ProofStep, proof},
 };
 

@@ -7,7 +7,7 @@ use super::components::shell::class;
 use super::components::shell::help::{HelpDialog, HelpProps};
 use super::components::shell::offline::update_note;
 use super::components::shell::preview::diagnostics;
-use super::components::shell::problem::{notice, problem_bar};
+use super::components::shell::problem::{key_hint, notice, problem_bar};
 use super::components::shell::rules::RulesCard;
 use super::components::shell::share::ShareDialog;
 use super::components::shell::tour::{TourHint, TourProps};
@@ -126,7 +126,7 @@ fn Shell(props: &ShellProps) -> Html {
                     if let Some(view) = state.attempt() { <AttemptBar {view} /> }
                 </div>
                 { storage_warning }{ lecture_warning }
-                { notice(&dispatch, state) }
+                { notice(&dispatch, state) }{ key_hint(state) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
                 if !shows_presentation(state) { { class::bar(&dispatch, state) } }

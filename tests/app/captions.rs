@@ -42,8 +42,7 @@ fn caption_prefers_a_reaction_to_a_message_that_changes_nothing() {
 fn caption_does_not_list_only_some_of_the_applied_commands() {
     assert_eq!(
         at("#/lesson/course-raft-repair/21").caption(60.0),
-        "S₆ deletes its conflicting entry at index 6 and all that follow. S₆ stores the entries from index 6 to 10. \
-         S₆ follows the leader, and raises its commit index to 9."
+        "S₆ stores the entries from index 6 to 10. S₆ follows the leader, and raises its commit index to 9."
     );
 }
 

@@ -9,6 +9,7 @@ mod deck_lessons;
 mod requests;
 mod points;
 mod presentation;
+mod acting;
 mod announcements;
 mod course;
 mod edited_lessons;

@@ -126,7 +126,7 @@ fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
     state.apply(Intent::Round(Fate::Deliver, None));
     assert_eq!(
         state.caption(40.0),
-        "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over. It also ignores S₅."
+        "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over (likewise from S₅)."
     );
     assert_eq!(state.caption(20.0), "S₂ becomes leader with ballot 2.");
 }

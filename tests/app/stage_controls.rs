@@ -5,7 +5,7 @@ use paxoscope::app::{
     AppState, DuelHint, Fate, LayoutChange, Navigation, Playback, Progress, Simulation, home,
 };
 use paxoscope::protocol::{NodeId, Role};
-use paxoscope::scene::{BallotPhase, latest_ballot, next_action};
+use paxoscope::scene::{BallotPhase, next_action, step_phase};
 use paxoscope::sim::Event;
 
 fn press_card(state: &mut AppState, node: u8) {
@@ -58,38 +58,41 @@ fn tour_of_the_duel_passes_through_the_four_phases() {
     type Move = fn(&mut AppState);
     let mut state = at("#/");
     state.handle(Simulation::GuidedDuel);
-    let moves: [(Option<DuelHint>, Move, BallotPhase); 10] = [
+    let moves: [(Option<DuelHint>, Move, BallotPhase); 11] = [
         (Some(DuelHint::Prepare), |state| press_card(state, 0), BallotPhase::Prepare),
         (Some(DuelHint::DeliverPrepares), |state| deliver_row(state, 0), BallotPhase::Promise),
         (Some(DuelHint::DeliverPromises), |state| deliver_row(state, 0), BallotPhase::Promise),
         (Some(DuelHint::Preempt), |state| press_card(state, 1), BallotPhase::Prepare),
         (Some(DuelHint::DeliverRival), |state| deliver_row(state, 1), BallotPhase::Promise),
-        (Some(DuelHint::Propose), |state| press_card(state, 0), BallotPhase::Promise),
-        (Some(DuelHint::DeliverAccepts), |state| deliver_row(state, 0), BallotPhase::Promise),
+        (Some(DuelHint::Propose), |state| press_card(state, 0), BallotPhase::Accept),
+        (Some(DuelHint::DeliverAccepts), |state| deliver_row(state, 0), BallotPhase::Accept),
         (Some(DuelHint::GoOn), |state| deliver_row(state, 1), BallotPhase::Promise),
         (None, |state| press_card(state, 1), BallotPhase::Accept),
+        (None, |state| deliver_row(state, 1), BallotPhase::Accept),
         (None, |state| deliver_row(state, 1), BallotPhase::Learn),
     ];
     for (hint, make_move, phase) in moves {
         assert_eq!(state.duel_hint(), hint);
         make_move(&mut state);
         let session = state.session().expect("a run");
-        assert_eq!(
-            latest_ballot(&session.history, &session.view()).and_then(|latest| latest.phase),
-            Some(phase)
-        );
+        assert_eq!(step_phase(&session.view()).and_then(|last| last.phase), Some(phase), "{hint:?}");
     }
 }
 
 #[test]
-fn tour_leaves_an_earlier_run_to_the_user() {
+fn tour_starts_a_new_duel_with_the_cast_of_the_course_and_offers_the_earlier_one() {
     let mut state = at("#/");
     state.handle(Simulation::GuidedDuel);
+    assert!(state.address().contains("proposers=x:1,y:2&names=numbered"), "{}", state.address());
+    assert!(!state.offers_earlier_duel());
     press_card(&mut state, 1);
+    state.handle(Navigation::Arrive("#/".to_owned()));
     state.handle(Simulation::GuidedDuel);
-    assert_eq!(state.duel_hint(), Some(DuelHint::NewRun));
-    state.handle(Simulation::NewRun);
-    assert_eq!(state.duel_hint(), Some(DuelHint::Prepare));
+    assert_eq!((position(&state), state.duel_hint()), (0, Some(DuelHint::Prepare)));
+    assert!(state.offers_earlier_duel());
+    state.handle(Playback::Undo);
+    assert_eq!(position(&state), 1);
+    assert!(at("#/sandbox").view().expect("a run").setup().node_named("A").is_some());
 }
 
 #[test]

@@ -2,11 +2,9 @@
 
 use crate::common::student::{Student, act, at, make};
 use paxoscope::app::{
-    AppState, ClockAction, Jump, MeasurementAction, Navigation, Playback, Request, Simulation, TaskStatus,
-    ViewChange,
+    AppState, ClockAction, Jump, MeasurementAction, Navigation, Playback, Simulation, TaskStatus,
 };
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::Target;
 use paxoscope::sim::{Distribution, Event, Measurement, Time, World};
 use paxoscope::tools::{Begun, Reply, begin, parse_reply};
 
@@ -175,14 +173,11 @@ fn measurement_says_when_it_leaves_out_a_move() {
 }
 
 #[test]
-fn panel_closes_when_a_node_is_selected_or_another_run_opens() {
-    let select = Request::from(ViewChange::Select(Some(Target::Node(NodeId(0)))));
-    for request in [select, Navigation::Arrive("#/lesson/time-backoff".to_owned()).into()] {
-        let mut state = timed_sandbox();
-        assert!(state.is_clock_open());
-        state.handle(request);
-        assert!(!state.is_clock_open());
-    }
+fn panel_closes_when_another_run_opens() {
+    let mut state = timed_sandbox();
+    assert!(state.is_clock_open());
+    state.handle(Navigation::Arrive("#/lesson/time-backoff".to_owned()));
+    assert!(!state.is_clock_open());
 }
 
 #[test]

@@ -171,7 +171,7 @@ fn stage_picture_shows_every_card_and_message() {
         }
         for token in stage.tokens.iter().filter(|token| token.state.is_in_flight() && !token.is_dot) {
             assert!(
-                token.label.rows.iter().all(|row| shown.contains(&row.text.as_str())),
+                token.label.rows.iter().all(|row| row.text.is_empty() || shown.contains(&row.text.as_str())),
                 "{at}: {token:?} in {shown:?}"
             );
         }

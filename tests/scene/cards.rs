@@ -30,33 +30,29 @@ fn buttons(history: &History, node: u8) -> Vec<String> {
 }
 
 #[test]
-fn proposer_shows_its_reports_and_which_one_wins() {
+fn proposer_shows_its_highest_report_and_whether_it_wins() {
     let first = after(DUEL, &format!("{SPLIT}; deliver promise X -> A"));
     assert_eq!(reports(&first.nodes[0]), ["X voted (1, foo)"], "no report wins before there is a quorum");
     assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
     let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
-    assert_eq!(
-        reports(&after(DUEL, &script).nodes[0]),
-        ["X voted (1, foo)", "Z promised", "Y voted (2, bar) *"]
-    );
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted (2, bar) *"]);
     assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
 }
 
 #[test]
-fn only_one_of_two_equal_reports_is_starred() {
+fn equal_reports_share_a_line() {
     let script = format!(
         "{SPLIT}; deliver accept B -> Z; A prepares 5; deliver prepare 5 A -> Y, Z; deliver promise Y, Z -> A"
     );
     let script = script.replace("deliver prepare 3 A -> X, Y, Z; ", "");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted (2, bar) *", "Z voted (2, bar)"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y, Z voted (2, bar) *"]);
 }
 
 #[test]
 fn winner_follows_the_adoption_rule_in_force() {
-    for (rule, expected, button) in [
-        ("first", ["X voted (1, foo) *", "Y voted (2, bar)"], "Propose foo"),
-        ("own", ["X voted (1, foo)", "Y voted (2, bar)"], "Propose foo"),
-    ] {
+    for (rule, expected, button) in
+        [("first", ["X voted (1, foo) *"], "Propose foo"), ("own", ["Y voted (2, bar)"], "Propose foo")]
+    {
         let (settings, script) =
             (format!("{DUEL}\nadoption: {rule}"), format!("{SPLIT}; deliver promise X, Y -> A"));
         assert_eq!(reports(&after(&settings, &script).nodes[0]), expected);
@@ -73,11 +69,11 @@ fn reports_exclude_duplicates_and_earlier_ballots() {
 }
 
 #[test]
-fn open_question_hides_the_winner_but_not_the_reports() {
+fn open_question_does_not_pick_the_highest_of_two_reports() {
     let history = played(DUEL, &format!("{SPLIT}; deliver promise X, Y -> A"));
     let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
     let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
-    assert_eq!(reports(&stage.nodes[0]), ["X voted (1, foo)", "Y voted (2, bar)"]);
+    assert_eq!(reports(&stage.nodes[0]), [""; 0]);
     assert_eq!(card_offers(&view, NodeId(0)), []);
 }
 

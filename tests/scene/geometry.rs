@@ -25,7 +25,8 @@ fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
                 ("outside", rect.overlap(&whole) < rect.width * rect.height - 1.0),
                 ("grown", widths[at] > first_widths[at] + 1.0),
                 ("cut off", !stage.has_room_for(placed)),
-                ("notation", card.lines.iter().any(|line| line.text.contains(['{', '[', '<', '…']))),
+                ("notation", card.lines.iter().any(|line| line.text.contains(['{', '[', '<']))),
+                ("elided", !stage.is_narrow && card.lines.iter().any(|line| line.text.contains('…'))),
             ];
             for (fault, _) in checks.into_iter().filter(|(_, fails)| *fails) {
                 let lines: Vec<_> = card
@@ -55,7 +56,13 @@ fn cards_are_legible_on_a_phone() {
 
 #[test]
 fn cards_are_legible_beside_a_presented_grid() {
-    assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Projector, 24.0);
+    assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Slide, 24.0);
+}
+
+/// Three proposers or seven servers need more room for their buttons than for their text.
+#[test]
+fn cards_with_buttons_are_legible_beside_a_presented_grid() {
+    assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Projector, 20.0);
 }
 
 #[test]

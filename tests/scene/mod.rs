@@ -15,6 +15,7 @@ mod prospects;
 mod specification;
 mod stability;
 mod stage;
+mod steadiness;
 mod table;
 mod takeover;
 mod tokens;

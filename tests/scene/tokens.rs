@@ -15,9 +15,12 @@ fn labels(stage: &StageLayout) -> Vec<String> {
 #[test]
 fn every_token_of_a_round_says_what_it_is() {
     assert_eq!(labels(&after(DUEL, "A prepares 2")), ["prepare 2"; 3]);
-    assert_eq!(labels(&after(DUEL, VOTED)), ["accept (1, foo)", "accept (1, foo)", "accepted (1, foo)"]);
+    assert_eq!(
+        labels(&after(DUEL, VOTED)),
+        ["prepare 1", "accept (1, foo)", "accept (1, foo)", "accepted (1, foo)"]
+    );
     let reported = after(DUEL, &format!("{VOTED}; B prepares 2; deliver prepare B -> X, Y"));
-    assert_eq!(labels(&reported), ["prepare 2", "promise 2 · voted (1, foo)", "promise 2"]);
+    assert_eq!(labels(&reported)[3..], ["prepare 2", "promise 2 · voted (1, foo)", "promise 2"]);
 }
 
 #[test]
@@ -26,7 +29,7 @@ fn tokens_have_the_hue_of_their_ballots_owner_and_replies_are_outlined() {
     let flying = stage.tokens.iter().filter(|token| token.state == TokenState::Flying);
     let looks: Vec<_> = flying.map(|it| (it.owner.expect("an owner"), it.is_reply(), it.is_dot)).collect();
     let (old, new) = ((0, false, true), (1, false, false));
-    assert_eq!(looks, [old, old, old, new, new, (1, true, false)]);
+    assert_eq!(looks, [(0, false, false), old, old, new, new, (1, true, false)]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ const NAMES: [[&str; 5]; 4] = [
     ["ProposerNorthWing", "ProposerSouthWing", "DataCentreEast", "DataCentreWest", "DataCentre"],
     ["北京", "Щёлково", "東京データセンター", "Αθήνα", "القاهرة"],
 ];
-const STAGES: [(f32, f32, Medium); 5] = [
+pub(super) const STAGES: [(f32, f32, Medium); 5] = [
     (860.0, 500.0, Medium::Screen),
     (390.0, 378.0, Medium::Screen),
     (900.0, 480.0, Medium::Projector),

@@ -1,13 +1,12 @@
 //! The duel on the home page. It runs on the simulator, one ballot per click.
 
-use crate::protocol::synod::Config;
-use crate::protocol::{Act, Numbering, Setup};
+use crate::app::sandbox::guided_duel::course_duel;
+use crate::protocol::Act;
 use crate::sim::{Event, History, Schedule};
 
 /// Returns a history in which the first ballot's prepare requests are in flight.
 pub(crate) fn start() -> History {
-    let config = Config { numbering: Numbering::Plain, ..Config::apart(2, 3, 0) };
-    preempt(History::new(Setup::Synod(config).into()))
+    preempt(History::new(course_duel(0).into()))
 }
 
 /// Plays until the next proposer has sent a higher prepare.

@@ -8,8 +8,8 @@ use super::{Direction, Lectures, SLUG_PREFIX};
 use crate::app::homework::responses::checksum;
 use crate::app::root::modes::Source;
 use crate::app::{
-    Context, Effect, Jump, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request, Sandbox,
-    Section, Session, Simulation, ViewChange,
+    Context, Effect, Jump, KeyHint, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request,
+    Sandbox, Section, Session, Simulation, ViewChange,
 };
 use crate::scene::is_single_decree;
 use crate::text::Terms;
@@ -288,7 +288,10 @@ impl Lectures {
             Request::Playback(Playback::Step) if leaves(Direction::Forward) => player.next_page(),
             Request::Jump(Jump::Back) if leaves(Direction::Back) => player.previous_page(),
             &Request::Simulation(Simulation::Choose(number)) if let Some(view) = self.beat_view(context) => {
-                number.checked_sub(1).and_then(|index| Some(view.choices.get(index)?.place))
+                let Some(choice) = number.checked_sub(1).and_then(|index| view.choices.get(index)) else {
+                    return Some(vec![Effect::request(ViewChange::ShowKeyHint(KeyHint::NoSuchAnswer))]);
+                };
+                Some(choice.place)
             }
             Request::Jump(Jump::NextPart) if is_last_part => player.start_of_next(),
             Request::Jump(Jump::PreviousPart) if lesson.is_none_or(|page| page.stop == 0) => {

@@ -1,7 +1,7 @@
 //! Applies several events in one gesture: a round, the routine steps after an action, or a whole command. They are groups of
 //! ordinary events, so links and step numbers do not depend on them.
 
-use crate::app::{AppState, Fate, LessonPage, Page};
+use crate::app::{AppState, Fate, KeyHint, LessonPage, Page};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers, round_with};
@@ -10,13 +10,20 @@ use crate::text::say;
 
 impl AppState {
     pub(crate) fn apply_fate(&mut self, fate: Fate, messages: &[MsgId]) {
+        if messages.is_empty() {
+            return self.show_key_hint(KeyHint::NothingInFlight);
+        }
         self.apply_together(messages.iter().map(|&id| fate.event(id)).collect());
     }
 
     pub(crate) fn act_on_all(&mut self, verb: Verb, messages: &[MsgId]) {
         let Some(view) = self.view() else { return };
         let offers = messages.iter().flat_map(|&id| offers(&view, Target::Message(id)));
-        self.apply_together(offers.filter(|offer| offer.verb == verb).map(|offer| offer.event).collect());
+        let events: Vec<Event> = offers.filter(|offer| offer.verb == verb).map(|offer| offer.event).collect();
+        if events.is_empty() {
+            return self.show_key_hint(KeyHint::for_verb(verb, None));
+        }
+        self.apply_together(events);
     }
 
     /// Applies events of one kind as a single undo step.
@@ -50,6 +57,7 @@ impl AppState {
             return;
         }
         let mut problem = None;
+        let mut has_moved = false;
         let restrictions = self.restrictions();
         self.page.move_cursor(|session| {
             let from = session.history.cursor();
@@ -59,8 +67,12 @@ impl AppState {
                 let mut allowed = events.iter().take_while(|event| !restrictions.forbid(event));
                 problem = allowed.find_map(|event| session.act_by_hand(event).err());
             }
+            has_moved = session.history.cursor() != from;
             session.history.came_from(from);
         });
+        if !has_moved && problem.is_none() {
+            self.show_key_hint(KeyHint::NothingToFinish);
+        }
         self.problem = problem.map(crate::app::Problem::NotEnabled);
     }
 
@@ -88,7 +100,9 @@ impl AppState {
         let is_scripted =
             matches!(&self.page, Page::Lesson(page) if page.follows_script() && self.task().is_none());
         if self.has_automatic_steps() && !is_scripted && self.guess.is_none() {
+            let is_playing = self.is_playing();
             self.page.move_cursor(|session| {
+                session.is_playing = is_playing;
                 for event in routine_steps(session.history.world()) {
                     session.act(&event).expect("a routine step is enabled");
                 }

@@ -3,6 +3,7 @@
 use crate::app::course::Study;
 use crate::app::lecture::Lectures;
 use crate::app::{AppState, Jump, LessonPage, Page, Playback, Problem, Sandbox, Session};
+use crate::scene::Target;
 use crate::sim::{History, Schedule};
 
 impl AppState {
@@ -14,6 +15,7 @@ impl AppState {
                 None => self.step(true),
             },
             Playback::Play => self.play(),
+            Playback::Pause => self.page.pause(),
             Playback::Faster => self.speed = (self.speed + 1).min(Self::SPEED_MAX),
             Playback::Slower => self.speed = (self.speed - 1).max(Self::SPEED_MIN),
             Playback::RunTo(goal) => self.problem = self.page.run_to(&goal),
@@ -151,13 +153,26 @@ impl AppState {
         page.has_just_decided() || page.task().is_some_and(|task| [task.start, task.end].contains(&page.stop))
     }
 
+    pub(crate) fn is_playing(&self) -> bool {
+        self.session().is_some_and(|session| session.is_playing)
+    }
+
+    /// Whether playback holds its next step back. A message must stay in flight while the user picks from its menu.
+    #[doc(hidden)]
+    pub fn waits_for_menu(&self) -> bool {
+        matches!(self.marks().selected, Some(Target::Message(_))) && !self.layout().is_menu_closed
+    }
+
     fn play(&mut self) {
+        if self.is_playing() {
+            return self.page.pause();
+        }
         self.page.with_session(|session| {
-            session.is_playing = !session.is_playing;
-            if session.is_playing {
-                session.history.remember();
-            }
+            session.is_playing = true;
+            session.history.remember();
         });
+        self.extension_mut().is_clock_open = false;
+        self.extension_mut().layout.is_menu_closed = true;
     }
 
     /// Starts the duel. A lesson moves to the sandbox first, because the duel departs from its script.

@@ -14,7 +14,7 @@ use crate::lesson::prose::Block;
 use crate::lesson::{self, Item};
 use crate::protocol::{NodeSet, Role};
 use crate::scene::typesetting::count;
-use crate::scene::{self, GridFormat, GridKind, Size, View, stage_room, unsafe_rules};
+use crate::scene::{self, GridFormat, GridKind, Medium, Size, View, stage_room, unsafe_rules};
 use crate::sim::{History, MomentId, Step, World};
 use crate::text::Label as _;
 use crate::text::Terms;
@@ -43,7 +43,7 @@ const LEGIBLE_FONT_PIXELS: f32 = 20.0;
 /// The distance between the stage's columns that is enough for messages, in pixels.
 const SUFFICIENT_GAP: f32 = 60.0;
 
-/// A log grid with more slots leaves no room for legible cards.
+/// A log grid with more full-sized slots leaves no room for legible cards.
 const SLOTS_BESIDE_STAGE_MAX: usize = 6;
 
 /// The place of the ballot table or log grid.
@@ -278,7 +278,10 @@ impl Inputs {
                 }
             }
         }
-        let (_, layout) = best.expect("there is at least one layout");
+        let (_, mut layout) = best.expect("there is at least one layout");
+        if let Some((GridPlace::Alone, format)) = &mut layout.grid {
+            *format = format.filling(scorer.picture(layout.band.height));
+        }
         layout
     }
 
@@ -300,9 +303,11 @@ impl Inputs {
         let formats = GridFormat::all(history, view, lesson.is_none());
         let mut grids = Vec::new();
         if let Some(page) = lesson {
-            let is_wide = scene::slots_used(view.world) > SLOTS_BESIDE_STAGE_MAX;
-            let places = grid_places(is_wide, page.part_has_task());
             for format in formats {
+                let is_wide = view.setup().first_slot().is_some()
+                    && !format.is_one_line
+                    && format.length > SLOTS_BESIDE_STAGE_MAX;
+                let places = grid_places(is_wide, page.part_has_task());
                 grids.extend(places.iter().map(|&place| Some((place, format))));
             }
         } else {
@@ -320,6 +325,8 @@ struct Score {
     grid_fits: bool,
     /// The cards' font size, capped where it is legible.
     legible_font_size: f32,
+    /// The number of slots or ballots in the table.
+    grid_length: usize,
     is_grid_usual: bool,
     band_height: f32,
     /// The cards' font size, capped at the narration's.
@@ -348,15 +355,21 @@ struct Scorer<'a> {
 }
 
 impl Scorer<'_> {
+    /// The room for the stage and the table together.
+    fn picture(&self, band_height: f32) -> Size {
+        Size { width: self.picture_width, height: self.body.height - band_height - self.around_band }
+    }
+
     fn score(&self, grid: Option<PlacedGrid>, band_height: f32) -> Score {
-        let picture =
-            Size { width: self.picture_width, height: self.body.height - band_height - self.around_band };
+        let picture = self.picture(band_height);
         let fits = |size: Size| size.width <= picture.width && size.height <= picture.height - self.round_bar;
-        let room = stage_room(&self.stage_view, self.stage_pixels(picture, grid));
+        let medium = if self.round_bar > 0.0 { Medium::Projector } else { Medium::Slide };
+        let room = stage_room(&self.stage_view, self.stage_pixels(picture, grid), medium);
         let legible = self.em.min((LEGIBLE_FONT_SHARE * self.em).max(LEGIBLE_FONT_PIXELS));
         Score {
             grid_fits: grid.is_none_or(|(_, format)| fits(format.size)),
             legible_font_size: room.font_size.min(legible),
+            grid_length: grid.map_or(0, |(_, format)| format.length),
             is_grid_usual: grid.is_none_or(|grid| self.is_usual(grid)),
             band_height,
             font_size: room.font_size.min(self.em),

@@ -126,8 +126,10 @@ impl AppState {
         match self.view().filter(|view| view.step.is_some() && self.shows_cluster()).zip(self.step_group()) {
             Some((view, group)) => {
                 let skipped = self.session().and_then(|session| self.what_if().skipped_at(&session.history));
+                let limit = scene::SENTENCES_MAX - usize::from(skipped.is_some());
                 let skipped = skipped.map(|text| format!(" {text}")).unwrap_or_default();
-                scene::caption(&view, &group, &|text| fits(&format!("{text}{skipped}"), area)) + &skipped
+                scene::caption(&view, &group, limit, &|text| fits(&format!("{text}{skipped}"), area))
+                    + &skipped
             }
             None => self.describe_step(),
         }
@@ -401,6 +403,21 @@ fn merged(slides: Vec<Slide>) -> Slide {
 }
 
 impl SlideLayout {
+    /// Returns the table's format on a slide. Above a conclusion, it takes the room that the text leaves.
+    #[cfg(feature = "ui")]
+    pub(crate) fn grid_format(&self, slide: &Slide) -> Option<scene::GridFormat> {
+        let (_, format) = self.grid?;
+        Some(match slide.backdrop {
+            Backdrop::Picture => format,
+            Backdrop::Grid => {
+                let area = self.text_area(0.0);
+                let spare = area.height - pages::height(&slide.text, area.width) - pages::LINE;
+                format.enlarged().filling(Size { width: TEXT_SCALE * area.width, height: TEXT_SCALE * spare })
+            }
+            Backdrop::Nothing => return None,
+        })
+    }
+
     /// Returns the room for large text below something of this height, in em of that text.
     fn text_area(&self, used: f32) -> Size {
         Size {

@@ -79,6 +79,9 @@ impl AppState {
         if request.dismisses_error() || *request == ViewChange::Close.into() {
             self.extension_mut().notice = None;
         }
+        if request.dismisses_error() || matches!(request, Request::Layout(_) | Request::Presentation(_)) {
+            self.extension_mut().key_hint = None;
+        }
     }
 
     fn update_feature(&mut self, request: Request) {

@@ -1,13 +1,13 @@
 //! Applies the user's events to the open run, and starts new runs.
 
-use super::guided_duel::new_sandbox;
+use super::guided_duel::{new_cluster, new_sandbox};
 use super::reconfigure::Reconfiguration;
 use super::restrictions::describe_bans;
-use crate::app::{Alert, AppState, Page, Problem, Quiz, Sandbox, Session, Simulation};
+use crate::app::{Alert, AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, neighbour_setup, offers, shared_ballot_notice};
-use crate::sim::{ClockEvent, Event, History, transpose};
-use crate::text::Terms;
+use crate::sim::{ClockEvent, Event, transpose};
+use crate::text::{Terms, say};
 use std::rc::Rc;
 
 impl AppState {
@@ -25,6 +25,7 @@ impl AppState {
             self.catch_up_with_playhead();
         }
         let origin = self.session().map(|session| session.history.cursor());
+        let was_playing = self.is_playing();
         let is_answer = matches!(simulation, Simulation::Choose(_)) && self.current_question().is_some();
         match simulation {
             Simulation::Do(event) => self.act(&event),
@@ -50,6 +51,9 @@ impl AppState {
             Simulation::Climb { is_above } => self.climb(is_above),
         }
         if is_by_hand && self.session().map(|session| session.history.cursor()) != origin {
+            // Whoever delivers a message has taken over from the scheduler. Any other move is made to see what follows.
+            let goes_on = was_playing && !self.has_just_delivered() && self.problem.is_none();
+            self.page.with_session(|session| session.is_playing = goes_on);
             self.follow_routine();
             if !is_answer {
                 self.extension_mut().layout.moved_by_hand =
@@ -58,13 +62,17 @@ impl AppState {
         }
     }
 
+    fn has_just_delivered(&self) -> bool {
+        let step = self.view().and_then(|view| view.step);
+        step.is_some_and(|step| matches!(step.event.bare(), Event::Deliver(_)))
+    }
+
     /// Starts again with the same cluster and timing.
     fn new_run(&mut self) {
         let Page::Sandbox(sandbox) = &self.page else { return };
         let world = sandbox.session.history.world();
         let timing = world.timing().cloned();
         self.rebuild(Setup::clone(world.setup()));
-        self.extension_mut().layout.run_before_tour = None;
         if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
             self.page.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }
@@ -101,9 +109,11 @@ impl AppState {
 
     fn act_on(&mut self, verb: Verb, target: Option<Target>) {
         let Some(session) = self.session() else { return };
-        let Some(target) = target.or(session.selection).filter(|target| session.has(*target)) else { return };
-        if let Some(offer) = offers(&session.view(), target).into_iter().find(|offer| offer.verb == verb) {
-            self.act(&offer.event);
+        let target = target.or(session.selection).filter(|target| session.has(*target));
+        let offered = target.map(|target| offers(&session.view(), target)).unwrap_or_default();
+        match offered.into_iter().find(|offer| offer.verb == verb) {
+            Some(offer) => self.act(&offer.event),
+            None => self.show_key_hint(KeyHint::for_verb(verb, target)),
         }
     }
 
@@ -116,23 +126,25 @@ impl AppState {
             && let Some((item, question)) = page.open_question()
         {
             let order = self.option_order().of(item, question.choices.len());
-            let choice = order.get(index).copied().unwrap_or(index);
+            let Some(&choice) = order.get(index) else { return self.show_key_hint(KeyHint::NoSuchAnswer) };
             return self.handle_quiz(Quiz::Answer { item, choice });
         }
         // An extra digit press must leave the answered question on screen, including in a presentation.
         if self.current_question().is_some() {
-            return;
+            return self.show_key_hint(KeyHint::IsAnswered);
         }
         let event = self.session().and_then(|session| {
             let world = session.history.world();
             world.progress().into_iter().nth(index).map(|event| world.with_unused_ballot(event))
         });
-        if let Some(event) = event {
-            self.act(&event);
+        match event {
+            Some(event) => self.act(&event),
+            None => self.show_key_hint(KeyHint::NoSuchMove),
         }
     }
 
     pub(super) fn rebuild(&mut self, setup: Setup) {
+        self.extension_mut().is_clock_open = false;
         self.save_open_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
             sandbox.session.is_playing = false;
@@ -179,12 +191,23 @@ impl AppState {
         true
     }
 
-    /// Opens the sandbox. If it holds an earlier run, the tour begins with *New run*.
+    /// Starts a new duel. If the sandbox holds an earlier one, a notice offers it, and undo restores it.
     pub(super) fn start_guided_duel(&mut self) {
         self.go(&new_sandbox());
         self.extension_mut().layout.is_duel_guided = true;
-        let earlier_run =
-            self.session().map(|session| &session.history).filter(|history| history.position() > 0);
-        self.extension_mut().layout.run_before_tour = earlier_run.map(History::cursor);
+        if self.session().is_some_and(|session| !session.history.is_empty()) {
+            self.rebuild(new_cluster());
+            self.extension_mut().notice = Some(earlier_duel_notice());
+        }
     }
+
+    /// Whether the notice offers the run that the new duel has replaced.
+    #[doc(hidden)]
+    pub fn offers_earlier_duel(&self) -> bool {
+        self.extension().notice.as_ref().is_some_and(|notice| *notice == earlier_duel_notice())
+    }
+}
+
+fn earlier_duel_notice() -> String {
+    say("duel-earlier", &[])
 }

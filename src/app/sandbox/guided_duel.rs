@@ -2,15 +2,25 @@
 
 use crate::app::{Context, Layout, Page};
 use crate::protocol::synod::Config;
-use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup};
+use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup, Value};
 use crate::share::Route;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
 
-/// The cluster of a new sandbox. Its ballots are plain numbers, as on the home page and in the course.
+/// Returns a duel with the course's cast: P1 wants x, P2 wants y, and ballots are plain numbers.
+pub(crate) fn course_duel(learners: usize) -> Setup {
+    let mut config = Config { numbering: Numbering::Plain, ..Config::apart(2, 3, learners) };
+    config.number_proposers();
+    for (proposer, value) in config.proposers.iter_mut().zip(["x", "y"]) {
+        proposer.wants = Some(Value::new(value));
+    }
+    Setup::Synod(config)
+}
+
+/// The cluster of a new sandbox.
 pub(crate) fn new_cluster() -> Setup {
-    Setup::Synod(Config { numbering: Numbering::Plain, ..Config::apart(2, 3, 1) })
+    course_duel(1)
 }
 
 pub(crate) fn new_sandbox() -> Route {
@@ -23,7 +33,6 @@ pub(crate) fn new_sandbox() -> Route {
 #[strum(serialize_all = "kebab-case")]
 #[doc(hidden)]
 pub enum DuelHint {
-    NewRun,
     Prepare,
     DeliverPrepares,
     DeliverPromises,
@@ -65,7 +74,6 @@ impl DuelHint {
             (Some(1), Some(2)) if can_propose => DuelHint::Propose,
             (Some(1), Some(2)) if flies(MessageKind::Accept, FIRST) => DuelHint::DeliverAccepts,
             (Some(1), Some(2)) if was_refused && flies(MessageKind::Promise, RIVAL) => DuelHint::GoOn,
-            _ if layout.run_before_tour == Some(sandbox.session.history.cursor()) => DuelHint::NewRun,
             _ => return None,
         })
     }

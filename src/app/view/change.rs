@@ -1,8 +1,9 @@
 //! Handles selection, dialogs and the other changes to what is shown.
 
 use crate::app::{
-    AppState, DialogKind, FIRST_LESSON, Locale, LocaleSource, PreferenceChange, Problem, ViewChange,
+    AppState, DialogKind, FIRST_LESSON, KeyHint, Locale, LocaleSource, PreferenceChange, Problem, ViewChange,
 };
+use crate::protocol::NodeId;
 use crate::scene::Target;
 use crate::share::Route;
 use crate::text::{languages, speak, spoken};
@@ -13,6 +14,12 @@ impl AppState {
             ViewChange::Highlight(target) => self.highlight = target,
             ViewChange::Select(target) => self.select(target, false),
             ViewChange::SelectInDiagram(target) => self.select(Some(target), true),
+            ViewChange::Inspect(node) => {
+                self.select(Some(Target::Node(node)), false);
+                self.extension_mut().layout.is_inspector_open = true;
+                self.extension_mut().layout.is_menu_closed = true;
+            }
+            ViewChange::ShowKeyHint(hint) => self.show_key_hint(hint),
             ViewChange::ShowKnowledge(node) => self.page.with_session(|session| session.ask(node)),
             ViewChange::ToggleTable => self.toggle_table_view(),
             ViewChange::ToggleDialog(dialog) => {
@@ -32,10 +39,29 @@ impl AppState {
 
     fn select(&mut self, target: Option<Target>, is_in_diagram: bool) {
         self.time.has_menu = is_in_diagram;
-        // The clock's panel would cover the inspector.
-        self.extension_mut().is_clock_open &= target.is_none();
+        self.extension_mut().layout.is_inspector_open = false;
         self.extension_mut().layout.is_menu_closed = false;
         self.page.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
+    }
+
+    /// The node whose full state the user has asked for.
+    #[doc(hidden)]
+    pub fn inspected_node(&self) -> Option<NodeId> {
+        match self.marks().selected? {
+            Target::Node(node) if self.layout().is_inspector_open => Some(node),
+            _ => None,
+        }
+    }
+
+    pub(in crate::app) fn show_key_hint(&mut self, hint: KeyHint) {
+        self.extension_mut().key_hint = Some(hint);
+        self.extension_mut().key_hint_count += 1;
+    }
+
+    /// The hint for the last key, and a number that tells it from an earlier hint with the same text.
+    #[doc(hidden)]
+    pub fn key_hint(&self) -> Option<(KeyHint, u32)> {
+        Some((self.extension().key_hint?, self.extension().key_hint_count))
     }
 
     pub(in crate::app) fn change_preference(&mut self, change: PreferenceChange) {

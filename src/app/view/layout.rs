@@ -62,8 +62,8 @@ pub struct Layout {
     pub(crate) item_view: Option<ItemView>,
     /// Whether the open lesson has chosen the view. That ends with the lesson.
     pub(crate) has_first_view: bool,
-    /// Where the sandbox's run stood when the tour of the duel began, unless that was its start.
-    pub(crate) run_before_tour: Option<MomentId>,
+    /// Whether the user has asked for the selected node's state.
+    pub(crate) is_inspector_open: bool,
 }
 
 /// A change to the [`Layout`].
@@ -186,12 +186,20 @@ impl AppState {
         matches!(&self.page, Page::Sandbox(sandbox) if sandbox.session.history.world().setup().apart().is_some())
     }
 
+    /// Beside the algorithm, the diagram has no room for its buttons. The stage takes its place in a run by hand.
+    #[doc(hidden)]
+    pub fn slide_has_stage(&self) -> bool {
+        let is_by_hand =
+            self.page.shown_lesson().is_none_or(|page| !page.is_on_path()) || self.task().is_some();
+        self.presentation().has_stage() || is_by_hand && self.exhibit() == Some(Exhibit::Algorithm)
+    }
+
     /// Where the page shows the diagram.
     #[doc(hidden)]
     pub fn board_place(&self) -> BoardPlace {
         let layout = self.layout();
         if self.presentation().is_seen() {
-            return if self.presentation().has_stage() { BoardPlace::Beside } else { BoardPlace::Alone };
+            return if self.slide_has_stage() { BoardPlace::Beside } else { BoardPlace::Alone };
         }
         let is_shown = self.time.is_open && self.time.tab == TimeTab::Diagram && !self.shows_grid();
         if !is_shown || layout.preferences.details || self.is_writing() || self.lab_stage().is_some() {

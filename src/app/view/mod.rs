@@ -4,6 +4,7 @@ pub(crate) mod announcement;
 mod change;
 mod diagram_first;
 pub(crate) mod dialog;
+pub(super) mod key_hint;
 mod labels;
 pub(crate) mod layout;
 pub(crate) mod locale;

@@ -1,4 +1,4 @@
-//! The buttons on a node's card. Each kind of action has its own edge, so that a step never puts *Take over* where
+//! The buttons of a node's card. Each kind of action has its own place, so that a step never puts *Take over* where
 //! *Execute* was.
 
 use super::{Offer, Verb, act_offer, card_offers, offer, prepare_offer};
@@ -7,17 +7,20 @@ use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::sim::{Event, World, awaits_answer};
 
+/// The two kinds of action, in the order of their buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Edge {
-    Top,
-    Bottom,
+pub(crate) enum Turn {
+    /// The node's usual way to start something, or its restart.
+    Start,
+    /// Whatever follows from that.
+    FollowUp,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct CardButton {
     pub offer: Offer,
-    pub edge: Edge,
+    pub turn: Turn,
     /// Whether this is the node's natural next move. Other buttons appear on hover, focus or tap.
     pub is_natural: bool,
 }
@@ -26,10 +29,10 @@ pub(crate) fn card_buttons(view: &View<'_>, node: NodeId) -> Vec<CardButton> {
     let usual = card_offers(view, node).into_iter().chain(retry_offer(view, node));
     let mut buttons: Vec<CardButton> = Vec::new();
     for offer in usual.chain(new_command(view, node)) {
-        let edge = if is_above(view.setup(), node, &offer.event) { Edge::Top } else { Edge::Bottom };
-        // The node's menu has any action that finds its edge taken.
-        if buttons.iter().all(|button| button.edge != edge) {
-            buttons.push(CardButton { is_natural: is_natural(view.world, node, &offer.event), offer, edge });
+        let turn = if is_follow_up(view.setup(), node, &offer.event) { Turn::FollowUp } else { Turn::Start };
+        // The node's menu has any further action of the same kind.
+        if buttons.iter().all(|button| button.turn != turn) {
+            buttons.push(CardButton { is_natural: is_natural(view.world, node, &offer.event), offer, turn });
         }
     }
     buttons
@@ -60,8 +63,7 @@ fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
     }
 }
 
-/// A node's usual way to start something is below its card, and whatever follows from that is above.
-fn is_above(setup: &Setup, node: NodeId, event: &Event) -> bool {
+fn is_follow_up(setup: &Setup, node: NodeId, event: &Event) -> bool {
     let role = setup.role(node);
     let has_phase_1 = || {
         setup.cluster().kinds().iter().any(|kind| matches!(kind, MessageKind::Prepare | MessageKind::Check))
@@ -72,6 +74,7 @@ fn is_above(setup: &Setup, node: NodeId, event: &Event) -> bool {
         Event::Act(_, Act::Prepare { .. } | Act::SendCheck) => false,
         Event::Act(_, Act::SendAccept) if !has_phase_1() => false,
         Event::Act(..) => matches!(role, Role::Server | Role::Leader | Role::Proposer),
+        Event::Restart(_) => false,
         _ => true,
     }
 }

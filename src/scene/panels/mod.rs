@@ -4,6 +4,7 @@ pub(super) mod caveats;
 pub(super) mod departures;
 pub(crate) mod costs;
 pub(crate) mod knowledge;
+mod readable;
 pub(crate) mod rules;
 pub(crate) mod safety;
 
@@ -128,6 +129,11 @@ pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
     if let Some(before) = view.before.map(|before| field_rows(&notation, before, node)) {
         for field in &mut fields {
             field.is_changed = !field.is_in(&before);
+        }
+    }
+    for (row, field) in fields.iter_mut().zip(view.world.fields(node)) {
+        if let Some(text) = readable::readable(&notation, &field.value) {
+            row.value = text;
         }
     }
     let stable: Vec<&str> = fields.iter().filter(|f| f.is_stable).map(|f| f.label.as_str()).collect();

@@ -1,22 +1,15 @@
-//! Places the buttons, tags and titles around the cards. Lengths in constants are pixels at unit 1.
+//! Places the tags and titles around the cards. Lengths in constants are pixels at unit 1.
 
 use super::arrange::HEADER;
 use super::card::content;
 use super::fit::{Brevity, Fitter, LINE_HEIGHT};
 use super::frame::Frame;
-use super::{Column, NodeLayout, Point, Rect, Size};
+use super::{Column, NodeLayout, Point, Rect};
 use crate::protocol::{Role, saturating_u32};
-use crate::scene::offers::buttons::{CardButton, Edge, card_buttons};
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Severity, View};
-use crate::sim::Restrictions;
 use crate::text::say;
 
-/// The size of a button without its text.
-const BUTTON: Size = Size { width: 18.0, height: 22.0 };
-const BUTTON_TEXT_MAX: f32 = 180.0;
-/// The least height of a button, in pixels at any unit.
-const TOUCH_TARGET: f32 = 24.0;
 const SPACING: f32 = 3.0;
 const TAG_PADDING: f32 = 12.0;
 const TEXT_HEIGHT: f32 = 16.0;
@@ -26,49 +19,6 @@ const TEXT_HEIGHT: f32 = 16.0;
 pub(crate) struct Note {
     pub text: String,
     pub rect: Rect,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct PlacedButton {
-    pub button: CardButton,
-    pub label: Note,
-}
-
-/// Places the cards' buttons. One that finds no room appears on demand, like those that are not the natural next move.
-pub(super) fn place_buttons(
-    view: &View<'_>,
-    task: Option<&Restrictions>,
-    frame: &mut Frame,
-    placer: &mut Placer,
-    nodes: &mut [NodeLayout],
-) {
-    let unit = frame.unit;
-    let height = (BUTTON.height * unit).max(TOUCH_TARGET);
-    let spacing = SPACING * unit;
-    for node in nodes {
-        let card = node.rect;
-        for mut button in card_buttons(view, node.card.node) {
-            let text = Font::STAGE_BOLD.truncated(&button.offer.label, BUTTON_TEXT_MAX);
-            let width = (Font::STAGE_BOLD.width(&text) + BUTTON.width) * unit;
-            let (apart, touching, level) = match button.edge {
-                Edge::Top => (card.y - height - spacing, card.y - height + spacing, card.y),
-                Edge::Bottom => {
-                    (card.bottom() + spacing, card.bottom() - 1.6 * spacing, card.bottom() - height)
-                }
-            };
-            let at = |x, y| placer.framed(Rect { x, y, width, height });
-            // The pointer must get from the card to a button on demand without leaving both.
-            let attached = at(card.x, touching);
-            let spots = [at(card.x, apart), attached, at(card.right(), level), at(card.x - width, level)];
-            // In a task, any move that is allowed may be the one to find.
-            let is_wanted = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
-            let reserved = is_wanted.then(|| placer.place_among(spots)).flatten();
-            button.is_natural = reserved.is_some();
-            frame.buttons.extend(reserved);
-            node.buttons
-                .push(PlacedButton { button, label: Note { text, rect: reserved.unwrap_or(attached) } });
-        }
-    }
 }
 
 /// Places the reason for a refusal at a corner or a side of its card, or else beside the node's name.

@@ -3,6 +3,7 @@
 
 use super::card_size::{CardSize, card_size};
 use super::frame::Frame;
+use super::tray::Trays;
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::protocols::depiction;
 use crate::scene::typesetting::count;
@@ -12,11 +13,16 @@ use crate::scene::{Column, Point, Rect, Size, View};
 pub(super) const HEADER: f32 = 6.0;
 const MARGIN: f32 = 8.0;
 const COLUMN_TITLE: f32 = 20.0;
-/// The space below a card for its button.
-pub(crate) const BUTTON: f32 = 20.0;
-const BUTTON_ABOVE: f32 = 16.5;
-/// The space above a ring for messages that a node sends to itself.
-const LOOP: f32 = 34.0;
+/// The least space between a tray and the next card.
+const AFTER_TRAY: f32 = 7.0;
+const BETWEEN_CARDS: f32 = 3.0;
+/// The space above a ring for a card's tag, and for messages that a node sends to itself.
+const TAG: f32 = 12.0;
+const LOOP: f32 = 26.0;
+/// On a narrower stage, the user has a phone.
+pub(super) const PHONE_WIDTH: f32 = 500.0;
+/// The width of a short label, such as "accept (1, x)".
+const LABEL_WIDTH: f32 = 110.0;
 const FLAT_HEIGHT: f32 = 26.0;
 
 /// The units that give 24, 20, 13 and 12 px text.
@@ -61,6 +67,7 @@ struct Style {
     is_narrow: bool,
     /// Whether acceptors take one line each, and a ring is squeezed into rows.
     is_dense: bool,
+    trays: Trays,
 }
 
 /// Returns the styles to try, best first.
@@ -68,7 +75,7 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
     let down = |from: f32, to: f32| {
         std::iter::successors(Some(from), |unit| Some(unit * 0.98)).take_while(move |unit| *unit > to)
     };
-    let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense };
+    let style = |unit, gap, is_narrow, is_dense| Style { unit, gap, is_narrow, is_dense, trays: Trays::None };
     let largest = ((size.width * size.height).sqrt() / 390.0 - 0.52).min(4.8);
     // The gaps shrink before the font falls below each of these sizes.
     let floors: &[f32] = match (medium.is_projected(), size.height >= PROJECTOR_HEIGHT) {
@@ -95,7 +102,24 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
         [(false, true), (true, false), (true, true)]
             .map(|(is_narrow, is_dense)| style(unit, 16.0, is_narrow, is_dense))
     });
-    roomy.chain(tight).chain(small)
+    let has_touch_trays = medium.has_buttons() && size.width < PHONE_WIDTH;
+    let touch = tight.clone().filter(move |style| has_touch_trays && !style.is_dense);
+    let touch = touch.map(|style| Style { trays: Trays::Touch, ..style });
+    let with_trays = move |style: Style| {
+        tray_choices(size, medium, style).iter().map(move |&trays| Style { trays, ..style })
+    };
+    touch.chain(roomy.chain(tight).chain(small).flat_map(with_trays))
+}
+
+/// Returns the trays to try in a style, best first. They shrink only before the text would become illegible.
+fn tray_choices(size: Size, medium: Medium, style: Style) -> &'static [Trays] {
+    let legible = if size.width < PHONE_WIDTH { UNIT_PHONE } else { UNIT_LAPTOP };
+    let is_last_resort = style.unit < legible || style.unit <= legible && style.is_dense;
+    match (medium.has_buttons(), is_last_resort) {
+        (false, _) => &[Trays::None],
+        (true, false) => &[Trays::Full],
+        (true, true) => &[Trays::Full, Trays::Short, Trays::None],
+    }
 }
 
 /// The visible nodes of one role.
@@ -116,8 +140,9 @@ impl Group {
 
     /// Returns a card's height plus the space below it.
     fn pitch(&self, style: Style) -> f32 {
-        let acts = !matches!(self.role, Role::Acceptor | Role::Learner | Role::Participant | Role::Replica);
-        self.card(style).height + style.unit * if acts { BUTTON } else { 3.0 }
+        let tray = style.trays.height(self.role, style.unit);
+        let has_full_tray = tray > 0.0 && style.trays != Trays::Short;
+        self.card(style).height + tray + style.unit * if has_full_tray { AFTER_TRAY } else { BETWEEN_CARDS }
     }
 }
 
@@ -129,9 +154,9 @@ pub(crate) struct Room {
     pub gap: f32,
 }
 
-/// Returns the space on a slide's stage of this size.
-pub(crate) fn stage_room(view: &View<'_>, size: Size) -> Room {
-    let Style { unit, gap, .. } = Arrangement::best(view.setup(), &groups(view), size, Medium::Slide).style;
+/// Returns the space on a stage of this size.
+pub(crate) fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
+    let Style { unit, gap, .. } = Arrangement::best(view.setup(), &groups(view), size, medium).style;
     Room { font_size: 13.0 * unit, gap }
 }
 
@@ -146,16 +171,17 @@ fn groups(view: &View<'_>) -> Vec<Group> {
 impl Frame {
     pub(crate) fn new(view: &View<'_>, size: Size, medium: Medium) -> Self {
         let groups = groups(view);
-        let Arrangement { style, rects, columns, .. } =
+        let Arrangement { style, rects, columns, is_ring, .. } =
             Arrangement::best(view.setup(), &groups, size, medium);
         Frame {
             size,
             medium,
             top: HEADER + if columns.is_empty() { 0.0 } else { COLUMN_TITLE * style.unit },
             unit: style.unit,
+            trays: style.trays,
             is_narrow: style.is_narrow,
             is_flat: style.is_dense && groups.iter().any(|group| group.role == Role::Acceptor),
-            is_ring: columns.len() < groups.len(),
+            is_ring,
             columns: columns
                 .into_iter()
                 .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
@@ -167,30 +193,30 @@ impl Frame {
 }
 
 struct Arrangement {
-    medium: Medium,
     style: Style,
     rects: Vec<Rect>,
     columns: Vec<(Role, f32)>,
+    is_ring: bool,
     fits: bool,
 }
 
 impl Arrangement {
     fn best(setup: &Setup, groups: &[Group], size: Size, medium: Medium) -> Self {
-        let attempt = |style| Arrangement::new(setup, groups, size, medium, style);
+        let attempt = |style| Arrangement::new(setup, groups, size, style);
         let fitting = styles(size, medium).map(attempt).find(|arrangement| arrangement.fits);
         fitting.or_else(|| styles(size, medium).last().map(attempt)).expect("there is at least one style")
     }
 
-    fn new(setup: &Setup, groups: &[Group], size: Size, medium: Medium, style: Style) -> Self {
+    fn new(setup: &Setup, groups: &[Group], size: Size, style: Style) -> Self {
         let rects = vec![Rect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 }; setup.size()];
-        let mut this = Arrangement { medium, style, rects, columns: Vec::new(), fits: true };
+        let mut this = Arrangement { style, rects, columns: Vec::new(), is_ring: false, fits: true };
         let margin = MARGIN * style.unit;
         let area =
             Rect { x: margin, y: HEADER, width: size.width - 2.0 * margin, height: size.height - HEADER };
         match groups {
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
-                let top = style.unit * if has_loops { LOOP } else { BUTTON_ABOVE };
+                let top = style.unit * if has_loops { LOOP } else { TAG };
                 this.ring(servers, Rect { y: area.y + top, height: area.height - top, ..area });
             }
             [clients, servers] if servers.role == Role::Server => {
@@ -201,10 +227,15 @@ impl Arrangement {
                     Rect {
                         x: area.x + used,
                         width: area.width - used,
-                        y: area.y + BUTTON_ABOVE * style.unit,
-                        height: area.height - BUTTON_ABOVE * style.unit,
+                        y: area.y + TAG * style.unit,
+                        height: area.height - TAG * style.unit,
                     },
                 );
+            }
+            [proposers, acceptors, learner] | [learner, proposers, acceptors]
+                if size.width < PHONE_WIDTH && learner.role == Role::Learner && learner.nodes.len() == 1 =>
+            {
+                this.columns_above_learner([proposers, acceptors, learner], area);
             }
             _ => this.columns(groups, area),
         }
@@ -232,6 +263,20 @@ impl Arrangement {
         }
     }
 
+    /// A phone has no room for messages between three columns, so the learner goes below the gap between the other two.
+    fn columns_above_learner(&mut self, [proposers, acceptors, learner]: [&Group; 3], area: Rect) {
+        let style = self.style;
+        let gap_start = area.x + proposers.card(style).width;
+        let gap_end = area.right() - acceptors.card(style).width;
+        let Size { width, height } = learner.card(style);
+        let x = (gap_start.midpoint(gap_end) - width / 2.0).max(gap_start + MARGIN * style.unit);
+        let y = area.bottom() - learner.pitch(style);
+        self.fits &= gap_end - gap_start >= LABEL_WIDTH * style.unit && x + width <= area.right();
+        self.column(proposers, area);
+        self.column(acceptors, Rect { x: gap_end, height: y - area.y, ..area });
+        self.rects[learner.nodes[0].index()] = Rect { x, y, width, height };
+    }
+
     /// Stacks a group at the left of an area.
     fn column(&mut self, group: &Group, area: Rect) {
         let Size { width, height } = group.card(self.style);
@@ -250,28 +295,13 @@ impl Arrangement {
 
     /// Places a group clockwise from the top, stretched to fill an area. If the ring is too low, its upper cards move up.
     fn ring(&mut self, group: &Group, area: Rect) {
+        self.is_ring = true;
         let fitted = self.fits;
         self.warped_ring(group, area, |down| down);
         if fitted && !self.fits {
             self.fits = true;
             self.warped_ring(group, area, |down| down * down.sqrt());
         }
-        if self.fits && self.medium == Medium::Projector && self.crowds_buttons(group) {
-            let crowded = self.rects.clone();
-            self.warped_ring(group, area, |down| down * down * down);
-            if !self.fits {
-                self.rects = crowded;
-                self.fits = true;
-            }
-        }
-    }
-
-    /// Whether two stacked cards lack the room for a button each, and for the line by which a leader's card grows.
-    fn crowds_buttons(&self, group: &Group) -> bool {
-        let room = 3.0 * BUTTON * self.style.unit;
-        let cards = || group.nodes.iter().map(|node| self.rects[node.index()]);
-        let space_below = |card: Rect| Rect { y: card.bottom(), height: room, ..card };
-        cards().any(|upper| cards().any(|lower| lower != upper && lower.overlap(&space_below(upper)) > 0.0))
     }
 
     /// `warp` maps a card's depth in a regular ring, from 0 to 1, to its actual depth.
@@ -309,7 +339,7 @@ impl Arrangement {
 
 /// Returns the sine and cosine of a fraction of a turn. A Taylor series gives the same result on every platform.
 #[expect(clippy::cast_possible_truncation, reason = "between -1 and 1")]
-fn sin_cos(turn: f64) -> (f32, f32) {
+pub(super) fn sin_cos(turn: f64) -> (f32, f32) {
     // The series converges slowly beyond half a turn.
     let turn = if turn > 0.5 { turn - 1.0 } else { turn };
     let x = std::f64::consts::TAU * turn;

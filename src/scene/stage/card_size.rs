@@ -1,17 +1,20 @@
 //! The size of a role's cards at unit 1.
 //!
-//! A card has room for the longest lines that its cluster usually leads to, so the layout stays put during a run. It grows
-//! only for content that does not fit even in its shortest form.
+//! A card has room for the longest lines that its cluster usually leads to, and keeps that size for the whole run. Longer
+//! content is shortened.
 
-use super::card::{Dots, Line, ValuePill, content};
+use super::card::{Dots, Line, ValuePill};
 use super::fit::{
     Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, is_slot_entry, line_width,
 };
 use crate::protocol::{Ballot, NodeId, Role, Setup};
 use crate::scene::View;
 use crate::scene::protocols::depiction;
-use crate::scene::typesetting::Font;
+use crate::scene::typesetting::{Font, ShortForms};
 use crate::text::say;
+
+/// A typical command of a client.
+const COMMAND: &str = "m4";
 
 /// The longest content to expect on a role's cards.
 pub(crate) struct Template {
@@ -37,7 +40,7 @@ impl<'a> Samples<'a> {
         let cluster = view.setup().cluster();
         let owners = view.setup().nodes().filter(|&node| cluster.owns_numbers(node));
         let ballots = owners.map(|proposer| view.notation().ballot(Ballot { round: 40, proposer }));
-        let values = cluster.values().into_iter().map(ToString::to_string).chain(["m4".to_owned()]);
+        let values = cluster.values().into_iter().map(ToString::to_string).chain([COMMAND.to_owned()]);
         Samples {
             view,
             ballot: widest(ballots).unwrap_or_default(),
@@ -115,26 +118,19 @@ pub(super) struct CardSize {
 pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSize {
     let mut template = depiction(view.setup()).template(&Samples::new(view), role);
     template.headlines.push(say("card-down", &[]));
-    let (headlines, cards): (Vec<String>, Vec<Vec<Line>>) =
-        nodes.iter().map(|&node| content(view, node)).unzip();
     let widths = |is_narrow: bool| {
-        let fitter = Fitter::new(view, is_narrow);
+        let forms = ShortForms::with_values(view, [COMMAND.to_owned()].into_iter());
+        let fitter = Fitter::with_forms(view, forms, is_narrow);
         let name =
             widest(nodes.iter().map(|&node| fitter.name(&view.notation().node(node)))).unwrap_or_default();
-        let stacked = |headlines: &[String], lines: &[Line], brevity| {
-            let heads = headlines.iter().map(|text| head_width(&name, &fitter.headline(text, brevity)));
-            heads.chain(lines.iter().map(|line| line_width(&fitter.line(line, brevity)))).fold(0.0, f32::max)
-        };
-        let usual = if is_narrow { Brevity::Label } else { Brevity::Value };
-        let expected = stacked(&template.headlines, &template.lines, usual);
-        let needed = stacked(&headlines, &cards.concat(), Brevity::Label);
-        let in_a_row = |lines: &Vec<Line>| {
-            let shown = lines.iter().filter(|line| !is_slot_entry(line));
-            shown.map(|line| GAP + line_width(&fitter.flat_line(line))).sum()
-        };
+        let brevity = if is_narrow { Brevity::Label } else { Brevity::Value };
+        let heads = template.headlines.iter().map(|text| head_width(&name, &fitter.headline(text, brevity)));
+        let lines = template.lines.iter().map(|line| line_width(&fitter.line(line, brevity)));
+        let stacked = heads.chain(lines).fold(0.0, f32::max);
+        let in_a_row = template.lines.iter().filter(|line| !is_slot_entry(line));
+        let row: f32 = in_a_row.map(|line| GAP + line_width(&fitter.flat_line(line))).sum();
         let down = GAP + Font::STAGE_BOLD.width(&say("card-down", &[]));
-        let row = cards.iter().chain([&template.lines]).map(in_a_row).fold(down, f32::max);
-        [expected.max(needed), head_width(&name, "") + row].map(|text| (text + PADDING_X).ceil() + 1.0)
+        [stacked, head_width(&name, "") + row.max(down)].map(|text| (text + PADDING_X).ceil() + 1.0)
     };
     let [wide, flat_wide] = widths(false);
     let [narrow, flat_narrow] = widths(true);

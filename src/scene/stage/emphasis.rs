@@ -1,14 +1,31 @@
-//! Decides which messages in flight keep their labels. The others shrink to dots.
+//! Decides which messages in flight stand out, and which stay in the background.
 
 use super::{Medium, Recent};
 use crate::protocol::{Ballot, MessageKind, NodeId, Role};
 use crate::scene::View;
 use crate::sim::Packet;
 
-/// The maximum number of exchanges with labels, besides those that the last or next step concerns.
-const LABELLED_MAX: usize = 3;
+/// The maximum number of exchanges in the foreground, besides those that the last or next step concerns.
+const FOREGROUND_MAX: usize = 3;
 /// The number of messages in flight, newest first, that are searched for exchanges.
 const SEARCHED_MAX: usize = 64;
+
+/// How much attention a message draws.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Prominence {
+    Usual,
+    /// An older round. It has one label and thin arrows.
+    Background,
+    /// A heartbeat, the answer to one, or a node's message to itself. Even its label is faint.
+    Quiet,
+}
+
+/// Whether a message is a heartbeat, or confirms one.
+pub(super) fn is_routine(recent: &Recent<'_>, packet: &Packet) -> bool {
+    let answers_heartbeat = || recent.cause_of(packet).is_some_and(|cause| cause.message.is_heartbeat());
+    packet.message.is_heartbeat() || packet.message.kind() == MessageKind::Accepted && answers_heartbeat()
+}
 
 /// A broadcast together with its replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,17 +63,17 @@ pub(crate) fn is_reply(kind: MessageKind) -> bool {
     kind.is_answer() || kind == MessageKind::Reply
 }
 
-/// Returns the exchanges whose messages get labels, most important first: those of the last steps and of the next one, and
+/// Returns the exchanges in the foreground, most important first: those of the last steps and of the next one, and
 /// then the newest ones that neither a higher ballot nor their sender's next request has overtaken. A projector gets
 /// the newest only if no step concerns a message in flight.
-pub(super) fn labelled(view: &View<'_>, recent: &Recent<'_>, medium: Medium) -> Vec<Exchange> {
+pub(super) fn foreground(view: &View<'_>, recent: &Recent<'_>, medium: Medium) -> Vec<Exchange> {
     let mut exchanges = of_recent_steps(view, recent);
     let newest_packets = view.world.in_flight().iter().rev().take(SEARCHED_MAX);
     let mut in_flight = Vec::new();
     push_new(&mut in_flight, newest_packets.map(|packet| Exchange::of(packet)));
 
     let shows_label = in_flight.iter().any(|exchange| exchanges.contains(exchange));
-    let limit = if medium.is_projected() { usize::from(!shows_label) } else { LABELLED_MAX };
+    let limit = if medium.is_projected() { usize::from(!shows_label) } else { FOREGROUND_MAX };
     push_new(&mut exchanges, not_overtaken(view, &in_flight).take(limit));
     if medium == Medium::Projector {
         // A duel by hand shows both sides.

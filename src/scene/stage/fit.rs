@@ -47,8 +47,12 @@ pub(super) struct Fitter {
 
 impl Fitter {
     pub fn new(view: &View<'_>, is_narrow: bool) -> Self {
+        Self::with_forms(view, ShortForms::new(view), is_narrow)
+    }
+
+    pub fn with_forms(view: &View<'_>, short: ShortForms, is_narrow: bool) -> Self {
         Fitter {
-            short: ShortForms::new(view),
+            short,
             is_narrow,
             keeps_labels: view.setup().script().is_some(),
             blanks: [view.terms.nothing(), say("number-none", &[])],
@@ -129,14 +133,39 @@ impl Fitter {
         card.headline = headline.filter(|_| !is_flat).unwrap_or_default();
         card.lines.retain(|line| !is_flat || !is_slot_entry(line));
         for line in &mut card.lines {
-            if is_flat {
-                *line = self.flat_line(line);
-            } else if let Some(form) = self.fitting(line, Brevity::Label, room) {
-                *line = form;
-            }
+            *line = if is_flat {
+                self.flat_line(line)
+            } else {
+                self.fitting(line, Brevity::Label, room).unwrap_or_else(|| self.line(line, Brevity::Label))
+            };
+        }
+        if is_flat {
+            let used = head_width(&card.name, "")
+                + card.lines.iter().map(|line| GAP + line_width(line)).sum::<f32>();
+            let widest = card.lines.iter_mut().max_by(|a, b| line_width(a).total_cmp(&line_width(b)));
+            widest.into_iter().for_each(|line| cut(line, used - room));
+        } else {
+            card.lines.iter_mut().for_each(|line| cut(line, line_width(line) - room));
         }
         card
     }
+}
+
+/// Cuts this much off a line that is too long even in its shortest form. The inspector has the rest.
+fn cut(line: &mut Line, excess: f32) {
+    if excess <= 0.0 {
+        return;
+    }
+    let texts = [Some(&mut line.label), Some(&mut line.text), line.value.as_mut().map(|pill| &mut pill.text)];
+    let width = |text: &str| Font::STAGE_BOLD.width(text);
+    if let Some(longest) = texts.into_iter().flatten().max_by(|a, b| width(a).total_cmp(&width(b))) {
+        *longest = Font::STAGE_BOLD.truncated(longest, width(longest) - excess - GAP);
+    }
+}
+
+/// Returns the number of lines that a card of this height has left below its heading and its own lines.
+pub(super) fn spare_lines(height: f32, used: usize) -> usize {
+    (used + 2..).take_while(|&lines| count(lines) * LINE_HEIGHT < height).count()
 }
 
 /// Whether a line has a slot, a ballot and a command. A flat card has no room for a list of these.

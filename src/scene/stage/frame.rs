@@ -1,9 +1,9 @@
 //! The routes of links and messages between placed cards.
 
-use super::arrange::{BUTTON, Medium};
-use super::fit::LINE_HEIGHT;
+use super::arrange::{Medium, PHONE_WIDTH};
 use super::place::{Point, Rect};
 use super::route::Route;
+use super::tray::Trays;
 use super::{Column, Size, Wire};
 use crate::protocol::{Link, NodeId};
 use crate::scene::View;
@@ -15,6 +15,7 @@ pub(crate) struct Frame {
     pub size: Size,
     pub medium: Medium,
     pub unit: f32,
+    pub trays: Trays,
     pub is_narrow: bool,
     pub is_flat: bool,
     pub columns: Vec<Column>,
@@ -22,7 +23,7 @@ pub(crate) struct Frame {
     pub is_ring: bool,
     /// The buttons that are always visible, which arrowheads and loops avoid.
     pub buttons: Vec<Rect>,
-    /// The highest y coordinate that a card may reach.
+    /// The lower edge of the columns' titles.
     pub top: f32,
 }
 
@@ -31,7 +32,7 @@ const DETOURS: [f32; 8] = [40.0, -40.0, 80.0, -80.0, 130.0, -130.0, 180.0, -180.
 /// The size of a typical token, at unit 1.
 const TOKEN: Size = Size { width: 66.0, height: 24.0 };
 /// The distance of a loop's control points from its card, at unit 1.
-const LOOP_REACH: f32 = 30.0;
+const LOOP_REACH: f32 = 20.0;
 
 impl Frame {
     /// Returns a placer in which only the cards are occupied. A button or tag may overlap a card's padding.
@@ -52,29 +53,8 @@ impl Frame {
         }
     }
 
-    /// Makes a card taller by up to `wanted` lines, using the free space below it and then above it. Returns the number of
-    /// lines added, of which the first may take the room of the card's button.
-    pub(crate) fn grow(&mut self, node: NodeId, wanted: usize) -> usize {
-        let rect = self.rects[node.index()];
-        let line = LINE_HEIGHT * self.unit;
-        let button = BUTTON * self.unit;
-        let stacked = || {
-            self.rects.iter().filter(|other| other.x < rect.x + rect.width && rect.x < other.x + other.width)
-        };
-        let floor = stacked().map(|other| other.y).filter(|&y| y > rect.y).fold(self.size.height, f32::min);
-        let between = if self.is_ring && self.medium == Medium::Projector { 1.8 * button } else { button };
-        let ceiling = stacked()
-            .filter(|other| other.y < rect.y)
-            .map(|other| other.bottom() + between)
-            .fold(self.top, f32::max);
-        let below = (floor - rect.bottom() - button).max(0.0);
-        let above = (rect.y - ceiling).max(0.0);
-        let squeezed = usize::from(floor - rect.bottom() + above >= line).min(wanted);
-        let lines = (1..=wanted).rfind(|&lines| count(lines) * line <= below + above).unwrap_or(squeezed);
-        let added = count(lines) * line;
-        let raised = (added - below).clamp(0.0, above);
-        self.rects[node.index()] = Rect { y: rect.y - raised, height: rect.height + added, ..rect };
-        lines
+    pub(super) fn is_phone(&self) -> bool {
+        self.size.width < PHONE_WIDTH
     }
 
     /// Returns the route of a message. The two directions between a pair of cards lie slightly apart.
@@ -136,7 +116,7 @@ impl Frame {
         let rect = self.rects[node.index()];
         let reach = LOOP_REACH * self.unit;
         let Point { x, y } = rect.centre();
-        let across = 0.3 * rect.width;
+        let across = 0.18 * rect.width;
         let down = 0.25 * rect.height;
         let arc = |from: Point, to: Point, reach: f32| {
             let out = |point| beside(point, from, to, reach);

@@ -4,7 +4,7 @@ use super::Size;
 use super::card::{ValuePill, vote_pill};
 use super::emphasis::is_reply;
 use super::fit::{SHORT_LENGTH, USUAL_LENGTH, pill_width};
-use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Proposal, Value};
+use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Proposal, Role, Value};
 use crate::scene::typesetting::{Font, ShortForms, count};
 use crate::scene::{View, value_slot};
 use crate::sim::Packet;
@@ -92,6 +92,23 @@ pub(crate) struct Labels([Label; 4]);
 impl Labels {
     pub fn get(&self, form: Form) -> &Label {
         &self.0[form as usize]
+    }
+
+    /// Returns the forms of a heartbeat, or of the answer to one. They all have a single row.
+    pub fn routine(view: &View<'_>, message: &Message) -> Self {
+        let notation = view.notation();
+        let kind =
+            if message.is_heartbeat() { say("kind-heartbeat", &[]) } else { notation.kind(message.kind()) };
+        let ballot = message.ballot().map(|ballot| notation.ballot(ballot)).unwrap_or_default();
+        let numbered = Label { rows: vec![row(view, &[&kind, &ballot], None)] };
+        // The commit index matters only while a server has yet to hear of it.
+        let is_news = |slot: u32| {
+            let mut servers = view.setup().with_role(Role::Server).filter(|&node| !view.world.is_down(node));
+            slot > 0 && servers.any(|node| !view.world.node(node).knows_decision(view.setup(), node, slot))
+        };
+        let commit = Notation::commit_index(message).filter(|_| message.commit_index().is_some_and(is_news));
+        let full = commit.map(|commit| Label::plain(format!("{} · {commit}", numbered.text())));
+        Labels([full.unwrap_or_else(|| numbered.clone()), numbered.clone(), numbered, Label::plain(kind)])
     }
 
     /// Returns the forms for several equal messages, with a last row that says whose they are.

@@ -1,9 +1,11 @@
 //! Decides which tokens get which form of their label, and which share one.
 
 use super::Size;
+use super::emphasis::Prominence;
 use super::frame::Frame;
-use super::label::Form;
+use super::label::{Form, Labels};
 use super::place::Point;
+use super::route::Route;
 use super::spots::{Draft, Spot, Stop, dot_size};
 use super::tokens::{Token, hue};
 use crate::protocol::Role;
@@ -21,6 +23,20 @@ const SEPARATE_LABELS_MAX: usize = 3;
 /// The largest fraction of a dot's touch target that may cover something else.
 const DOT_COVERS_MAX: f32 = 0.17;
 
+/// On a phone a label strays less from its arrow, because the next arrow is never far.
+const PHONE_REACH: f32 = 0.5;
+
+/// How much room labels may take.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Thrift {
+    /// On the user's own screen, a few equal messages have a label each.
+    Generous,
+    /// Equal messages share a label.
+    Shared,
+    /// A shared label is short, and does not say whose messages it stands for.
+    Terse,
+}
+
 #[derive(Clone)]
 pub(super) struct Labeller<'a> {
     view: &'a View<'a>,
@@ -28,8 +44,9 @@ pub(super) struct Labeller<'a> {
     unit: f32,
     is_projected: bool,
     is_narrow: bool,
-    /// Whether even a few equal messages share a label.
-    pub always_shares: bool,
+    is_phone: bool,
+    /// The routes of all messages. A new label avoids those of the others if it can.
+    pub arrows: Vec<Route>,
     /// The arrowheads, which a label avoids if it has another free spot.
     pub arrowheads: Vec<Point>,
 }
@@ -43,7 +60,8 @@ impl<'a> Labeller<'a> {
             unit: frame.unit,
             is_narrow: frame.is_narrow,
             is_projected,
-            always_shares: is_projected,
+            is_phone: frame.is_phone(),
+            arrows: Vec::new(),
             arrowheads: Vec::new(),
         }
     }
@@ -58,9 +76,8 @@ impl<'a> Labeller<'a> {
             && one.packet.copy_of.or(other.packet.copy_of).is_none()
     }
 
-    /// Places the tokens of one exchange, and omits those that fit nowhere. Equal messages share a label, unless a few fit
-    /// on the user's own screen.
-    pub fn place_labelled(&mut self, drafts: &[&Draft<'_>], is_terse: bool) -> Vec<Token> {
+    /// Places the labels of one round, and returns the tokens that have one.
+    pub fn place_labels(&mut self, drafts: &[&Draft<'_>], thrift: Thrift) -> Vec<Token> {
         let mut groups: Vec<Vec<&Draft<'_>>> = Vec::new();
         for &draft in drafts {
             match groups.iter_mut().find(|group| self.can_share_label(group[0], draft)) {
@@ -68,45 +85,58 @@ impl<'a> Labeller<'a> {
                 None => groups.push(vec![draft]),
             }
         }
-        if !is_terse && !self.always_shares && groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX) {
+        let is_few = groups.iter().all(|group| group.len() <= SEPARATE_LABELS_MAX);
+        let usual: Vec<_> = drafts.iter().filter(|draft| draft.prominence == Prominence::Usual).collect();
+        if thrift == Thrift::Generous && !self.is_projected && is_few && !usual.is_empty() {
             let mut trial = self.clone();
-            if let Some(tokens) = drafts.iter().map(|draft| trial.place_label(draft, Form::Full)).collect() {
+            if let Some(tokens) = usual.iter().map(|draft| trial.place_label(draft, Form::Full)).collect() {
                 *self = trial;
                 return tokens;
             }
         }
-        let forms = if is_terse { &FORMS[2..] } else { &FORMS[..] };
-        let mut tokens: Vec<Token> =
-            groups.iter().filter_map(|group| self.place_shared(group, forms)).collect();
-        for draft in drafts {
-            let id = draft.packet.id;
-            if tokens.iter().any(|token| token.id != id && token.stands_for.contains(&id)) {
-                tokens.extend(self.place_dot(draft).map(|dot| Token { shares_label: true, ..dot }));
-            }
-        }
-        tokens
+        groups.iter().filter_map(|group| self.place_shared(group, thrift)).collect()
     }
 
     /// Places the label of equal messages on the first whose route has room for the fullest form.
-    fn place_shared(&mut self, group: &[&Draft<'_>], forms: &[Form]) -> Option<Token> {
+    fn place_shared(&mut self, group: &[&Draft<'_>], thrift: Thrift) -> Option<Token> {
         let packets: Vec<&Packet> = group.iter().map(|draft| draft.packet).collect();
-        let labels = group[0].labels.shared_by(self.view, &packets);
-        let mut members: Vec<Draft<'_>> =
-            group.iter().map(|&member| Draft { labels: labels.clone(), ..*member }).collect();
+        let is_quiet = |draft: &Draft<'_>| draft.prominence == Prominence::Quiet;
+        let are_all_quiet = group.iter().all(|draft| is_quiet(draft));
+        let mut members: Vec<_> = group.iter().filter(|member| are_all_quiet || !is_quiet(member)).collect();
         // The label stays with the token that had it.
         members.sort_by_key(|member| member.earlier.is_none_or(|token| token.is_dot));
-        let token = forms
-            .iter()
-            .find_map(|&form| members.iter().find_map(|member| self.place_label(member, form)))?;
+        let bare = &members[0].labels;
+        let shared = &bare.shared_by(self.view, &packets);
+        let forms: &[(&Labels, Form)] = match thrift {
+            Thrift::Terse if bare.get(Form::Full).rows.len() > 1 => {
+                &[(bare, Form::Short), (bare, Form::Kind)]
+            }
+            _ if thrift == Thrift::Terse || are_all_quiet => &FORMS.map(|form| (bare, form)),
+            _ => &[
+                (shared, Form::Full),
+                (shared, Form::Stacked),
+                (shared, Form::Short),
+                (bare, Form::Full),
+                (bare, Form::Short),
+                (bare, Form::Kind),
+            ],
+        };
+        let token = forms.iter().find_map(|&(labels, form)| {
+            members
+                .iter()
+                .find_map(|&&member| self.place_label(&Draft { labels: labels.clone(), ..*member }, form))
+        })?;
         Some(Token { stands_for: packets.iter().map(|packet| packet.id).collect(), ..token })
     }
 
-    /// Places arrived or lost tokens. One whose label fits nowhere becomes a dot.
+    /// Places arrived or lost tokens. One that gets no label becomes a dot.
     pub fn place_finished(&mut self, drafts: &[Draft<'_>]) -> Vec<Token> {
-        let mut tokens = self.place_labelled(&drafts.iter().collect::<Vec<_>>(), false);
+        let mut tokens = self.place_labels(&drafts.iter().collect::<Vec<_>>(), Thrift::Generous);
         for draft in drafts {
-            if tokens.iter().all(|token| token.id != draft.packet.id) {
-                tokens.push(self.force_dot(draft));
+            let id = draft.packet.id;
+            if tokens.iter().all(|token| token.id != id) {
+                let shares_label = tokens.iter().any(|token| token.stands_for.contains(&id));
+                tokens.push(Token { shares_label, ..self.force_dot(draft) });
             }
         }
         tokens
@@ -124,10 +154,20 @@ impl<'a> Labeller<'a> {
     }
 
     fn place_label(&mut self, draft: &Draft<'_>, form: Form) -> Option<Token> {
-        let spots = draft.spots(Some(form), self.label_size(draft, form), 1.0);
-        let hides_arrowhead = |spot: &Spot| self.arrowheads.iter().any(|&head| spot.rect.contains(head));
-        let candidates = spots.iter().filter(|spot| !hides_arrowhead(spot)).chain(&spots);
-        let (spot, _) = self.placer.place(candidates.map(|spot| (*spot, spot.rect)))?;
+        let reach = if self.is_phone { PHONE_REACH } else { 1.0 };
+        let spots = draft.spots(Some(form), self.label_size(draft, form), reach);
+        let free: Vec<&Spot> = spots.iter().filter(|spot| self.placer.is_free(spot.rect)).collect();
+        let shows_heads = |spot: &&&Spot| !self.arrowheads.iter().any(|&head| spot.rect.contains(head));
+        let other_arrows = || self.arrows.iter().filter(|&&arrow| arrow != draft.route);
+        // A label that has been seen keeps its place.
+        let is_unambiguous = |spot: &&&Spot| {
+            draft.earlier.is_some()
+                || draft.stop != Stop::Midway
+                || !other_arrows().any(|arrow| arrow.crosses(&spot.rect))
+        };
+        let tidy = || free.iter().filter(shows_heads);
+        let spot = **tidy().find(is_unambiguous).or_else(|| tidy().next()).or(free.first())?;
+        self.placer.occupy([spot.rect]);
         Some(self.token(draft, spot))
     }
 
@@ -176,6 +216,8 @@ impl<'a> Labeller<'a> {
             is_dot: spot.form.is_none(),
             is_copy: packet.copy_of.is_some(),
             shares_label: false,
+            prominence: draft.prominence,
+            fits_finger: false,
             stands_for: vec![packet.id],
         }
     }

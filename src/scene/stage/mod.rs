@@ -7,26 +7,30 @@ pub(crate) mod annotations;
 pub(crate) mod arrange;
 pub(crate) mod card;
 pub(crate) mod card_size;
+mod divider;
 pub(crate) mod emphasis;
 pub(crate) mod fit;
 pub(crate) mod frame;
 pub(crate) mod label;
 mod labeller;
+mod menu;
 pub(crate) mod node;
 pub(crate) mod partitions;
 pub(crate) mod place;
 pub(crate) mod popover;
 pub(crate) mod refusals;
 pub(crate) mod reports;
+mod rounds;
 pub(crate) mod route;
 pub(crate) mod sketch;
 mod spots;
 mod timed_tokens;
 pub(crate) mod tokens;
+pub(crate) mod tray;
 
-use super::{Flow, StepGroup, Target, View};
-use crate::protocol::Link;
-use crate::sim::{Choice, MsgId, Restrictions, Step};
+use super::{Flow, StepGroup, View};
+use crate::protocol::{Link, NodeId};
+use crate::sim::{Choice, MsgId, Packet, Restrictions, Step};
 use annotations::Note;
 use arrange::Medium;
 use frame::Frame;
@@ -129,6 +133,11 @@ impl<'a> Recent<'a> {
         &self.steps[self.steps.len() - self.wave_length..]
     }
 
+    /// Returns the message whose receipt made a node send this one.
+    fn cause_of(&self, packet: &Packet) -> Option<&'a Packet> {
+        self.group?.step_at(packet.sent_at as usize)?.consumed.as_deref()
+    }
+
     /// Returns the message that the next step on the history's line concerns.
     fn next_message(&self) -> Option<MsgId> {
         self.group.and_then(|group| group.step_at(group.end() + 1))?.event.message()
@@ -204,7 +213,7 @@ impl StageLayout {
 
     fn after(view: &View<'_>, recent: &Recent<'_>, size: Size, medium: Medium) -> Self {
         let mut frame = Frame::new(view, size, medium);
-        let mut nodes = node::nodes(view, recent, &mut frame);
+        let mut nodes = node::nodes(view, recent, &frame);
         let unit = frame.unit;
 
         // Labels take their places in order of priority.
@@ -213,7 +222,7 @@ impl StageLayout {
         let mut columns =
             Vec::from_iter(legend.and_then(|legend| annotations::place_title(placer, legend, unit)));
         if medium.has_buttons() {
-            annotations::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
+            tray::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
         }
         for node in &mut nodes {
             annotations::place_refusal(placer, node, unit);
@@ -244,6 +253,14 @@ impl StageLayout {
         }
     }
 
+    /// Returns each button of the cards with its node and its kind, whether it is visible or appears on demand.
+    #[doc(hidden)]
+    pub fn button_boxes(&self) -> Vec<(NodeId, &'static str, Rect)> {
+        let buttons =
+            self.nodes.iter().flat_map(|node| node.buttons.iter().map(|placed| (node.card.node, placed)));
+        buttons.map(|(node, placed)| (node, placed.button.turn.into(), placed.label.rect)).collect()
+    }
+
     /// Returns each piece of text that is visible at rest, with its bounds. A card counts as one piece.
     #[doc(hidden)]
     pub fn text_boxes(&self) -> Vec<(String, Rect)> {
@@ -255,8 +272,8 @@ impl StageLayout {
         let labelled =
             self.tokens.iter().filter(|token| !token.is_dot && token.state != tokens::TokenState::Arrived);
         let labels = labelled.map(|token| (token.label.text(), token.rect(unit)));
-        let buttons =
-            self.nodes.iter().flat_map(|node| &node.buttons).filter(|placed| placed.button.is_natural);
+        let buttons = self.nodes.iter().flat_map(|node| &node.buttons);
+        let buttons = buttons.filter(|placed| placed.button.is_natural && placed.seat != tray::Seat::Heading);
         let tags = self
             .nodes
             .iter()
@@ -295,28 +312,6 @@ impl StageLayout {
             }
         }
         stage
-    }
-
-    /// Returns the position of a target's menu: below the target, or above it if there is no room.
-    pub fn menu_place(&self, target: Target) -> Option<Point> {
-        let rect = match target {
-            Target::Message(id) => {
-                let token = self.tokens.iter().find(|token| token.id == id)?;
-                // A selected dot shows its label.
-                let Size { width, height } = token.label.size(self.unit);
-                Rect::around(token.at, width, height)
-            }
-            Target::Node(node) => self.nodes.iter().find(|placed| placed.card.node == node)?.rect,
-            Target::Link(link) => {
-                let wire = self.wires.iter().find(|wire| wire.link == link)?;
-                Rect::around(wire.from.towards(wire.to, 0.5), 20.0, 20.0)
-            }
-        };
-        let has_room = rect.bottom() + 52.0 < self.size.height;
-        Some(Point {
-            x: rect.centre().x,
-            y: if has_room { rect.bottom() + 8.0 } else { (rect.y - 48.0).max(4.0) },
-        })
     }
 }
 

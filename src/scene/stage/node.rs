@@ -1,18 +1,21 @@
 //! A node on the stage: its card, and the marks that the current step leaves on it.
 
 use super::Recent;
-use super::annotations::{Note, PlacedButton};
+use super::annotations::Note;
 use super::card::{Card, Line, card};
-use super::fit::{Fitter, PADDING_X, head_width};
+use super::fit::{Fitter, PADDING_X, head_width, spare_lines};
 use super::frame::Frame;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
-use super::reports::{LINES_MAX, ReportLine, condensed, lines, reports};
+use super::reports::{ReportLine, lines, reports};
+use super::tray::PlacedButton;
 use crate::protocol::{NodeId, Role, Timer, saturating_u32};
 use crate::scene::typesetting::Font;
 use crate::scene::{Flow, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
+
+const SPOKEN_REPORTS_MAX: usize = 5;
 
 /// A node's card and its position.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +31,8 @@ pub struct NodeLayout {
     pub refusal: Option<RefusalTag>,
     /// What the current step did to the node.
     pub effect: Option<Effect>,
+    /// The card together with the room for its buttons.
+    pub(crate) footprint: Rect,
     pub(crate) countdown: Option<Countdown>,
     pub(crate) buttons: Vec<PlacedButton>,
     /// The refusal as it is drawn.
@@ -88,21 +93,22 @@ impl Effect {
     }
 }
 
-/// Lays out the visible nodes. The cards of proposers grow to hold their reports.
-pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &mut Frame) -> Vec<NodeLayout> {
+/// Lays out the visible nodes. A proposer's reports get the lines that its card has to spare.
+pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<NodeLayout> {
     let fitter = &Fitter::new(view, frame.is_narrow);
     let layout = |node: NodeId| {
         let reports = reports(view, recent, node);
-        let limit = frame.grow(node, condensed(reports.clone(), LINES_MAX).len());
         let rect = frame.rects[node.index()];
         let room = rect.width / frame.unit - PADDING_X;
         let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
         let mut card = fitter.card(card(view, node), room, is_flat);
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
-        for report in lines(view, fitter, reports.clone(), LINES_MAX, f32::INFINITY) {
+        for report in lines(view, fitter, reports.clone(), SPOKEN_REPORTS_MAX, f32::INFINITY) {
             card.spoken = format!("{}. {}", card.spoken, spoken(&report));
         }
+        let limit = spare_lines(rect.height / frame.unit, card.lines.len());
         NodeLayout {
+            footprint: Rect { height: rect.height + frame.trays.height(card.role, frame.unit), ..rect },
             head_room: if is_flat || card.is_down {
                 0.0
             } else {

@@ -1,58 +1,95 @@
-//! Places a popover, such as a tour hint, near its target, inside the window and clear of other important content.
+//! Places a popover, such as a menu or a tour hint. It always lies next to its subject, on the side where it hides the least.
 
 use super::place::{Point, Rect, bounded};
 use crate::scene::Size;
 
-/// The gap between a popover and its target or the window's edge, in CSS pixels.
-const GAP: f32 = 12.0;
-/// How many times worse it is to cover the target than the same area of an obstacle.
-const TARGET_WEIGHT: f32 = 100.0;
-/// The positions along a side of the target: centred, flush with either end, and shifted past either.
-const ALIGNMENTS: [f32; 5] = [0.5, 0.0, 1.0, -0.6, 1.6];
+/// The gap between a popover and its subject, and the least one to the window's edge, in CSS pixels.
+const GAP: f32 = 8.0;
+const MARGIN: f32 = 4.0;
+/// The positions along a side of the subject, from flush with its start (0) to flush with its end (1).
+const ALIGNMENTS: [f32; 5] = [0.5, 0.0, 1.0, 0.25, 0.75];
+/// A popover may also slide along a side until only this much of it is left beside the subject, in pixels.
+const CONTACT: f32 = 12.0;
+
+/// Something that a popover should not hide.
+#[derive(Clone, Copy)]
+pub(crate) struct Obstacle {
+    rect: Rect,
+    /// The cost of hiding all of it.
+    cost: f32,
+}
+
+impl Obstacle {
+    fn subject(rect: Rect) -> Self {
+        Obstacle { rect, cost: 1000.0 }
+    }
+
+    /// A message or a card.
+    pub fn major(rect: Rect) -> Self {
+        Obstacle { rect, cost: 20.0 }
+    }
+
+    pub fn minor(rect: Rect) -> Self {
+        Obstacle { rect, cost: 2.0 }
+    }
+
+    fn cost_of(&self, popover: Rect) -> f32 {
+        self.cost * popover.overlap(&self.rect) / self.rect.area().max(1.0)
+    }
+}
+
+/// The sides to try first.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Axis {
+    /// Below, then above.
+    Vertical,
+    /// To the right, then to the left.
+    Horizontal,
+}
 
 /// Returns the top left corner for a popover. It tries positions below, above, right and left of the target, and picks
 /// the first that avoids the target and covers the least of the obstacles.
 pub fn beside(target: Rect, popover: Size, obstacles: &[Rect], window: Size) -> Point {
+    let obstacles: Vec<Obstacle> = obstacles.iter().copied().map(Obstacle::minor).collect();
+    let Rect { x, y, .. } = next_to(target, popover, Axis::Vertical, &obstacles, window);
+    Point { x, y }
+}
+
+pub(crate) fn next_to(
+    subject: Rect,
+    popover: Size,
+    axis: Axis,
+    obstacles: &[Obstacle],
+    window: Size,
+) -> Rect {
     let Size { width, height } = popover;
-    let centred = Point { x: target.centre().x - width / 2.0, y: target.centre().y - height / 2.0 };
-    let mut best = centred;
-    let mut least_covered = f32::INFINITY;
-    for candidate in candidates(target, popover, obstacles) {
-        let x = bounded(candidate.x, GAP, window.width - width - GAP);
-        let y = bounded(candidate.y, GAP, window.height - height - GAP);
-        let place = Rect { x, y, width, height };
-        let on_obstacles: f32 = obstacles.iter().map(|obstacle| place.overlap(obstacle)).sum();
-        let covered = on_obstacles + TARGET_WEIGHT * place.overlap(&target);
-        if covered < least_covered {
-            least_covered = covered;
-            best = Point { x, y };
-        }
-    }
-    best
+    let in_window = |corner: Point| Rect {
+        x: bounded(corner.x, MARGIN, window.width - width - MARGIN),
+        y: bounded(corner.y, MARGIN, window.height - height - MARGIN),
+        width,
+        height,
+    };
+    let cost = |place: &Rect| -> f32 {
+        obstacles.iter().chain([&Obstacle::subject(subject)]).map(|obstacle| obstacle.cost_of(*place)).sum()
+    };
+    let places = corners(subject, popover, axis).into_iter().map(in_window);
+    places.min_by(|a, b| cost(a).total_cmp(&cost(b))).expect("a subject has four sides")
 }
 
 /// Returns the top left corners to try, in order of preference. They may lie outside the window.
-fn candidates(target: Rect, popover: Size, obstacles: &[Rect]) -> impl Iterator<Item = Point> {
-    let Size { width, height } = popover;
-    let left = target.x - width - GAP;
-    let right = target.x + target.width + GAP;
-    let above = target.y - height - GAP;
-    let below = target.y + target.height + GAP;
-    let xs = ALIGNMENTS.map(|share| target.x + (target.width - width) * share);
-    let ys = ALIGNMENTS.map(|share| target.y + (target.height - height) * share);
-    let row = move |y: f32| xs.map(|x| Point { x, y });
-    let column = move |x: f32| ys.map(|y| Point { x, y });
-    // Moving farther away is better than covering other content.
-    let vertical = [below, above, below + height, above - height].into_iter().flat_map(row);
-    let horizontal = [right, left].into_iter().flat_map(column);
-
-    // On a crowded phone, the only free place may be just above or below an obstacle.
-    let clear_of = |obstacle: &Rect| [obstacle.y - height - 1.0, obstacle.y + obstacle.height + 1.0];
-    let mut gaps: Vec<f32> = obstacles.iter().flat_map(clear_of).collect();
-    let centred_y = target.centre().y - height / 2.0;
-    let distance = |y: f32| (y - centred_y).abs();
-    gaps.sort_by(|&a, &b| distance(a).total_cmp(&distance(b)));
-    vertical.chain(horizontal).chain(gaps.into_iter().flat_map(row))
+fn corners(subject: Rect, Size { width, height }: Size, axis: Axis) -> Vec<Point> {
+    let along = |start: f32, length: f32, own: f32| {
+        let aligned = ALIGNMENTS.map(|share| start + (length - own) * share);
+        aligned.into_iter().chain([start + length - CONTACT, start - own + CONTACT])
+    };
+    let row = |y| along(subject.x, subject.width, width).map(move |x| Point { x, y });
+    let column = |x| along(subject.y, subject.height, height).map(move |y| Point { x, y });
+    let vertical = [subject.bottom() + GAP, subject.y - height - GAP].into_iter().flat_map(row);
+    let horizontal = [subject.right() + GAP, subject.x - width - GAP].into_iter().flat_map(column);
+    match axis {
+        Axis::Vertical => vertical.chain(horizontal).collect(),
+        Axis::Horizontal => horizontal.chain(vertical).collect(),
+    }
 }
 
 #[cfg(test)]
@@ -68,18 +105,18 @@ mod tests {
 
     #[test]
     fn popover_prefers_to_open_below() {
-        assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &[], WINDOW), Point { x: 240.0, y: 132.0 });
+        assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &[], WINDOW), Point { x: 240.0, y: 128.0 });
     }
 
     #[test]
-    fn popover_finds_a_gap_between_obstacles() {
-        let rows = [(0.0, 400.0), (460.0, 140.0)].map(|(y, height)| Rect { x: 0.0, y, width: 800.0, height });
-        assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &rows, WINDOW), Point { x: 240.0, y: 401.0 });
+    fn popover_stays_at_its_target_although_there_is_room_far_away() {
+        let crowd = Rect { x: 0.0, y: 0.0, width: 800.0, height: 400.0 };
+        assert_eq!(beside(target_at(300.0, 100.0), POPOVER, &[crowd], WINDOW), Point { x: 240.0, y: 128.0 });
     }
 
     #[test]
     fn popover_opens_above_at_the_bottom_edge() {
-        assert_eq!(beside(target_at(300.0, 570.0), POPOVER, &[], WINDOW), Point { x: 240.0, y: 508.0 });
+        assert_eq!(beside(target_at(300.0, 570.0), POPOVER, &[], WINDOW), Point { x: 240.0, y: 512.0 });
     }
 
     #[test]
@@ -100,6 +137,6 @@ mod tests {
     fn popover_avoids_an_obstacle_below() {
         let below = Rect { x: 0.0, y: 125.0, width: 800.0, height: 300.0 };
         let at = beside(target_at(300.0, 100.0), POPOVER, &[below], WINDOW);
-        assert_eq!(at, Point { x: 240.0, y: 38.0 });
+        assert_eq!(at, Point { x: 240.0, y: 42.0 });
     }
 }

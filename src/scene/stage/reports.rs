@@ -6,7 +6,7 @@ use super::Recent;
 use super::card::{Line, ValuePill, vote_pill};
 use super::fit::{Brevity, Fitter};
 use crate::protocol::{
-    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal,
+    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal, Set,
 };
 use crate::scene::protocols::depiction;
 use crate::scene::{StepGroup, View};
@@ -15,8 +15,6 @@ use crate::text::say;
 
 /// The number of steps searched for a ballot's promises.
 const STEPS_MAX: usize = 500;
-/// The maximum number of report lines on a card.
-pub(super) const LINES_MAX: usize = 5;
 
 /// A line of a proposer's card that shows what one or more promises reported.
 #[derive(Clone, Debug, PartialEq)]
@@ -221,8 +219,8 @@ fn lists_slots(reports: &[ReportedVote]) -> bool {
     reports.iter().any(|report| report.needs_slot)
 }
 
-/// Reduces the reports to at most `limit`. Equal reports are merged first, and the winners are the last to go.
-pub(super) fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<ReportedVote> {
+/// Reduces the reports to at most `limit`. Equal reports are merged first, and the highest ones are the last to go.
+fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<ReportedVote> {
     let is_by_slot = lists_slots(&reports);
     if is_by_slot {
         let has_winners = reports.iter().any(|report| report.wins);
@@ -243,7 +241,8 @@ pub(super) fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<Rep
         }
     }
     while merged.len() > limit {
-        let least = (0..merged.len()).min_by_key(|&at| (merged[at].wins, merged[at].vote.is_some()));
+        let least = (0..merged.len())
+            .min_by_key(|&at| (merged[at].wins, merged[at].vote.as_ref().map(|vote| vote.ballot)));
         merged.remove(least.unwrap_or(0));
     }
     merged
@@ -260,6 +259,14 @@ pub(super) fn lines(
     limit: usize,
     room: f32,
 ) -> Vec<ReportLine> {
+    let votes = |reports: &[ReportedVote]| -> Set<Proposal> {
+        reports.iter().filter_map(|report| report.vote.clone()).collect()
+    };
+    let shown = condensed(reports.clone(), limit);
+    // Picking the highest of several votes would answer an open question.
+    if view.is_secret && votes(&shown) != votes(&reports) {
+        return Vec::new();
+    }
     let is_by_slot = lists_slots(&reports);
     let format = |report: ReportedVote| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
@@ -278,7 +285,7 @@ pub(super) fn lines(
         let line = forms.find_map(|line| fitter.fitting(&line, Brevity::Names, room))?;
         Some(ReportLine { line, wins: report.wins })
     };
-    condensed(reports, limit).into_iter().filter_map(format).collect()
+    shown.into_iter().filter_map(format).collect()
 }
 
 /// Returns the labels that can precede a report's vote, longest first.

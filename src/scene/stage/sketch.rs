@@ -21,10 +21,14 @@ impl StageLayout {
     pub(crate) fn drawing(&self) -> Drawing<ExportInk> {
         let mut pen = Pen { unit: self.unit, parts: Vec::new(), placer: Placer::new(self.size) };
         pen.placer.occupy(self.text_boxes().into_iter().map(|(_, rect)| rect));
-        for (from, to) in self.regions().into_iter().flat_map(|region| region.borders) {
-            pen.add(Shape::Line(from, to), Ink::WireCut);
+        let regions = self.regions();
+        for segment in self.dividers(&regions).iter().flat_map(|line| line.windows(2)) {
+            pen.add(Shape::Line(segment[0], segment[1]), Ink::WireCut);
         }
-        self.wires.iter().filter(|wire| wire.is_cut).for_each(|wire| pen.cut(wire));
+        self.wires
+            .iter()
+            .filter(|wire| wire.is_cut && !wire.crosses_partition(&regions))
+            .for_each(|wire| pen.cut(wire));
         let tokens = || self.tokens.iter().filter(|token| token.state != TokenState::Arrived);
         tokens().for_each(|token| pen.arrow(token));
         for column in &self.columns {

@@ -1,6 +1,7 @@
 //! The spots that a token may take, best first. None lies behind the place where the token was last seen.
 
 use super::Size;
+use super::emphasis::Prominence;
 use super::label::{Form, Labels};
 use super::place::{POSITIONS, Point, Rect};
 use super::route::Route;
@@ -50,6 +51,7 @@ pub(super) struct Draft<'a> {
     pub stop: Stop,
     pub route: Route,
     pub labels: Labels,
+    pub prominence: Prominence,
     /// The token on the stage that was shown before this one.
     pub earlier: Option<&'a Token>,
 }
@@ -101,8 +103,12 @@ impl Draft<'_> {
             Stop::Midway if self.packet.copy_of.is_some() => {
                 POSITIONS.into_iter().filter(|&share| share > 0.5).chain(POSITIONS).collect()
             }
-            // A dot may also lie close to a card.
-            Stop::Midway if form.is_none() => [&POSITIONS[..], &[0.13, 0.87, 0.08, 0.92]].concat(),
+            // A dot may also lie close to a card. It prefers the first half, which leaves it room to take over a label.
+            Stop::Midway if form.is_none() => {
+                let mut shares = [&POSITIONS[..], &[0.13, 0.87, 0.08, 0.92]].concat();
+                shares.sort_by_key(|&share| share > 0.5);
+                shares
+            }
             Stop::Midway => POSITIONS.to_vec(),
             Stop::Timed(share)
                 if self

@@ -1,5 +1,6 @@
 //! The messages of a timed run. Each stands as far along its route as the clock has taken it.
 
+use super::emphasis::Prominence;
 use super::label::Form;
 use super::labeller::Labeller;
 use super::spots::{Draft, Stop};
@@ -26,6 +27,8 @@ pub(super) fn place(
     flow: Flow,
 ) -> Vec<Token> {
     let mut drafts = drafts.to_vec();
+    // A round's label goes to a message that leaves its sender.
+    drafts.sort_by_key(|draft| draft.prominence == Prominence::Quiet);
     let mut starts = Vec::new();
     for draft in &mut drafts {
         let track = track(&labeller, cards, draft);
@@ -40,11 +43,12 @@ pub(super) fn place(
     let mut labels: Vec<Option<Token>> = Vec::new();
     for draft in &drafts {
         let mut placed = drafts.iter().zip(&labels).filter(|(_, label)| label.is_some());
-        let is_repeat = placed.any(|(other, _)| other.packet.message == draft.packet.message);
+        let is_repeat = placed.any(|(other, _)| other.labels.get(Form::Full) == draft.labels.get(Form::Full));
         labels.push(if is_repeat { None } else { labeller.place_alone(draft) });
     }
     if drafts.len() <= CROWD {
-        for (draft, label) in drafts.iter().zip(&mut labels).filter(|(_, label)| label.is_none()) {
+        let unlabelled = drafts.iter().zip(&mut labels).filter(|(_, label)| label.is_none());
+        for (draft, label) in unlabelled.filter(|(draft, _)| draft.prominence != Prominence::Quiet) {
             *label = labeller.place_alone(draft);
         }
     }

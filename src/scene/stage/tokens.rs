@@ -1,13 +1,14 @@
 //! The messages on the stage: which ones are drawn, in what state, and where their movement starts.
 
-use super::emphasis::{Exchange, is_reply, labelled};
+use super::emphasis::{Exchange, Prominence, foreground, is_reply, is_routine};
 use super::frame::Frame;
-use super::label::{Label, labels};
+use super::label::{Label, Labels, labels};
 use super::labeller::Labeller;
 use super::place::{Point, Rect};
 use super::route::Route;
 use super::spots::{Draft, Stop, dot_size};
-use super::{Recent, Size};
+use super::tray::FINGER_TARGET;
+use super::{Recent, Size, rounds};
 use crate::protocol::{MessageKind, Setup};
 use crate::scene::typesetting::Placer;
 use crate::scene::{View, node_slot, owner_slot};
@@ -15,10 +16,6 @@ use crate::sim::{Event, MsgId, Notice, Packet};
 
 /// The maximum number of messages in flight to draw. More would be illegible, so the rest are only listed.
 const TOKENS_MAX: usize = 60;
-/// The number of messages beyond which even the shortest labels cannot make room for all.
-const TERSE_MAX: usize = 24;
-/// On a narrower stage, separate labels for one exchange leave no room for the next.
-const PHONE_WIDTH: f32 = 500.0;
 /// The maximum number of copies of one message to draw.
 const COPIES_MAX: usize = 2;
 /// How far an arriving label slides over its receiver, as a fraction of the way that is left when they touch.
@@ -49,12 +46,15 @@ pub struct Token {
     pub state: TokenState,
     /// The palette index of the ballot's owner or, without a ballot, of the proposer whose exchange this is.
     pub owner: Option<usize>,
-    /// Whether the token has shrunk to a dot, because the message is old or its label does not fit.
+    /// Whether the token has shrunk to a dot, because another has its label or its own does not fit.
     pub is_dot: bool,
     /// Whether the message is a duplicate.
     pub is_copy: bool,
     /// Whether the token is a dot only because an equal message carries its label.
     pub(crate) shares_label: bool,
+    pub(crate) prominence: Prominence,
+    /// Whether there is room around the token for a finger's target.
+    pub(crate) fits_finger: bool,
     /// The messages that an action on the token applies to: its own, and those that share its label.
     pub(crate) stands_for: Vec<MsgId>,
 }
@@ -94,7 +94,7 @@ impl Token {
 
     /// Whether the message is in the background, with a thin arrow.
     pub(crate) fn is_faint(&self) -> bool {
-        self.is_dot && !self.shares_label
+        self.prominence != Prominence::Usual || self.is_dot && !self.shares_label
     }
 
     /// The length of the arrowhead on the page.
@@ -111,14 +111,24 @@ impl Token {
 
 /// Returns the tokens in the order of their messages' IDs.
 pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer: &Placer) -> Vec<Token> {
-    let draft = |(packet, state, stop)| {
+    let exchanges = foreground(view, recent, frame.medium);
+    let is_timed = view.world.time().is_some();
+    let draft = |(packet, state, stop): (_, TokenState, _)| {
         let packet: &Packet = packet;
         let route = frame.route(packet.from, packet.to);
-        let labels = labels(view, &packet.message);
+        let is_routine = is_routine(recent, packet);
+        let labels =
+            if is_routine { Labels::routine(view, &packet.message) } else { labels(view, &packet.message) };
+        let prominence = if is_routine || packet.from == packet.to {
+            Prominence::Quiet
+        } else if is_timed || !state.is_in_flight() || exchanges.contains(&Exchange::of(packet)) {
+            Prominence::Usual
+        } else {
+            Prominence::Background
+        };
         let earlier = recent.earlier.iter().find(|token| token.id == packet.id);
-        Draft { packet, state, stop, route, labels, earlier }
+        Draft { packet, state, stop, route, labels, prominence, earlier }
     };
-    let exchanges = labelled(view, recent, frame.medium);
     let (arrived, lost): (Vec<_>, Vec<_>) =
         finished(view, recent).map(draft).partition(|ended| ended.state == TokenState::Arrived);
     let state = |packet: &Packet| if packet.is_held { TokenState::Held } else { TokenState::Flying };
@@ -138,7 +148,7 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     let head = HEAD_LENGTH * frame.unit;
     labeller.arrowheads =
         waiting.iter().flat_map(|draft| draft.route.with_head_clear_of(buttons, head).head(head)).collect();
-    labeller.always_shares |= frame.size.width < PHONE_WIDTH && exchanges.len() > 1;
+    labeller.arrows = waiting.iter().map(|draft| draft.route).collect();
     // An arrived token disappears before the others matter, so it takes no room from them.
     let mut tokens = labeller.clone().place_finished(&arrived);
     for token in &mut tokens {
@@ -149,13 +159,7 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
         }
     }
     tokens.extend(labeller.place_finished(&lost));
-    let mut flying = place_waiting(labeller.clone(), &waiting, &exchanges, false);
-    // A message that is not drawn cannot be clicked, so labels give way if that makes room for all.
-    if flying.len() < waiting.len() && waiting.len() <= TERSE_MAX {
-        let terse = place_waiting(labeller, &waiting, &exchanges[..exchanges.len().min(1)], true);
-        flying = if terse.len() == waiting.len() { terse } else { flying };
-    }
-    tokens.extend(flying);
+    tokens.extend(rounds::place(&labeller, &waiting, &exchanges));
     for token in tokens.iter_mut().filter(|token| token.state != TokenState::Lost) {
         token.route = token.route.with_head_clear_of(buttons, token.head_length(frame.unit));
     }
@@ -163,29 +167,28 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     if !view.is_back {
         mark_departures(&mut tokens, recent);
     }
-    tokens
-}
-
-/// Places the messages of these exchanges with labels, and all others as dots.
-fn place_waiting(
-    mut labeller: Labeller<'_>,
-    drafts: &[Draft<'_>],
-    exchanges: &[Exchange],
-    is_terse: bool,
-) -> Vec<Token> {
-    let mut tokens = Vec::new();
-    for exchange in exchanges {
-        let members: Vec<_> = drafts.iter().filter(|draft| Exchange::of(draft.packet) == *exchange).collect();
-        tokens.extend(labeller.place_labelled(&members, is_terse));
+    if frame.is_phone() {
+        enlarge_targets(&mut tokens, placer, frame.unit);
     }
-    let mut rest: Vec<_> =
-        drafts.iter().filter(|draft| tokens.iter().all(|token| token.id != draft.packet.id)).collect();
-    rest.sort_by_key(|draft| draft.packet.id);
-    tokens.extend(rest.into_iter().filter_map(|draft| labeller.place_dot(draft)));
     tokens
 }
 
-/// Selects the messages in flight to draw: those of the labelled exchanges first, and then the oldest.
+/// Gives each token a finger's target, unless that would reach over something else.
+fn enlarge_targets(tokens: &mut [Token], cards: &Placer, unit: f32) {
+    let mut targets: Vec<Rect> = tokens.iter().map(|token| token.rect(unit)).collect();
+    for index in 0..tokens.len() {
+        let own = targets[index];
+        let large = Rect::around(own.centre(), own.width.max(FINGER_TARGET), own.height.max(FINGER_TARGET));
+        let mut others =
+            (0..tokens.len()).filter(|&other| other != index && tokens[other].state.is_in_flight());
+        if cards.is_free(large) && others.all(|other| targets[other].overlap(&large) <= 0.0) {
+            tokens[index].fits_finger = true;
+            targets[index] = large;
+        }
+    }
+}
+
+/// Selects the messages in flight to draw: those in the foreground first, and then the oldest.
 fn in_flight<'a>(view: &View<'a>, exchanges: &[Exchange]) -> Vec<&'a Packet> {
     let visible = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
     let (current, old): (Vec<_>, Vec<_>) =

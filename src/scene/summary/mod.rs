@@ -1,5 +1,6 @@
 //! Describes a group of steps as a whole, so that a round is not narrated by its last message.
 
+mod caption;
 mod weight;
 
 use super::narration::{choice_text, lost_text, notice_key, notice_text, spoken};
@@ -9,6 +10,7 @@ use crate::protocol::saturating_u32;
 use crate::protocol::{NodeId, NodeSet, Rule};
 use crate::sim::{Notice, Packet, Step};
 use crate::text::{Arg, Notation, say};
+pub(crate) use caption::{SENTENCES_MAX, caption};
 use weight::{Weight, is_surplus_reply, milestone_waves, weighed_steps};
 
 /// The number of waves that are described in full. Of a longer group, only the start, the milestones and the
@@ -21,39 +23,19 @@ const RULES_MAX: usize = 5;
 struct Sentence {
     weight: Weight,
     text: String,
+    /// The same in one sentence fewer, if the text ends by naming other nodes.
+    brief: Option<String>,
 }
 
 impl Weight {
     fn of(self, text: String) -> Sentence {
-        Sentence { weight: self, text }
+        Sentence { weight: self, text, brief: None }
     }
 }
 
 /// Describes a group of steps that ends at the view's moment.
 pub fn summary(view: &View<'_>, group: &StepGroup<'_>) -> String {
     if group.end() - group.start() <= 1 { spoken(view) } else { joined(&sentences(view, group)) }
-}
-
-/// Like [`summary`], for a reader who sees the stage. It omits what the picture shows, and then the least important
-/// sentences until the rest `fits`.
-pub(crate) fn caption(view: &View<'_>, group: &StepGroup<'_>, fits: &dyn Fn(&str) -> bool) -> String {
-    let mut sentences = sentences(view, group);
-    if sentences.iter().all(|sentence| sentence.weight == Weight::Implied) {
-        return summary(view, group);
-    }
-    sentences.retain(|sentence| sentence.weight != Weight::Implied);
-    if sentences.iter().any(|sentence| sentence.weight == Weight::Outcome) {
-        sentences.retain(|sentence| sentence.weight != Weight::Surplus);
-    }
-    loop {
-        sentences.dedup_by(|a, b| a.text == b.text);
-        let text = joined(&sentences);
-        if sentences.len() <= 1 || fits(&text) {
-            return text;
-        }
-        let least = (0..sentences.len()).min_by_key(|&index| sentences[index].weight);
-        sentences.remove(least.unwrap_or(0));
-    }
 }
 
 fn joined(sentences: &[Sentence]) -> String {
@@ -104,7 +86,7 @@ fn mark_gap(start: &mut [Sentence], remaining: usize) {
     }
     if let Some(last) = start.last_mut() {
         let gap = say("step-more", &[("count", saturating_u32(remaining).into())]);
-        last.text = format!("{}. {gap}", last.text);
+        *last = last.weight.of(format!("{}. {gap}", last.text));
     }
 }
 
@@ -197,7 +179,7 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
         for (index, Applied { rule, .. }) in run.iter().enumerate() {
             let text = notation.rule(first, rule);
             sentences.push(if Some(index) == main {
-                weight.of(with_others(notation, text, "step-likewise", others))
+                with_others(notation, weight.of(text), ["step-likewise", "step-likewise-brief"], others)
             } else {
                 Weight::Detail.of(text)
             });
@@ -232,17 +214,32 @@ fn surplus(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
         }
     }
     let describe = |(node, rule, senders)| {
-        with_others(notation, notation.rule(node, rule), "step-likewise-from", senders)
+        with_others(
+            notation,
+            Weight::Surplus.of(notation.rule(node, rule)),
+            ["step-likewise-from", "step-likewise-from-brief"],
+            senders,
+        )
     };
-    ignored.into_iter().take(RULES_MAX).map(describe).map(|text| Weight::Surplus.of(text)).collect()
+    ignored.into_iter().take(RULES_MAX).map(describe).collect()
 }
 
 /// Adds the sentence that the same holds for other nodes, if there are any.
-fn with_others(notation: &Notation<'_>, text: String, key: &str, others: NodeSet) -> String {
+fn with_others(
+    notation: &Notation<'_>,
+    sentence: Sentence,
+    [key, brief_key]: [&str; 2],
+    others: NodeSet,
+) -> Sentence {
     if others.is_empty() {
-        return text;
+        return sentence;
     }
-    format!("{text}. {}", say(key, &[("nodes", names(notation, others).into())]))
+    let args = [("rule", sentence.text.as_str().into()), ("nodes", names(notation, others).into())];
+    Sentence {
+        text: format!("{}. {}", sentence.text, say(key, &args)),
+        brief: Some(say(brief_key, &args)),
+        ..sentence
+    }
 }
 
 /// Whether another sentence says all that matters about this step. A later count replaces an earlier one.

@@ -17,10 +17,15 @@ impl ShortForms {
         let ledger = view.world.ledger();
         let proposed = ledger.proposed.iter().rev().take(RECENT_VALUES);
         let asked = ledger.slots.asked.iter().rev().take(RECENT_VALUES);
-        let values = view.setup().cluster().values().into_iter().chain(proposed).chain(asked);
+        Self::with_values(view, proposed.chain(asked).map(ToString::to_string))
+    }
+
+    /// Knows the cluster's values and these, but none that the run has added.
+    pub fn with_values(view: &View<'_>, more: impl Iterator<Item = String>) -> Self {
+        let own = view.setup().cluster().values().into_iter().map(ToString::to_string);
         ShortForms {
             names: longest_first(view.setup().nodes().map(|node| view.notation().node(node))),
-            values: longest_first(values.map(ToString::to_string)),
+            values: longest_first(own.chain(more)),
         }
     }
 

@@ -83,7 +83,7 @@ fn describe(history: &History, position: usize, rule: Option<usize>, terms: Term
     }
     let mut history = history.clone();
     history.seek(position);
-    caption(&View::of(&history, terms), &StepGroup::last(&history), &|text| {
+    caption(&View::of(&history, terms), &StepGroup::last(&history), crate::scene::SENTENCES_MAX, &|text| {
         text.chars().count() <= STEP_CHARS_MAX
     })
 }

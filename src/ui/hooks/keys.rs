@@ -2,7 +2,7 @@
 
 use super::focus::focused_target;
 use crate::app::{
-    Jump, KeyPress, Playback, PresentationAction, Request, Simulation, ViewChange, request_for,
+    Jump, KeyPress, Playback, PresentationAction, Request, Simulation, ViewChange, hint_for, request_for,
 };
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
@@ -61,6 +61,8 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
             if !enters_fullscreen || request != PresentationAction::Present.into() {
                 act(with_whole_label(request, &store));
             }
+        } else if let Some(hint) = hint_for(&store.0, &press) {
+            act(hint);
         }
     })
 }

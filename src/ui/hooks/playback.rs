@@ -12,7 +12,7 @@ const START_MS: u32 = 400;
 #[hook]
 pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
     let session = state.session();
-    let is_playing = session.is_some_and(|session| session.is_playing);
+    let is_playing = state.is_playing() && !state.waits_for_menu();
     let place = match &state.page {
         Page::Lesson(page) => page.stop,
         _ => 0,

@@ -27,18 +27,31 @@ pub fn send_and_reveal(
     Callback::from(move |event| {
         send.emit(event);
         if is_stacked() {
-            reveal_once_rendered(panel, REVEAL_ATTEMPTS);
+            once_rendered(panel, dom::reveal, REVEAL_ATTEMPTS);
         }
     })
 }
 
+/// Handles a button that makes way for a panel, which takes over the focus.
+pub fn send_and_focus(
+    dispatch: &Dispatch,
+    request: impl Into<Request>,
+    panel: &'static str,
+) -> Callback<MouseEvent> {
+    let send = send_and_reveal(dispatch, request, panel);
+    Callback::from(move |event| {
+        send.emit(event);
+        once_rendered(panel, dom::focus_first, REVEAL_ATTEMPTS);
+    })
+}
+
 /// Waits for a panel, because Yew spreads a slow render over several tasks. None appears if the button has closed it.
-fn reveal_once_rendered(panel: &'static str, attempts: u32) {
+fn once_rendered(panel: &'static str, act: fn(&str), attempts: u32) {
     let attempt = move || {
         if dom::find(panel).is_some() {
-            dom::reveal(panel);
+            act(panel);
         } else if attempts > 1 {
-            reveal_once_rendered(panel, attempts - 1);
+            once_rendered(panel, act, attempts - 1);
         }
     };
     Timeout::new(REVEAL_INTERVAL_MS, attempt).forget();
@@ -68,6 +81,9 @@ pub fn use_reveal(state: &AppState) {
         .map(|page| (page.course.lesson.slug.clone(), (page.stop, page.is_on_path())));
     let previous = use_mut_ref(|| None);
     let is_in_task = state.task().is_some() && state.current_question().is_none();
+    let is_concluded = state.page.shown_lesson().is_some_and(|page| page.stop == page.course.last_stop())
+        && !matches!(state.lesson_focus(), Focus::Question)
+        && state.task().is_none_or(|task| task.status.is_reached());
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());
         // A lesson opens at its top, unless it opens at a question.
@@ -89,6 +105,9 @@ pub fn use_reveal(state: &AppState) {
             if *focus == Focus::Feedback {
                 dom::reveal(".question .explanation:last-child");
             }
+        }
+        if is_concluded && is_stacked() {
+            dom::reveal(".story .told");
         }
     });
 }

@@ -114,7 +114,7 @@ pub fn TermNote() -> Html {
         let note = note.clone();
         move |anchor| {
             if let (Some(anchor), Some(note)) = (anchor, note.cast::<Element>()) {
-                put_beside(&note, anchor, "");
+                put_beside(&note, anchor, None);
             }
         }
     });

@@ -1,11 +1,10 @@
 //! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
 
-use crate::app::{BoardPlace, Exhibit, Page, ViewChange};
-use crate::scene::Target;
+use crate::app::{AppState, BoardPlace, Exhibit, Page, ViewChange};
 use crate::share::OWN;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{flag, icon_button, localized_attr, nothing};
+use crate::ui::components::common::words::{flag, icon_button, leaf, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
 use crate::ui::components::companion::exhibits::{ProofList, algorithm};
 use crate::ui::components::lesson::author::LessonEditor;
@@ -36,6 +35,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                 data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}
                 data-board={<&str>::from(state.board_place())} data-editing={state.is_writing().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
+                if !has_details && !state.is_writing() { { lesson_bar(state) } }
                 if state.is_writing() { <Editor /> } else if state.shows_cluster() { <Panel state={deferred.clone()} /> }
                 if !state.shows_cluster() {
                     <div class="without-stage" tabindex="0">
@@ -61,6 +61,18 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
             <Controls />
         </>
     }
+}
+
+/// Renders a lesson's title and progress for a phone, whose banner scrolls away and whose scrubber is folded.
+fn lesson_bar(state: &AppState) -> Option<Html> {
+    let page = state.page.shown_lesson()?;
+    let last = page.course.last_stop();
+    let title = page.course.title_in(state.catalogue());
+    Some(html! {
+        <p class="lesson-bar" aria-hidden="true" style={format!("--done:{};--all:{}", page.stop, last.max(1))}>
+            { leaf("b", "", title) }{ format!("{} / {last}", page.stop) }
+        </p>
+    })
 }
 
 /// The transport. It shows the actual state, so that it confirms a press while the stage is still moving.
@@ -102,7 +114,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     }
 }
 
-/// The safety badge, above the selected node's inspector, the lesson's figure or the companion view.
+/// The safety badge, above the inspector, the lesson's figure or the companion view.
 #[component]
 pub fn Beside(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
@@ -113,8 +125,8 @@ pub fn Beside(StateProps { state }: &StateProps) -> Html {
     html! {
         <div class="beside" {style}>
             <SafetyBadge run={run.clone()} is_open={state.layout().is_safety_open} />
-            if let Some(Target::Node(_)) = state.marks().selected {
-                <div class="inspector">
+            if state.inspected_node().is_some() {
+                <div class="inspector" tabindex="-1">
                     { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, ViewChange::Select(None))) }
                     <Inspector run={run.clone()} />
                 </div>

@@ -1,24 +1,41 @@
-//! Positions tour hints and glossary definitions beside an element. It only sets styles and triggers no render.
+//! Positions menus, tour hints and glossary definitions beside an element. It only sets styles and triggers no render.
 
 use super::{dom, geometry};
 use crate::picture::number as px;
-use crate::scene::{Rect, Size, beside};
+use crate::scene::stage::popover::{Axis, Obstacle, next_to};
+use crate::scene::{Rect, Size};
 use web_sys::Element;
 
-/// Positions a note beside an element, clear of all elements that match a selector. The style is set directly in the
-/// DOM, bypassing Yew, so moving a note renders nothing.
-pub fn put_beside(note: &Element, anchor: &Element, clear_of: &str) {
-    let around = geometry::rect_of(anchor);
-    let own = geometry::rect_of(note);
-    let obstacles: Vec<Rect> = dom::all(clear_of)
-        .iter()
-        .filter(|other| !anchor.contains(Some(other)))
-        .map(geometry::rect_of)
-        .collect();
-    let at =
-        beside(around, Size { width: own.width, height: own.height }, &obstacles, geometry::window_size());
-    let _ =
-        note.set_attribute("style", &format!("left:{}px;top:{}px;visibility:visible", px(at.x), px(at.y)));
+/// The selectors of the elements that a note should not cover.
+#[derive(Clone, Copy)]
+pub struct KeepClear {
+    pub major: &'static str,
+    pub minor: &'static str,
+}
+
+/// Positions a note next to an element. The style is set directly in the DOM, bypassing Yew, so moving a note renders
+/// nothing.
+pub fn put_beside(note: &Element, anchor: &Element, keep_clear: Option<KeepClear>) {
+    let rects = |selector| {
+        let others = dom::all(selector).into_iter().filter(|other| !anchor.contains(Some(other)));
+        others.map(|other| geometry::rect_of(&other))
+    };
+    let weighed = |KeepClear { major, minor }| {
+        rects(major).map(Obstacle::major).chain(rects(minor).map(Obstacle::minor))
+    };
+    let obstacles: Vec<Obstacle> = keep_clear.into_iter().flat_map(weighed).collect();
+    let subject = geometry::rect_of(anchor);
+    put_at(note, next_to(subject, outer_size(note), Axis::Vertical, &obstacles, geometry::window_size()));
+}
+
+pub fn outer_size(element: &Element) -> Size {
+    let Rect { width, height, .. } = geometry::rect_of(element);
+    Size { width, height }
+}
+
+/// Shows an element with its top left corner at that of a rectangle.
+pub fn put_at(element: &Element, Rect { x, y, .. }: Rect) {
+    let _ = element.set_attribute("style", &format!("left:{}px;top:{}px;visibility:visible", px(x), px(y)));
 }
 
 /// Positions a frame around an element.

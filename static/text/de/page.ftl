@@ -260,6 +260,15 @@ command-lessons = Lektionen oder Übersicht der Vorlesung
 command-search = In den Lektionen suchen
 command-help = Hilfe
 command-close = Schließen
+key-not-here = { $key } gilt hier nicht: „{ $command }“.
+key-only-presenting = { $key } gilt nur beim Präsentieren (F): „{ $command }“.
+key-needs-message = Wähle zuerst eine Nachricht aus.
+key-needs-node = Wähle zuerst einen Knoten aus.
+key-no-timer = Bei diesem Knoten läuft kein Timer.
+key-nothing-to-finish = Gerade ist nichts im Gang.
+key-no-such-move = Gerade hat kein Zug diese Nummer.
+key-no-such-answer = Keine Antwort hat diese Nummer.
+key-is-answered = Diese Frage ist schon beantwortet.
 
 help-title = Bedienung und Nachrichten
 help-keys = Tasten

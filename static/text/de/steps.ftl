@@ -125,6 +125,7 @@ step-miss-several = { $message } an { $to }: verloren, weil { $count ->
 }
 step-messages = { $kind }-Nachrichten
 step-likewise = Dasselbe gilt für { $nodes }
+step-likewise-brief = { $rule } (ebenso { $nodes })
 step-more = Es folgen { $count } weitere Schritte
 notice-lost-at-crashed-node = { $message } erreicht den ausgefallenen Knoten { $to } und geht verloren
 notice-dropped = { $message } von { $from } an { $to } geht verloren
@@ -289,3 +290,4 @@ offer-wipe = Festplatte löschen
 offer-announce = Ergebnis verkünden
 event-announce = { $node } verkündet das Ergebnis
 step-likewise-from = Ebenso die Antwort von { $nodes }
+step-likewise-from-brief = { $rule } (ebenso von { $nodes })

@@ -6,6 +6,7 @@ percent = { $number } %
 clock-off = Zeit
 clock-label = Zeit: { $time }
 clock-panel = Zeiteinstellungen
+clock-close = Zeiteinstellungen schließen
 clock-turn-off = Zeit ausschalten
 clock-wait = { $time } warten
 clock-wait-too-long = In dieser Zeit geschieht zu viel. Wähle ein längeres Heartbeat-Intervall oder längere Timeouts.

@@ -240,6 +240,15 @@ command-lessons = Lessons, or a lecture’s overview
 command-search = Search the lessons
 command-help = Help
 command-close = Close
+key-not-here = { $key } does not apply here: “{ $command }”.
+key-only-presenting = { $key } applies only while you present (F): “{ $command }”.
+key-needs-message = Select a message first.
+key-needs-node = Select a node first.
+key-no-timer = This node has no running timer.
+key-nothing-to-finish = Nothing is under way.
+key-no-such-move = No move has this number now.
+key-no-such-answer = No answer has this number.
+key-is-answered = This question has been answered.
 
 help-title = Controls and messages
 help-keys = Keys

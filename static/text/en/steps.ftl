@@ -125,6 +125,7 @@ step-miss-several = { $message } to { $to }: lost, because { $count ->
 } down
 step-messages = { $kind } messages
 step-likewise = The same holds for { $nodes }
+step-likewise-brief = { $rule } (likewise { $nodes })
 step-more = { $count } more steps follow
 notice-lost-at-crashed-node = { $message } reaches { $to }, which is down, and is lost
 notice-dropped = { $message } from { $from } to { $to } is lost
@@ -293,3 +294,4 @@ offer-wipe = Wipe disk
 offer-announce = Announce the result
 event-announce = { $node } announces the result
 step-likewise-from = It also ignores { $nodes }
+step-likewise-from-brief = { $rule } (likewise from { $nodes })

@@ -6,6 +6,7 @@ percent = { $number }%
 clock-off = Time
 clock-label = Time: { $time }
 clock-panel = Time settings
+clock-close = Close the time settings
 clock-turn-off = Turn time off
 clock-wait = Wait { $time }
 clock-wait-too-long = Too much happens in that time. Choose a longer heartbeat interval or longer timeouts.

@@ -167,3 +167,15 @@ fn page_down_reaches_the_end_after_any_keys() {
         }
     }
 }
+
+#[test]
+fn live_duel_keeps_its_buttons_beside_the_algorithm() {
+    use paxoscope::app::{Exhibit, LayoutChange};
+    let mut state = at("#/lecture/paxos/29/0");
+    super::fetch(&mut state);
+    state.handle(PresentationAction::Stay);
+    for has_stage in [true, false] {
+        state.handle(LayoutChange::ToggleExhibit(Exhibit::Algorithm));
+        assert_eq!(state.slide_has_stage(), has_stage);
+    }
+}

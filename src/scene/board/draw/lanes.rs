@@ -9,7 +9,7 @@ use crate::scene::board::lanes::separation;
 use crate::scene::board::plot::Topic;
 use crate::scene::board::ruler::ELLIPSIS_WIDTH;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
-use crate::scene::offers::buttons::{Edge, card_buttons};
+use crate::scene::offers::buttons::{Turn, card_buttons};
 use crate::scene::typesetting::{Font, count};
 use crate::scene::{Anchor, Rect, node_slot};
 use crate::text::Label as _;
@@ -163,7 +163,7 @@ impl Pen<'_> {
         let end = layout.ruler.width - EDGE + STATE_PADDING;
         for button in card_buttons(view, node).into_iter().filter(|button| button.is_natural) {
             let rise = if room > BUTTON_WIDTH { 0.0 } else { BUTTON_HEIGHT / 2.0 + 0.5 };
-            let (x, middle) = if button.edge == Edge::Top {
+            let (x, middle) = if button.turn == Turn::FollowUp {
                 (end - room + STATE_PADDING / 2.0, y - rise)
             } else {
                 (end - BUTTON_WIDTH + STATE_PADDING / 2.0, y + rise)

@@ -4,7 +4,7 @@ pub(crate) mod cards;
 pub(crate) mod election_chart;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::pmmc::{Config, ElectionPolicy, Rule};
+use crate::protocol::pmmc::{Config, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
 use crate::protocol::{self, Cluster, Role};
@@ -49,7 +49,8 @@ impl Depiction for Config {
             Role::Leader => Template {
                 headlines: vec![samples.word("card-active")],
                 lines: vec![ballot, samples.count("card-silence")],
-                rows: 2 + u8::from(self.office == ElectionPolicy::Ping),
+                // The third line has the silence of the active leader, or a reported pvalue.
+                rows: 3,
             },
             _ => {
                 let command = Some(ValuePill { text: "no-op".to_owned(), slot: 0 });

@@ -116,5 +116,6 @@ fn grid(side: &Side, moves: &[Move], slots: &[u32], apart: NodeSet) -> Grid {
         earlier: None,
         later: None,
         is_by_term: true,
+        is_one_line: false,
     }
 }

@@ -55,7 +55,8 @@ impl Depiction for Config {
             ),
             _ => return samples.server(),
         };
-        Template { headlines, lines, rows: 2 }
+        // A proposer has a third line for the highest reported vote.
+        Template { headlines, lines, rows: 2 + u8::from(role == Role::Proposer) }
     }
 
     fn has_phases(&self) -> bool {

@@ -1,20 +1,19 @@
-//! The phase that the latest ballot has reached: prepare, promise, accept or learn.
+//! The phase that the last step belongs to: prepare, promise, accept or learn.
 
 use crate::protocol::MessageKind;
 use crate::scene::protocols::depiction;
-use crate::scene::tables::grid::records::records;
-use crate::scene::{View, owner_slot};
-use crate::sim::History;
+use crate::scene::{View, hue};
+use crate::sim::Step;
 use crate::text::say;
 
-/// A phase of a ballot. Each of the first three begins when its first message is sent.
+/// A phase of a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub enum BallotPhase {
     Prepare,
     Promise,
     Accept,
-    /// The ballot has chosen its value.
+    /// A learner or the proposer hears of the votes.
     Learn,
 }
 
@@ -31,30 +30,43 @@ impl BallotPhase {
     }
 }
 
-/// The highest ballot so far. Both fields are `None` before the first one.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The place of the last step in its ballot. It is empty if the step belongs to none, as a crash does.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[doc(hidden)]
-pub struct LatestBallot {
+pub struct StepPhase {
     pub phase: Option<BallotPhase>,
-    /// The palette index of its owner.
+    /// Such as "ballot 2".
+    pub ballot: String,
+    /// The palette index of the ballot's owner.
     pub owner: Option<usize>,
 }
 
 /// Returns `None` unless the protocol is single-decree Paxos.
 #[doc(hidden)]
-pub fn latest_ballot(history: &History, view: &View<'_>) -> Option<LatestBallot> {
+pub fn step_phase(view: &View<'_>) -> Option<StepPhase> {
     if !depiction(view.setup()).has_phases() {
         return None;
     }
     // The phase could answer an open question.
-    let Some(record) = records(history).pop().filter(|_| !view.is_secret) else {
-        return Some(LatestBallot::default());
-    };
-    let phase = match &record.value {
-        Some(_) if record.is_chosen(view.world) => BallotPhase::Learn,
-        Some(_) => BallotPhase::Accept,
-        None if record.promises.is_empty() => BallotPhase::Prepare,
-        None => BallotPhase::Promise,
-    };
-    Some(LatestBallot { phase: Some(phase), owner: Some(owner_slot(record.ballot)) })
+    let step = view.step.filter(|_| !view.is_secret);
+    Some(step.and_then(|step| phase_of(view, step)).unwrap_or_default())
+}
+
+fn phase_of(view: &View<'_>, step: &Step) -> Option<StepPhase> {
+    // An acceptor's vote is the accept phase, although it sends `accepted`.
+    let sent =
+        step.sent.iter().chain(&step.lost).filter(|packet| packet.message.kind() != MessageKind::Accepted);
+    sent.chain(&step.consumed).find_map(|packet| {
+        let phase = match packet.message.kind() {
+            MessageKind::Prepare => BallotPhase::Prepare,
+            MessageKind::Promise => BallotPhase::Promise,
+            MessageKind::Accept => BallotPhase::Accept,
+            MessageKind::Accepted | MessageKind::Success => BallotPhase::Learn,
+            _ => return None,
+        };
+        let notation = view.notation();
+        let name = |ballot| notation.say("grid-in-ballot", &[("ballot", notation.ballot(ballot).into())]);
+        let ballot = packet.message.ballot().map(name).unwrap_or_default();
+        Some(StepPhase { phase: Some(phase), ballot, owner: hue(view.setup(), packet) })
+    })
 }

@@ -2,6 +2,7 @@
 
 use super::Pen;
 use crate::scene::drawing::{Anchor, ExportInk, Ink, Shape};
+use crate::scene::stage::emphasis::Prominence;
 use crate::scene::stage::label::{GAP, LabelRow, ROW_HEIGHT};
 use crate::scene::typesetting::{Font, count};
 use crate::scene::{Point, Rect, Target, Token, TokenState};
@@ -22,7 +23,8 @@ impl Pen {
     pub(super) fn token(&mut self, token: &Token) {
         let unit = self.unit;
         let rect = token.rect(self.unit);
-        let is_filled = !token.is_reply() && token.state == TokenState::Flying;
+        let is_filled =
+            !token.is_reply() && token.state == TokenState::Flying && token.prominence != Prominence::Quiet;
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
         let ink = match token.state {

@@ -30,6 +30,7 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
     Some(Grid {
         kind: GridKind::Ballots,
         is_by_term: false,
+        is_one_line: false,
         columns: [say("grid-ballot", &[])].into_iter().chain(acceptors).collect(),
         rows: shown.map(|(_, record)| table.row(record)).collect(),
         notes: match &table.argument {

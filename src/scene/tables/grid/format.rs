@@ -1,13 +1,21 @@
 //! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
 
-use super::{CellState, Grid, GridKind, GridWindow, grid, terms};
+use super::one_line::SLOTS_WANTED;
+use super::{CellState, Grid, GridCell, GridKind, GridWindow, grid, terms};
 use crate::scene::typesetting::{Font, count, distinct_abbreviation};
 use crate::scene::{Size, ValuePill, View};
 use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::say;
 
-const SLOTS_MAX: usize = 4;
+/// A log with more slots has one line in each cell.
+const TWO_LINE_SLOTS_MAX: usize = 4;
+/// The scale of a small table, and the largest one of a table that has a slide to itself.
+const SCALE_SMALL: f32 = 0.8;
+const SCALE_MAX: f32 = 1.6;
+/// The width of a slot whose command is not yet known. It has room for "m10", and in Raft for a term too.
+const OPEN_SLOT_WIDTH: f32 = 3.0;
+const OPEN_INDEX_WIDTH: f32 = 3.5;
 const BALLOTS_MAX: usize = 10;
 /// A longer value is abbreviated, as on the cards.
 const VALUE_CHARS_MAX: usize = 9;
@@ -28,6 +36,8 @@ pub(crate) struct GridFormat {
     pub scale: f32,
     /// Whether a log entry has its state or ballot below its value.
     pub has_second_line: bool,
+    /// Whether a log's cells show their notes, and its columns only their numbers.
+    pub is_one_line: bool,
     /// Whether a line below a ballot table explains its closed cells.
     pub has_legend: bool,
     /// The widths of the first column and of the others, in em of the table's font.
@@ -42,7 +52,7 @@ pub(crate) fn slots_used(world: &World) -> usize {
     let last = nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
     let is_used =
         last > first || nodes().any(|node| world.node(node).log_entry(world.setup(), node, first).is_some());
-    let most = if terms::applies(world.setup()) { terms::INDICES_MAX } else { SLOTS_MAX };
+    let most = if terms::applies(world.setup()) { terms::INDICES_MAX } else { SLOTS_WANTED };
     if is_used { ((last.saturating_sub(first) + 1) as usize).min(most) } else { 0 }
 }
 
@@ -67,24 +77,59 @@ impl GridFormat {
     /// `may_grow`.
     pub fn all(history: &History, view: &View<'_>, may_grow: bool) -> Vec<Self> {
         let is_log = GridKind::of(view.setup()) == Some(GridKind::Log);
-        let length = if is_log { slots_used(view.world).max(may_grow.into()) } else { BALLOTS_MAX };
+        if is_log && may_grow {
+            let lengths = (TWO_LINE_SLOTS_MAX..=SLOTS_WANTED).rev();
+            return lengths.filter_map(|length| Self::one_line(history, view, length, true)).collect();
+        }
+        let used = if is_log { slots_used(view.world) } else { BALLOTS_MAX };
+        let has_lines = is_log && !terms::applies(view.setup());
+        let length = if has_lines { used.min(TWO_LINE_SLOTS_MAX) } else { used };
         let window = GridWindow { length: Some(length), is_tight: true, ..GridWindow::default() };
         let table =
             grid(history, view, window).filter(|table| length > 0 && (may_grow || !table.rows.is_empty()));
         let Some(mut table) = table else { return Vec::new() };
         table.abbreviate();
-        let forms: &[(f32, bool)] = if is_log && !table.is_by_term {
-            &[(1.0, true), (0.8, true), (0.8, false)]
-        } else {
-            &[(1.0, false), (0.8, false)]
-        };
+        let one_line =
+            [used, length].map(|length| Self::one_line(history, view, length, false).filter(|_| has_lines));
         // The format must also hold the leader changes that led to this state.
         let has_takeover = view.setup().has_reporting_servers() && view.world.costs().prepares > 0;
-        forms
-            .iter()
-            .map(|&(scale, has_second_line)| Self::new(&table, length, scale, has_second_line, has_takeover))
+        [1.0, SCALE_SMALL]
+            .into_iter()
+            .map(|scale| Self::new(&table, length, scale, has_lines, has_takeover))
             .flat_map(|format| (!is_log).then(|| format.with_legend()).into_iter().chain([format]))
+            .chain(one_line.into_iter().flatten())
             .collect()
+    }
+
+    /// If the log `may_grow`, the format does not depend on what it holds, so that a new entry moves no card.
+    fn one_line(history: &History, view: &View<'_>, length: usize, may_grow: bool) -> Option<Self> {
+        let window =
+            GridWindow { length: Some(length), is_tight: true, is_one_line: true, ..GridWindow::default() };
+        let mut table = grid(history, view, window)?;
+        table.abbreviate();
+        let cells = table.rows.iter().flat_map(|row| &row.cells);
+        let column = match (may_grow, table.is_by_term) {
+            (true, true) => OPEN_INDEX_WIDTH,
+            (true, false) => OPEN_SLOT_WIDTH,
+            (false, _) => cells.map(GridCell::one_line_width).fold(0.0, f32::max),
+        };
+        let names = ["cell-chosen", "takeover-plan"].map(|key| view.setup().say(key, &[]));
+        let first = names.iter().map(|name| Font::EM_BOLD.width(name)).fold(0.0, f32::max) + PADDING;
+        Some(GridFormat {
+            is_one_line: true,
+            ..Self::sized(&table, length, SCALE_SMALL, false, [first, column])
+        })
+    }
+
+    /// The part of a table that this format shows.
+    #[cfg(feature = "ui")]
+    pub fn window(&self) -> GridWindow {
+        GridWindow {
+            length: Some(self.length),
+            is_tight: true,
+            is_one_line: self.is_one_line,
+            ..GridWindow::default()
+        }
     }
 
     fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool, has_takeover: bool) -> Self {
@@ -92,11 +137,10 @@ impl GridFormat {
         let takeover = |key| if has_takeover { width(&say(key, &[])) } else { 0.0 };
         let value =
             |value: &Option<ValuePill>| value.as_ref().map_or(0.0, |pill| width(&pill.text) + PADDING);
-        let words: &[CellState] = match (table.kind, has_second_line) {
+        let words: &[CellState] = match table.kind {
             _ if table.is_by_term => &[],
-            (GridKind::Ballots, _) => &[CellState::Promised, CellState::Closed],
-            (GridKind::Log, true) => &[CellState::Proposed, CellState::Accepted, CellState::Executed],
-            (GridKind::Log, false) => &[CellState::Gap],
+            GridKind::Ballots => &[CellState::Promised, CellState::Closed],
+            GridKind::Log => &[CellState::Proposed, CellState::Accepted, CellState::Executed],
         };
         let cells = table.rows.iter().flat_map(|row| &row.cells);
         let lines = cells
@@ -115,14 +159,17 @@ impl GridFormat {
         let names =
             table.rows.iter().enumerate().map(|(at, row)| width(&row.name) + value(&row.value) + status(at));
         let first = names.fold(width(&table.columns[0]).max(takeover("takeover-plan")), f32::max);
-        let columns = [first, column].map(|width| width + PADDING);
+        Self::sized(table, length, scale, has_second_line, [first, column].map(|width| width + PADDING))
+    }
+
+    fn sized(table: &Grid, length: usize, scale: f32, has_second_line: bool, columns: [f32; 2]) -> Self {
         let rows = ROWS[usize::from(has_second_line)] * count(table.rows.len());
 
         let size = Size {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
             height: scale * (HEADER + rows + MARGINS.height),
         };
-        GridFormat { length, scale, has_second_line, has_legend: false, columns, size }
+        GridFormat { length, scale, has_second_line, is_one_line: false, has_legend: false, columns, size }
     }
 
     fn with_legend(self) -> Self {
@@ -132,7 +179,23 @@ impl GridFormat {
 
     /// Returns the format at the size of the slide's text.
     pub fn enlarged(self) -> Self {
-        let size = Size { width: self.size.width / self.scale, height: self.size.height / self.scale };
-        GridFormat { scale: 1.0, size, ..self }
+        self.scaled(1.0)
+    }
+
+    /// Returns the format at the largest size that fits into this room, and no smaller than it is.
+    pub fn filling(self, room: Size) -> Self {
+        /// The size is an estimate, and its error grows with the scale.
+        const SHARE: f32 = 0.94;
+        let factor = SHARE * (room.width / self.size.width).min(room.height / self.size.height);
+        self.scaled((factor * self.scale).clamp(self.scale, SCALE_MAX))
+    }
+
+    fn scaled(self, scale: f32) -> Self {
+        let factor = scale / self.scale;
+        GridFormat {
+            scale,
+            size: Size { width: self.size.width * factor, height: self.size.height * factor },
+            ..self
+        }
     }
 }

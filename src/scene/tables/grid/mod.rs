@@ -3,6 +3,7 @@
 mod argument;
 mod ballots;
 pub(crate) mod format;
+pub(crate) mod one_line;
 pub(in crate::scene) mod records;
 #[doc(hidden)]
 pub(crate) mod proof;
@@ -51,6 +52,8 @@ pub struct GridWindow {
     pub length: Option<usize>,
     /// Whether a log grid omits the empty slot after the last used one.
     pub is_tight: bool,
+    /// Whether each cell of a log grid has a single line.
+    pub(crate) is_one_line: bool,
 }
 
 /// A log grid or a ballot table.
@@ -71,6 +74,8 @@ pub struct Grid {
     pub later: Option<usize>,
     /// Whether the entries have the colour of their term, and not of their command.
     pub(crate) is_by_term: bool,
+    /// Whether the cells show their notes instead of their lines.
+    pub(crate) is_one_line: bool,
 }
 
 /// A node's log, the chosen commands, or a ballot.
@@ -103,6 +108,8 @@ pub struct GridCell {
     pub value: Option<ValuePill>,
     /// Short lines below the value: the state, the ballot and the cell's role in an argument.
     pub lines: Vec<String>,
+    /// What is left of the lines where a cell has only one: a vote's ballot, or a short word.
+    pub(crate) note: String,
     /// The votes so far.
     pub votes: Option<Dots>,
     /// The step that filled the cell.

@@ -1,5 +1,6 @@
 //! The log grid: a row per node, a column per slot, and a final row of chosen values.
 
+use super::one_line::DISCARDED;
 use super::takeover::Takeover;
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
 use crate::check::first_violation;
@@ -51,11 +52,16 @@ pub(super) fn log_grid(
         let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();
         rows.push(GridRow { name: setup.say("cell-chosen", &[]), cells, ..GridRow::default() });
     }
-    let header = if setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
-    let headers = slots.iter().map(|slot| say(header, &[("slot", slot.to_string().into())]));
+    let key = if setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
+    let header = |slot: String| say(key, &[("slot", slot.into())]);
+    // Narrow columns have only their numbers, and the word stands in the corner.
+    let corner =
+        if window.is_one_line { header(String::new()).trim_end().to_owned() } else { say("grid-node", &[]) };
+    let headers =
+        slots.iter().map(u32::to_string).map(|slot| if window.is_one_line { slot } else { header(slot) });
     Some(Grid {
         kind: GridKind::Log,
-        columns: [say("grid-node", &[])].into_iter().chain(headers).collect(),
+        columns: [corner].into_iter().chain(headers).collect(),
         rows,
         notes: match takeover {
             _ if view.is_secret => Vec::new(),
@@ -65,6 +71,7 @@ pub(super) fn log_grid(
         earlier: (first > start).then(|| first.saturating_sub(length)),
         later: (first + length < end).then_some(first + length),
         is_by_term: false,
+        is_one_line: window.is_one_line,
     })
 }
 
@@ -108,6 +115,12 @@ impl Cells<'_> {
                 .into_iter()
                 .chain(held.ballot.and_then(|ballot| self.ballot(ballot)))
                 .collect(),
+            // Once an entry is executed, its ballot no longer matters.
+            note: held
+                .ballot
+                .filter(|_| state != CellState::Executed)
+                .map(|ballot| self.ballot_note(ballot))
+                .unwrap_or_default(),
             votes: None,
             step: Some(step_that_made(self.history, |world| {
                 self.shown_entry(world, node, slot).as_ref() == Some(&held)
@@ -132,9 +145,18 @@ impl Cells<'_> {
         let needs_slot =
             matches!(setup.role(id), Role::Server | Role::Replica) && !setup.executes_on_arrival();
         if node.has_passed(slot) {
-            GridCell { lines: vec![say("grid-discarded", &[])], ..GridCell::default() }
+            GridCell {
+                lines: vec![say("grid-discarded", &[])],
+                note: DISCARDED.to_owned(),
+                ..GridCell::default()
+            }
         } else if needs_slot && slot < node.last_slot() && !self.view.is_secret {
-            GridCell { state: CellState::Gap, lines: vec![CellState::Gap.label()], ..GridCell::default() }
+            GridCell {
+                state: CellState::Gap,
+                lines: vec![CellState::Gap.label()],
+                note: CellState::Gap.label(),
+                ..GridCell::default()
+            }
         } else {
             GridCell::default()
         }
@@ -186,6 +208,7 @@ impl Cells<'_> {
         let page = self.view.world.ledger().slots.page(slot)?;
         if let Some(first) = page.chosen.first() {
             let other = page.chosen.iter().find(|proposal| proposal.value != first.value);
+            let rival = other.map(|rival| say("grid-also", &[("value", rival.value.as_str().into())]));
             let is_chosen = |world: &World| {
                 world
                     .ledger()
@@ -196,10 +219,8 @@ impl Cells<'_> {
             return Some(GridCell {
                 state: CellState::Chosen,
                 value: Some(self.pill(&first.value)),
-                lines: other
-                    .iter()
-                    .map(|rival| say("grid-also", &[("value", rival.value.as_str().into())]))
-                    .collect(),
+                lines: rival.iter().cloned().collect(),
+                note: rival.unwrap_or_default(),
                 votes: None,
                 step: Some(step_that_made(self.history, is_chosen)),
                 emphasis: other.map(|_| Emphasis::Conflict),
@@ -226,6 +247,10 @@ impl Cells<'_> {
         let is_numbered = ballot != Ballot::UNNUMBERED || self.has_style(LogStyle::Ballots);
         is_numbered
             .then(|| self.view.notation().say(key, &[("ballot", self.view.notation().ballot(ballot).into())]))
+    }
+
+    pub fn ballot_note(&self, ballot: Ballot) -> String {
+        self.ballot(ballot).map(|_| self.view.notation().ballot(ballot)).unwrap_or_default()
     }
 
     pub fn pill(&self, command: &Value) -> ValuePill {

@@ -1,11 +1,13 @@
 //! A leader change in the log grid: what each promise reported, which report wins each slot, and where a no-op goes.
 
+use super::one_line::NO_VOTE;
 use super::slots::Cells;
 use super::{CellState, Emphasis, GridCell, GridRow};
 use crate::protocol::ladder::{NO_OP, Server};
 use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Value};
 use crate::scene::View;
 use crate::sim::{History, Moment, World};
+use crate::text::Label as _;
 use crate::text::say;
 
 /// The number of steps searched for the start of a ballot.
@@ -116,10 +118,15 @@ impl Takeover {
                     state: CellState::Accepted,
                     value: Some(cells.pill(&vote.value)),
                     lines: [word].into_iter().chain(cells.ballot(vote.ballot)).collect(),
+                    note: cells.ballot_note(vote.ballot),
                     emphasis: wins.then_some(Emphasis::Evidence),
                     ..GridCell::default()
                 },
-                None => GridCell { lines: vec![say("takeover-no-vote", &[])], ..GridCell::default() },
+                None => GridCell {
+                    lines: vec![say("takeover-no-vote", &[])],
+                    note: NO_VOTE.to_owned(),
+                    ..GridCell::default()
+                },
             };
         }
     }
@@ -148,6 +155,7 @@ impl Takeover {
                 },
                 value: plan.get(&slot).map(|command| cells.pill(command)),
                 lines: vec![line],
+                note: if state == CellState::Gap { state.label() } else { String::new() },
                 ..GridCell::default()
             }
         };

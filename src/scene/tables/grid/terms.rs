@@ -1,5 +1,6 @@
 //! Raft's log grid. It relabels the common one: entries show and take the colour of their term, and more of them fit.
 
+use super::one_line::SLOTS_WANTED;
 use super::{CellState, Emphasis, Grid, GridCell, GridWindow, slots};
 use crate::protocol::{Map, NodeId, Phase, Role, Set, Setup};
 use crate::scene::protocols::{LogStyle, depiction};
@@ -28,7 +29,7 @@ pub(super) fn log_grid(history: &History, view: &View<'_>, window: GridWindow) -
     let first = window.first.unwrap_or(usize::MAX).min((used + 1).saturating_sub(length)).max(1);
     let window = GridWindow { first: Some(first), length: Some(length), ..window };
     let mut grid = slots::log_grid(history, view, window, None)?;
-    let shows_commands = length <= COMMANDS_MAX;
+    let shows_commands = length <= if window.is_one_line { SLOTS_WANTED } else { COMMANDS_MAX };
     let indices = || (u32::try_from(first).unwrap_or(u32::MAX)..).take(length);
     grid.is_by_term = true;
     grid.later = grid.later.filter(|&later| later <= used);
@@ -87,6 +88,7 @@ fn relabel(cell: &mut GridCell, view: &View<'_>, server: Option<NodeId>, index: 
     });
     if server.is_some() || cell.state != CellState::Chosen {
         cell.lines.clear();
+        cell.note.clear();
     }
     if server.is_none() {
         cell.state = CellState::Chosen;

@@ -30,11 +30,11 @@ pub fn buttons_for(messages: &[MsgId], offers: &[Offer], class: &'static str) ->
 }
 
 /// Renders a target's menu, for the `messages` of a shared label if it has one.
-pub fn menu(style: Option<String>, target: Target, messages: &[MsgId], buttons: Html) -> Html {
+pub fn menu(target: Target, messages: &[MsgId], buttons: Html) -> Html {
     let swallow = Callback::from(|event: MouseEvent| event.stop_propagation());
     html! {
         <div class="menu" role="toolbar" aria-label={localized_attr("menu-label")} onclick={swallow}
-            data-messages={messages_attribute(messages)} data-target={target_attribute(target)} {style}>
+            data-messages={messages_attribute(messages)} data-target={target_attribute(target)}>
             { buttons }
         </div>
     }

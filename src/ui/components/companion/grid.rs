@@ -3,8 +3,9 @@
 use crate::app::Playback;
 use crate::picture::decimal;
 use crate::scene::{self, CellState, Emphasis, GridCell, GridFormat, GridKind, GridRow, GridWindow};
+use crate::text::say;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
+use crate::ui::components::common::words::{flag, localized, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
 use crate::ui::store::{OpenRun, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
@@ -35,10 +36,10 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     let window = GridWindow {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
-        length: format.map(|fixed| fixed.length),
-        is_tight: format.is_some(),
+        ..format.map(|fixed| fixed.window()).unwrap_or_default()
     };
-    let Some(mut grid) = scene::grid(&session.history, &view, window) else { return nothing() };
+    let build = if format.is_some() { scene::grid } else { scene::grid_beside_stage };
+    let Some(mut grid) = build(&session.history, &view, window) else { return nothing() };
     let mut style = format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len());
     if let Some(GridFormat { scale, columns: [first, other], size, .. }) = *format {
         grid.abbreviate();
@@ -62,7 +63,7 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     let can_select = window.selected.is_none() && grid.rows.iter().any(|row| row.ballot.is_some());
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)} data-by-term={grid.is_by_term.then_some("true")}
-            data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|fixed| flag(fixed.has_second_line))} {style}>
+            data-one-line={grid.is_one_line.then_some("true")} data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|fixed| flag(fixed.has_second_line))} {style}>
             { table(&grid, window.selected, &select) }
             if format.is_none_or(|fixed| fixed.has_legend) { { legend(&grid) } }
             if grid.earlier.or(grid.later).is_some() {
@@ -98,6 +99,8 @@ fn legend(grid: &scene::Grid) -> Html {
     html! {
         if grid.kind == GridKind::Ballots {
             <p class="grid-legend">if has_closed { { localized("grid-closed-meaning") } }</p>
+        } else if grid.is_one_line {
+            <p class="grid-key">{ grid.key() }</p>
         }
     }
 }
@@ -112,7 +115,7 @@ fn table(grid: &scene::Grid, selected: Option<usize>, select: &Callback<usize>) 
                 for row in &grid.rows {
                     <tr data-owner={row.owner.map(slot_attribute)} data-counted={row.is_counted.map(flag)}>
                         <th scope="row">{ row_header(row, selected, select) }</th>
-                        for cell in &row.cells { <Cell cell={cell.clone()} /> }
+                        for cell in &row.cells { <Cell cell={cell.clone()} is_one_line={grid.is_one_line} /> }
                     </tr>
                 }
             </tbody>
@@ -139,10 +142,11 @@ fn row_header(row: &GridRow, selected: Option<usize>, select: &Callback<usize>) 
 #[derive(PartialEq, Properties)]
 pub struct CellProps {
     pub cell: GridCell,
+    pub is_one_line: bool,
 }
 
 #[component]
-fn Cell(CellProps { cell }: &CellProps) -> Html {
+fn Cell(CellProps { cell, is_one_line }: &CellProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let (emphasis, remark) = match cell.emphasis {
@@ -168,15 +172,19 @@ fn Cell(CellProps { cell }: &CellProps) -> Html {
             if let Some(votes) = cell.votes {
                 <span role="img" aria-label={cell.tally()}>{ dots(votes) }</span>
             }
+            if *is_one_line && !cell.note.is_empty() { <i aria-hidden="true">{ &cell.note }</i> }
             for line in &cell.lines { <small>{ " " }{ line }{ " " }</small> }
             if is_marked { <span class="visually-hidden">{ localized("cell-committed") }</span> }
             { remark }
         </>
     };
+    // A cell of one line shows its words on hover.
+    let words = Some(cell.lines.join(", ")).filter(|words| *is_one_line && !words.is_empty());
+    let title = words.into_iter().chain([say("grid-go", &[])]).collect::<Vec<_>>().join("\n");
     html! {
         <td data-state={cell.state.key()} data-emphasis={emphasis} data-value={cell.value.as_ref().map(|value| slot_attribute(value.slot))}>
             if let Some(step) = cell.step {
-                <button type="button" title={localized_attr("grid-go")} onclick={send(&dispatch, Playback::TravelTo(step))}>{ content }</button>
+                <button type="button" {title} onclick={send(&dispatch, Playback::TravelTo(step))}>{ content }</button>
             } else {
                 <span>{ content }</span>
             }

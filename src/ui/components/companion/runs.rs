@@ -8,6 +8,7 @@ use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -17,10 +18,8 @@ pub fn runs_panel(dispatch: &Dispatch, session: &Session) -> Html {
     let cursor = runs.cursor;
     let here = say("runs-name-here", &[]);
     let pair = session.compared().map(|(a, b)| scene::side_by_side(&session.history, session.terms, a, b));
-    // Pause playback on focus, so that the moment does not change while the user names it.
-    let onfocusin = session.is_playing.then(|| send(dispatch, Playback::Play));
     html! {
-        <section class="block runs" aria-label={localized_attr("region-runs")} {onfocusin}>
+        <section class="block runs" aria-label={localized_attr("region-runs")}>
             { leaf("h3", "", localized("region-runs")) }
             <NameField moment={cursor} name={runs.cursor_name.clone()} label={here.clone()} hint={here.clone()} />
             <ul>
@@ -45,20 +44,34 @@ pub struct NameFieldProps {
     pub hint: AttrValue,
 }
 
-/// A field for a moment's name. It re-renders only when its props change, so that typed text is not lost.
+/// A field for a moment's name. Its moment can change while the user types, because the page shows a step only once its
+/// messages have arrived. The field therefore remembers the text, and the moment at which typing began.
 #[component]
 pub fn NameField(props: &NameFieldProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let NameFieldProps { moment, name, label, hint } = props.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
+    let draft = use_mut_ref(|| None::<(MomentId, String)>);
+    let value = draft.borrow().as_ref().map_or(name, |(_, text)| text.clone().into());
+    let onfocus = send(&dispatch, Playback::Pause);
+    let oninput = {
+        let draft = Rc::clone(&draft);
+        move |event: InputEvent| {
+            let named = draft.take().map_or(moment, |(named, _)| named);
+            draft.replace(Some((named, event.target_unchecked_into::<HtmlInputElement>().value())));
+        }
+    };
+    let save = Callback::from(move |input: HtmlInputElement| {
+        let Some((named, text)) = draft.take() else { return };
         // Surrounding whitespace is not part of the name.
-        input.set_value(input.value().trim());
-        dispatch.dispatch(Request::Runs(RunsAction::Name(moment, input.value())));
+        input.set_value(if named == moment { text.trim() } else { "" });
+        dispatch.dispatch(Request::Runs(RunsAction::Name(named, text.trim().to_owned())));
     });
+    let onchange = save.reform(|event: Event| event.target_unchecked_into());
+    // A browser sends no change event for a text that a render has written again.
+    let onblur = save.reform(|event: FocusEvent| event.target_unchecked_into());
     html! {
-        <input type="text" class="run-name" maxlength={NAME_LENGTH_MAX.to_string()} value={name} {onchange}
+        <input type="text" class="run-name" maxlength={NAME_LENGTH_MAX.to_string()} {value} {onfocus} {oninput} {onchange} {onblur}
             aria-label={label} placeholder={hint} autocomplete="off" />
     }
 }

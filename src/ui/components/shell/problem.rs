@@ -1,6 +1,6 @@
 //! Error messages: a bar for recoverable errors and a card for internal ones.
 
-use crate::app::{AppState, Problem, Quiz, ViewChange};
+use crate::app::{AppState, Playback, Problem, Quiz, ViewChange};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
@@ -39,12 +39,24 @@ pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
                 <div>
                     { leaf("p", "", text) }
                     { state.lectures().offer_beside(text).map(|offer| lectures::offer(dispatch, offer)) }
+                    if state.offers_earlier_duel() {
+                        { button("line small", localized("duel-open-earlier"), send(dispatch, Playback::Undo)) }
+                    }
                     if is_reminder {
                         { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
                     }
                     { button("line small", localized("command-close"), send(dispatch, ViewChange::Close)) }
                 </div>
             }
+        </div>
+    }
+}
+
+/// Renders the reason why a key has done nothing. It fades, and each new one is announced.
+pub fn key_hint(state: &AppState) -> Html {
+    html! {
+        <div class="key-hint" aria-live="polite">
+            if let Some((hint, count)) = state.key_hint() { <p key={count}>{ hint.text() }</p> }
         </div>
     }
 }

@@ -4,7 +4,7 @@ use crate::app::{AppState, DuelHint, TourStop, ViewChange};
 use crate::scene::Size;
 use crate::text::Label as _;
 use crate::ui::components::common::words::{button, localized, localized_attr};
-use crate::ui::platform::beside::{put_around, put_beside};
+use crate::ui::platform::beside::{KeepClear, put_around, put_beside};
 use crate::ui::platform::{dom, window};
 use crate::ui::store::{send, use_dispatch, use_language};
 use gloo_events::EventListener;
@@ -13,8 +13,10 @@ use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The elements that a hint must not cover.
-const CONTENT: &str = ".card, .card-action, .round-label, .pill:enabled, .menu, .chip, .round button:not([aria-disabled]), .table tr, .transport";
+const CONTENT: KeepClear = KeepClear {
+    major: ".card, .pill:enabled, .menu",
+    minor: ".card-action[data-on-demand=false], .round-label, .chip, .round button:not([aria-disabled]), .table tr, .transport button, .notice > div",
+};
 
 /// Returns the selector of the control to press, in the picture or in the table.
 fn selector(stop: TourStop) -> String {
@@ -30,10 +32,9 @@ fn selector(stop: TourStop) -> String {
 
 fn duel_selector(hint: DuelHint) -> &'static str {
     match hint {
-        DuelHint::NewRun => ".new-run",
-        DuelHint::Prepare => ".card[data-target=n0] ~ [data-edge=bottom] button",
-        DuelHint::Preempt => ".card[data-target=n1] ~ [data-edge=bottom] button",
-        DuelHint::Propose => ".card[data-target=n0] ~ [data-edge=top] button",
+        DuelHint::Prepare => ".card[data-target=n0] ~ [data-turn=start] button",
+        DuelHint::Preempt => ".card[data-target=n1] ~ [data-turn=start] button",
+        DuelHint::Propose => ".card[data-target=n0] ~ [data-turn=follow-up] button",
         DuelHint::DeliverPrepares | DuelHint::DeliverPromises | DuelHint::DeliverAccepts => {
             ".round .round-deliver"
         }
@@ -80,7 +81,7 @@ pub fn TourHint(TourProps { control, text, size }: &TourProps) -> Html {
                     has_focused.set(control.matches(":focus").unwrap_or(true));
                 }
                 put_around(&frame, &control);
-                put_beside(&hint, &control, CONTENT);
+                put_beside(&hint, &control, Some(CONTENT));
             }
         }
     };

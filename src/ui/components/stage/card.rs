@@ -4,8 +4,8 @@ use super::{Buttons, rect_style};
 use crate::app::Simulation;
 use crate::picture::number as px;
 use crate::protocol::Act;
-use crate::scene::stage::annotations::PlacedButton;
 use crate::scene::stage::node::Countdown;
+use crate::scene::stage::tray::PlacedButton;
 use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Severity, Target, ValuePill};
 use crate::sim::Event;
 use crate::text::say;
@@ -100,12 +100,13 @@ pub fn NodeCard(props: &CardProps) -> Html {
 fn action_buttons(dispatch: &Dispatch, props: &CardProps, placed: &PlacedButton, is_forbidden: bool) -> Html {
     let name = &props.placed.card.name;
     let action = &placed.button.offer;
-    let edge: &str = placed.button.edge.into();
+    let turn: &str = placed.button.turn.into();
+    let seat: &str = placed.seat.into();
     let is_shown = placed.button.is_natural && props.buttons == Buttons::Natural && !is_forbidden;
     let event = &action.event;
     let finish = say("offer-finish", &[("action", action.label.as_str().into())]);
     html! {
-        <span class="card-actions" key={edge} data-edge={edge} style={rect_style(placed.label.rect)}>
+        <span class="card-actions" key={turn} data-turn={turn} data-seat={seat} style={rect_style(placed.label.rect)}>
             <button type="button" class="plain card-action" aria-label={format!("{name}: {}", action.label)}
                 disabled={is_forbidden} title={is_forbidden.then(|| say("move-disabled", &[]))} data-verb={action.verb.name()} data-on-demand={flag(!is_shown)}
                 onclick={send(dispatch, Simulation::Do(event.clone()))}>

@@ -5,7 +5,7 @@ use crate::scene::{FRAME_MS, Flow, Micros};
 use crate::text::{milliseconds, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
-use crate::ui::components::common::words::{button, flag, localized, localized_attr};
+use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
 use crate::ui::hooks::reveal::send_and_reveal;
 use crate::ui::store::{OpenRun, Store, send, use_dispatch};
 use gloo_timers::callback::Interval;
@@ -60,9 +60,10 @@ pub fn Clock(props: &ClockProps) -> Html {
     let reading = time.map(|time| milliseconds(time.rounded_down().0));
     let name = reading.as_ref().map(|time| say("clock-label", &[("time", time.as_str().into())]));
     let play = if run.session().is_playing { "transport-pause" } else { "command-play" };
+    // A new callback would render the form again in every frame, and undo what the user types in it.
     let on_change = {
         let dispatch = dispatch.clone();
-        Callback::from(move |timing| dispatch.dispatch(ClockAction::Set(Rc::new(timing))))
+        use_callback((), move |timing, ()| dispatch.dispatch(ClockAction::Set(Rc::new(timing))))
     };
     let wait = world.timing().map(|timing| timing.longest_timeout().rounded_up()).map(|duration| {
         let label = say("clock-wait", &[("time", milliseconds(duration.0).into())]);
@@ -81,6 +82,10 @@ pub fn Clock(props: &ClockProps) -> Html {
             </button>
             if let Some(timing) = world.timing().filter(|_| is_open) {
                 <section class="clock-panel" aria-label={localized_attr("clock-panel")}>
+                    <header>
+                        { leaf("h3", "", localized("clock-panel")) }
+                        { icon_button(localized_attr("clock-close"), icon("close"), false, send(dispatch, ClockAction::TogglePanel)) }
+                    </header>
                     <TimingForm setup={Rc::clone(world.setup())} timing={Rc::clone(timing)} {on_change} />
                     if matches!(host, Host::Sandbox | Host::LectureSandbox) {
                         <p class="actions">

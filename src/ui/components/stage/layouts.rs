@@ -69,14 +69,16 @@ fn layout(
     flow: Option<Flow>,
     earlier: Option<&StageLayout>,
 ) -> Option<StageLayout> {
-    let medium = match (state.presentation().is_on, has_actions(state)) {
+    let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
+    // The cards keep room for the buttons of a task that comes later in the part.
+    let has_buttons = has_actions(state) || slides.as_ref().is_some_and(|layout| layout.has_round_bar);
+    let medium = match (state.presentation().is_on, has_buttons) {
         (true, true) => Medium::Projector,
         (true, false) => Medium::Slide,
         (false, true) => Medium::Screen,
         (false, false) => Medium::Picture,
     };
     let view = state.view()?;
-    let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
     let hidden = view.hidden.iter().chain(slides.map(|deck| deck.idle).unwrap_or_default().iter()).collect();
     let task = state.task().map(|_| state.restrictions());
     let context = StageContext { flow, earlier, task: task.as_ref() };

@@ -1,12 +1,12 @@
 //! The menu of the selected node, link or label.
 
-use super::enlarged::enlarged_state;
-use crate::app::Simulation;
-use crate::picture::number as px;
+use crate::app::{Simulation, ViewChange};
 use crate::scene::{self, StageLayout, Target, Verb};
 use crate::text::say;
 use crate::ui::components::common::offers::{buttons_for, menu};
-use crate::ui::components::common::words::{button, nothing};
+use crate::ui::components::common::words::{button, localized, nothing};
+use crate::ui::hooks::reveal::send_and_focus;
+use crate::ui::platform::beside::{outer_size, put_at};
 use crate::ui::platform::dom;
 use crate::ui::store::{OpenRun, parse_messages, target_attribute, use_dispatch};
 use std::rc::Rc;
@@ -17,48 +17,53 @@ pub struct MenuProps {
     pub run: OpenRun,
     pub stage: Rc<StageLayout>,
     pub target: Target,
-    pub is_presented: bool,
+    /// The workbench shows a selected node's state anyway.
+    pub offers_state: bool,
 }
 
-/// The menu's last button asks for detail: one message of a shared label, or in a presentation a node's full state.
+/// The menu's last button asks for detail: one message of a shared label, or a node's full state.
 #[component]
-pub fn StageMenu(&MenuProps { ref run, ref stage, target, is_presented }: &MenuProps) -> Html {
+pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state }: &MenuProps) -> Html {
     let dispatch = use_dispatch();
-    let detailed = use_state(|| None);
-    let is_detailed = *detailed == Some(target);
-    use_effect_with(is_detailed, |&is_detailed| {
-        if is_detailed {
-            dom::focus_first(".canvas :is(.enlarged, .menu button)");
-        }
-    });
+    let singled_out = use_state(|| None);
+    let is_singled_out = *singled_out == Some(target);
     let view = run.view();
     let offers = scene::offers(&view, target);
-    let Some(at) = stage.menu_place(target).filter(|_| !offers.is_empty()) else { return nothing() };
-    let node = stage.nodes.iter().find(|layout| is_presented && Target::Node(layout.card.node) == target);
-    if let Some(node) = node.filter(|_| is_detailed) {
-        return enlarged_state(&dispatch, &view, node, stage.size);
+    let subject = stage.rect_of(target).filter(|_| !offers.is_empty());
+    // The menu stays put while playback moves messages around it.
+    use_effect_with((target, subject, is_singled_out, offers.len()), {
+        let stage = Rc::clone(stage);
+        move |_| {
+            let menu = dom::find(".canvas .menu");
+            if let Some((place, menu)) =
+                menu.and_then(|menu| stage.menu_rect(target, outer_size(&menu)).zip(Some(menu)))
+            {
+                put_at(&menu, place);
+            }
+            if is_singled_out {
+                dom::focus_first(".canvas .menu button");
+            }
+        }
+    });
+    if subject.is_none() {
+        return nothing();
     }
     let token = stage.tokens.iter().find(|token| Target::Message(token.id) == target);
-    let label = token.filter(|token| token.stands_for.len() > 1 && !is_detailed);
+    let label = token.filter(|token| token.stands_for.len() > 1 && !is_singled_out);
     let messages = label.map_or(&[][..], |label| &label.stands_for);
-    let detail = match label.and_then(|label| view.world.packet(label.id)) {
-        Some(packet) => {
+    let detail = match (target, label.and_then(|label| view.world.packet(label.id))) {
+        (_, Some(packet)) => {
             let name = |node| view.notation().node(node).into();
-            Some(say("menu-only", &[("from", name(packet.from)), ("to", name(packet.to))]))
+            let text = say("menu-only", &[("from", name(packet.from)), ("to", name(packet.to))]);
+            Some(button("", text, Callback::from(move |_| singled_out.set(Some(target)))))
         }
-        None => node.map(|_| say("menu-state", &[])),
+        (Target::Node(node), _) if offers_state => {
+            let inspect = send_and_focus(&dispatch, ViewChange::Inspect(node), ":is(.inspector, .enlarged)");
+            Some(button("", localized("menu-state"), inspect))
+        }
+        _ => None,
     };
-    let show_detail = Callback::from(move |_| detailed.set(Some(target)));
-    let buttons = html! {
-        <>
-            { buttons_for(messages, &offers, "") }
-            { for detail.map(|label| button("", label, show_detail)) }
-        </>
-    };
-    // The menu and the stage have the same share of their widths to the left of the point, so the menu is never clipped.
-    let share = at.x / stage.size.width;
-    let style = format!("left:{}px;top:{}px;--share:{}", px(at.x), px(at.y), px(share));
-    menu(Some(style), target, messages, buttons)
+    menu(target, messages, html! { <>{ buttons_for(messages, &offers, "") }{ detail }</> })
 }
 
 /// Returns the request that applies a verb to a target on the stage. It covers the messages that the target's open menu

@@ -2,6 +2,7 @@
 
 use super::chips::{choice_chip, status_chips};
 use super::clock::{Clock, ClockProps};
+use super::enlarged::enlarged_state;
 use super::layouts::{Layouts, has_actions};
 use super::menu::{StageMenu, act_on_stage};
 use super::phases::phases;
@@ -65,13 +66,16 @@ fn StageView() -> Html {
         () if actual.is_driven_by_hand() => Buttons::Natural,
         () => Buttons::OnDemand,
     };
+    // A node's menu stays open during playback, so that the node can be crashed at any time.
+    let stays = |target: &Target| travel.is_none() || matches!(target, Target::Node(_));
+    let menu = actual.marks().selected.filter(|target| stays(target) && !actual.layout().is_menu_closed);
     let style = format!("{};--flow:{}ms", phase_style(actual.at_speed(1000)), flow.map_or(0, |flow| flow.ms));
     html! {
         <section class="network" aria-label={localized_attr("region-network")} data-phase={phase.map(PhaseKind::key)}
             data-clock={clock(&actual)} data-flow={flow.filter(|flow| flow.ms > 0).map(|_| "true")} {style}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
-            <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} />
+            <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} {menu} />
             <div class="stage-bar">
                 if let Some(bar) = has_actions.then(|| RoundBarProps::of(&actual, state)).flatten() {
                     <RoundBar ..bar />
@@ -114,10 +118,11 @@ struct CanvasProps {
     flow: Option<Flow>,
     movement: Option<Movement>,
     buttons: Buttons,
+    menu: Option<Target>,
 }
 
 #[component]
-fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons }: &CanvasProps) -> Html {
+fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }: &CanvasProps) -> Html {
     let dispatch = use_dispatch();
     let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
@@ -132,11 +137,12 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons }: &Canv
     let safety = &scene::safety(view);
     let knowledge = session.knowledge();
     let marks = state.marks();
-    let has_menu = travel.is_none() && !state.layout().is_menu_closed;
-    let menu = marks.selected.filter(|_| has_menu).zip(OpenRun::of(state));
+    let is_presented = state.presentation().is_seen();
+    let inspected = state.inspected_node().filter(|_| is_presented);
+    let enlarged = stage.nodes.iter().find(|node| Some(node.card.node) == inspected);
     html! {
         <>
-            if !state.presentation().is_seen() {
+            if !is_presented {
                 <p class="chips">{ choice_chip(&dispatch, safety, Why::about_choice(view.world), knowledge.as_ref()) }{ status_chips(&dispatch, safety, knowledge.as_ref()) }</p>
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
@@ -145,9 +151,10 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons }: &Canv
                 if let Some(note) = &stage.overflow {
                     <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>
                 }
-                if let Some((target, run)) = menu {
-                    <StageMenu {run} stage={Rc::clone(stage)} {target} is_presented={state.presentation().is_seen()} />
+                if let Some((target, run)) = menu.zip(OpenRun::of(state)) {
+                    <StageMenu {run} stage={Rc::clone(stage)} {target} offers_state={is_presented || !state.layout().preferences.details} />
                 }
+                { enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
             </div>
         </>
     }

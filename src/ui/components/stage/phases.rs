@@ -1,21 +1,22 @@
-//! The four phases of single-decree Paxos, with that of the latest ballot marked.
+//! The four phases of single-decree Paxos, with that of the last step marked.
 
 use crate::app::AppState;
-use crate::scene::{BallotPhase, latest_ballot};
-use crate::ui::components::common::words::{flag, localized_attr};
+use crate::scene::{BallotPhase, step_phase};
+use crate::ui::components::common::words::{leaf, localized_attr};
 use crate::ui::store::slot_attribute;
 use yew::prelude::*;
 
 pub fn phases(state: &AppState) -> Option<Html> {
     let view = state.view()?;
-    let latest = latest_ballot(&state.session()?.history, &view)?;
+    let last = step_phase(&view)?;
     Some(html! {
-        <ol class="phases" aria-label={localized_attr("phases-label")} data-owner={latest.owner.map(slot_attribute)}>
-            for phase in BallotPhase::ALL {
-                <li data-passed={flag(Some(phase) < latest.phase)} aria-current={(Some(phase) == latest.phase).then_some("step")}>
-                    { phase.name(&view) }
-                </li>
-            }
-        </ol>
+        <div class="phases" data-owner={last.owner.map(slot_attribute)}>
+            { leaf("span", "", &last.ballot) }
+            <ol aria-label={localized_attr("phases-label")}>
+                for phase in BallotPhase::ALL {
+                    <li aria-current={(Some(phase) == last.phase).then_some("step")}>{ phase.name(&view) }</li>
+                }
+            </ol>
+        </div>
     })
 }

@@ -112,7 +112,7 @@ pub fn Replay(props: &ReplayProps) -> Html {
                 <p class="replay-step">
                     if end < props.history.position() { { button("line small", label, pause) } }
                     <b role="status" data-holds={flag(safety.choice_holds)}>if !props.is_secret { { &safety.chosen_words } }</b>
-                    if history.position() > props.from { <span>{ scene::summary(view, &group) }</span> }
+                    if history.position() > props.from { <span>{ scene::caption(view, &group, scene::SENTENCES_MAX, &|_| true) }</span> }
                 </p>
             }
             { phases.clock }

@@ -131,7 +131,7 @@ fn node_line(
         <tr role="row" data-unknown={last_message.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
             <th scope="row" role="rowheader">
                 <button type="button" class="small" aria-pressed={flag(is_selected)} title={localized_attr("table-inspect")}
-                    onclick={send(dispatch, ViewChange::Select((!is_selected).then_some(target)))}>{ &line.name }</button>
+                    onclick={send(dispatch, if is_selected { ViewChange::Select(None) } else { ViewChange::Inspect(line.node) })}>{ &line.name }</button>
                 if let Some(last_message) = &last_message {
                     { leaf("span", "held", last_message) }
                 } else if line.is_down {

@@ -65,6 +65,7 @@ pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenPro
             <button type="button" class={classes!("pill", motion_classes(token))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
                 data-movement={movement.map(Movement::key)} data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
                 data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
+                data-prominence={<&str>::from(token.prominence)} data-finger={token.fits_finger.then_some("true")}
                 data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
                 disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>
                 <span class="pill-label">

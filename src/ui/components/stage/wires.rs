@@ -10,16 +10,14 @@ use yew::prelude::*;
 /// Renders the links and the message arrows. Links can be clicked, and keyboard users reach them through the inspector.
 /// No node can observe that a link is cut.
 pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Html {
+    let regions = stage.regions();
     html! {
         <svg class="wires" aria-hidden="true" data-busy={flag(stage.tokens.iter().any(|token| token.state.is_in_flight()))}>
-            for (index, region) in stage.regions().iter().enumerate() {
-                <g class="region" data-value={slot_attribute(index)} data-unknown={unknown(known, |_| true)}>
-                    <path d={region.cells.iter().map(|cell| polygon(cell)).collect::<String>()} />
-                    { for region.borders.iter().map(|&(from, to)| line("border", from, to)) }
-                </g>
+            for points in stage.dividers(&regions) {
+                <polyline class="divider" points={coordinates(&points)} data-unknown={unknown(known, |_| true)} />
             }
             for wire in &stage.wires {
-                <g class="wire" data-cut={flag(wire.is_cut)} data-unknown={unknown(known, |_| wire.is_cut)}
+                <g class="wire" data-cut={flag(wire.is_cut)} data-across={wire.crosses_partition(&regions).then_some("true")} data-unknown={unknown(known, |_| wire.is_cut)}
                     data-target={target_attribute(Target::Link(wire.link))} data-lit={flag(marks.lights(Target::Link(wire.link)))}
                     data-selected={flag(marks.selects(Target::Link(wire.link)))}>
                     { line("grip", wire.from, wire.to) }
@@ -60,6 +58,10 @@ fn shaft(&Route { from, via, to }: &Route) -> Html {
     html! { <path class="shaft" d={format!("M{from}C{first} {second} {to}")} /> }
 }
 
+fn coordinates(points: &[Point]) -> String {
+    points.iter().flat_map(|at| [px(at.x), px(at.y)]).collect::<Vec<_>>().join(" ")
+}
+
 fn polygon(corners: &[Point]) -> String {
-    format!("M{}z", corners.iter().flat_map(|at| [px(at.x), px(at.y)]).collect::<Vec<_>>().join(" "))
+    format!("M{}z", coordinates(corners))
 }

@@ -87,8 +87,9 @@ fn head(
     let needs_warning =
         backdrop != Backdrop::Nothing && (is_proof || !has_board && !has_stage(state, layout, backdrop));
     let warning = state.view().filter(|_| needs_warning).and_then(|view| scene::violation_cause(&view));
-    let phases =
-        phases(state).filter(|_| backdrop == Backdrop::Picture && state.shows_cluster() && !is_proof);
+    let phases = phases(state).filter(|_| {
+        backdrop == Backdrop::Picture && figure(state).is_none() && state.shows_cluster() && !is_proof
+    });
     let subtitle = warning.map_or_else(|| leaf("p", "quiet", above), |text| leaf("p", "changed-rules", text));
     html! {
         <header class="hall-head">
@@ -106,9 +107,7 @@ fn head(
 
 fn has_stage(state: &AppState, layout: &SlideLayout, backdrop: Backdrop) -> bool {
     let is_grid_alone = layout.grid.is_some_and(|(place, _)| place == crate::app::GridPlace::Alone);
-    backdrop == Backdrop::Picture
-        && state.presentation().has_stage()
-        && (!is_grid_alone || figure(state).is_some())
+    backdrop == Backdrop::Picture && state.slide_has_stage() && (!is_grid_alone || figure(state).is_some())
 }
 
 fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, slide: &Slide) -> Html {
@@ -124,7 +123,7 @@ fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, slide: &Slide)
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
     let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
-    let format = grid.map(|(_, format)| if backdrop == Backdrop::Grid { format.enlarged() } else { format });
+    let format = grid.and(layout.grid_format(slide));
     // A figure or a picture replaces whichever view is chosen.
     let has_board = backdrop == Backdrop::Picture && presentation.has_diagram() && figure.is_none();
     html! {
@@ -134,7 +133,7 @@ fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, slide: &Slide)
             }
             if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {
                 <GridView {run} {format} />
-            } else if has_board && !(has_algorithm && presentation.has_stage()) {
+            } else if has_board && !(has_algorithm && state.slide_has_stage()) {
                 <Companion state={deferred.clone()} />
             }
             if has_algorithm { { exhibits::algorithm(deferred) } }

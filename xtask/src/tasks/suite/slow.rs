@@ -75,6 +75,7 @@ pub const SLOW: &[&str] = &[
     "scene::geometry::cards_are_legible_beside_a_presented_grid",
     "scene::geometry::cards_are_legible_on_a_laptop",
     "scene::geometry::cards_are_legible_on_a_phone",
+    "scene::geometry::cards_with_buttons_are_legible_beside_a_presented_grid",
     "scene::predictions::answer_that_ignores_a_safety_rule_explains_the_violation",
     "scene::tokens::arrows_touch_both_cards_and_labels_cover_nothing_at_every_lesson_step",
     "scene::unscripted::text_is_whole_and_uncovered_and_messages_move_forwards",

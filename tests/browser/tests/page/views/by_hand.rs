@@ -204,7 +204,7 @@ async fn label_acts_on_all_its_messages() -> Result<()> {
 async fn double_click_takes_only_the_step_that_was_aimed_at() -> Result<()> {
     let click = |count| {
         format!(
-            "document.querySelector('.card-actions[data-edge=top] [data-verb=act]').dispatchEvent(new MouseEvent('click', {{ bubbles: true, detail: {count} }}))"
+            "document.querySelector('.card-actions[data-turn=follow-up] [data-verb=act]').dispatchEvent(new MouseEvent('click', {{ bubbles: true, detail: {count} }}))"
         )
     };
     first_visit("#/sandbox?protocol=single-server", async |page| {

@@ -57,7 +57,7 @@ async fn enter_alone_follows_the_tour_of_the_duel() -> Result<()> {
 async fn focus_stays_on_a_card_whose_button_is_used_up() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.keys(&["1", "Shift+d", "Shift+d"]).await?;
-        page.evaluate("document.querySelector('[data-edge=top] button').focus()").await?;
+        page.evaluate("document.querySelector('[data-turn=follow-up] button').focus()").await?;
         page.key("Enter").await?;
         page.wait_until("document.activeElement.matches('.card[data-target=n0]')").await
     })

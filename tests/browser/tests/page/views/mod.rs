@@ -9,6 +9,7 @@ pub mod presentation;
 pub mod projector;
 pub mod slides;
 pub mod spacetime;
+mod acting;
 mod board;
 mod by_hand;
 mod calm;

@@ -1,0 +1,52 @@
+//! The short message that says why a key has done nothing.
+
+use crate::app::commands;
+use crate::scene::{Target, Verb};
+use crate::text::say;
+
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyHint {
+    /// The command with this id does not apply to what is on the screen.
+    NotHere(&'static str),
+    OnlyWhilePresenting(&'static str),
+    NeedsMessage,
+    NeedsNode,
+    NoTimer,
+    NothingInFlight,
+    NothingToFinish,
+    NoSuchMove,
+    NoSuchAnswer,
+    IsAnswered,
+}
+
+impl KeyHint {
+    /// The hint for a verb that its target does not offer.
+    pub(in crate::app) fn for_verb(verb: Verb, target: Option<Target>) -> Self {
+        match (verb, target) {
+            (Verb::Deliver | Verb::Drop | Verb::Duplicate | Verb::Hold, _) => KeyHint::NeedsMessage,
+            (Verb::Fire, Some(Target::Node(_))) => KeyHint::NoTimer,
+            _ => KeyHint::NeedsNode,
+        }
+    }
+
+    pub fn text(self) -> String {
+        let about = |key, id| {
+            let command = commands().iter().find(|command| command.id == id);
+            let (name, keys) = command.map(|command| (command.label(), command.shown)).unwrap_or_default();
+            say(key, &[("command", name.into()), ("key", keys.into())])
+        };
+        match self {
+            KeyHint::NotHere(id) => about("key-not-here", id),
+            KeyHint::OnlyWhilePresenting(id) => about("key-only-presenting", id),
+            KeyHint::NeedsMessage => say("key-needs-message", &[]),
+            KeyHint::NeedsNode => say("key-needs-node", &[]),
+            KeyHint::NoTimer => say("key-no-timer", &[]),
+            KeyHint::NothingInFlight => say("in-flight-none", &[]),
+            KeyHint::NothingToFinish => say("key-nothing-to-finish", &[]),
+            KeyHint::NoSuchMove => say("key-no-such-move", &[]),
+            KeyHint::NoSuchAnswer => say("key-no-such-answer", &[]),
+            KeyHint::IsAnswered => say("key-is-answered", &[]),
+        }
+    }
+}

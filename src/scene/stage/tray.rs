@@ -1,0 +1,137 @@
+//! The tray: the rows below a card that hold its buttons.
+//!
+//! The layout keeps a tray's room free for the whole run, so a button has one place and covers no other card.
+
+use super::fit::{GAP, LINE_HEIGHT, PADDING_X, head_width};
+use super::frame::Frame;
+use super::{NodeLayout, Point, Rect};
+use crate::protocol::Role;
+use crate::scene::View;
+use crate::scene::offers::buttons::{CardButton, card_buttons};
+use crate::scene::stage::annotations::Note;
+use crate::scene::typesetting::{Font, Placer};
+use crate::sim::Restrictions;
+
+/// The height of a row, the padding of a button, and how far a long label may widen it, at unit 1.
+const ROW_HEIGHT: f32 = 21.0;
+const BUTTON_PADDING: f32 = 8.0;
+const OVERHANG_MAX: f32 = 30.0;
+/// The least size of a target for a pointer and for a finger, in pixels at any unit.
+const POINTER_TARGET: f32 = 24.0;
+pub(super) const FINGER_TARGET: f32 = 44.0;
+
+/// How much room the trays of a stage get.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Trays {
+    /// The cards have no buttons, or only one on their heading.
+    None,
+    /// There is room for one row. A second button lies on the card's heading.
+    Short,
+    Full,
+    /// Each row is high enough for a finger.
+    Touch,
+}
+
+impl Trays {
+    fn rows(self, role: Role) -> u8 {
+        let wanted: u8 = match role {
+            Role::Acceptor | Role::Learner => 0,
+            Role::Participant | Role::Replica => 1,
+            _ => 2,
+        };
+        match self {
+            Trays::None => 0,
+            Trays::Short => wanted.saturating_sub(1),
+            Trays::Full | Trays::Touch => wanted,
+        }
+    }
+
+    fn row_height(self, unit: f32) -> f32 {
+        (ROW_HEIGHT * unit).max(if self == Trays::Touch { FINGER_TARGET } else { POINTER_TARGET })
+    }
+
+    pub(super) fn height(self, role: Role, unit: f32) -> f32 {
+        f32::from(self.rows(role)) * self.row_height(unit)
+    }
+}
+
+/// Where a button lies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Seat {
+    FirstRow,
+    SecondRow,
+    /// Inside the card, to the right of its name.
+    Heading,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct PlacedButton {
+    pub button: CardButton,
+    pub seat: Seat,
+    pub label: Note,
+}
+
+/// Places the cards' buttons. Messages keep clear of those that are always visible.
+pub(super) fn place_buttons(
+    view: &View<'_>,
+    task: Option<&Restrictions>,
+    frame: &mut Frame,
+    placer: &mut Placer,
+    nodes: &mut [NodeLayout],
+) {
+    for node in nodes {
+        let rows = frame.trays.rows(node.card.role);
+        let mut buttons = card_buttons(view, node.card.node);
+        if rows == 0 {
+            buttons.sort_by_key(|button| !button.is_natural);
+        }
+        for mut button in buttons {
+            let seat = [Seat::FirstRow, Seat::SecondRow][..rows.into()].get(button.turn as usize).copied();
+            let seat = seat.unwrap_or(Seat::Heading);
+            // The node's menu has any action that finds its seat taken.
+            if node.buttons.iter().any(|placed| placed.seat == seat) {
+                continue;
+            }
+            // In a task, any move that is allowed may be the one to find.
+            button.is_natural = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
+            let Note { text, rect } = label(frame, node, seat, &button.offer.label);
+            node.buttons.push(PlacedButton { button, seat, label: Note { text, rect: placer.framed(rect) } });
+        }
+        // The second row hangs from the first.
+        if node.buttons.iter().any(|placed| placed.seat == Seat::SecondRow && placed.button.is_natural) {
+            node.buttons.iter_mut().for_each(|placed| placed.button.is_natural = true);
+        }
+        for placed in node.buttons.iter().filter(|placed| placed.button.is_natural) {
+            let rect = placed.label.rect;
+            match placed.seat {
+                Seat::Heading => node.head_room = 0.0,
+                Seat::FirstRow | Seat::SecondRow => {
+                    let from_card =
+                        Rect { y: node.rect.bottom(), height: rect.bottom() - node.rect.bottom(), ..rect };
+                    placer.occupy([from_card]);
+                    frame.buttons.push(from_card);
+                }
+            }
+        }
+    }
+}
+
+fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
+    let unit = frame.unit;
+    let card = node.rect;
+    let fitted = |room: f32| Font::STAGE_BOLD.truncated(action, room - BUTTON_PADDING);
+    if seat == Seat::Heading {
+        let width = card.width - (PADDING_X / 2.0 + head_width(&node.card.name, "") + GAP) * unit;
+        let height = ((LINE_HEIGHT + GAP) * unit).max(POINTER_TARGET);
+        return Note {
+            text: fitted(width / unit),
+            rect: Rect { x: card.right() - width, width, height, ..card },
+        };
+    }
+    let text = fitted(card.width / unit + OVERHANG_MAX);
+    let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);
+    let height = frame.trays.row_height(unit);
+    let top = card.bottom() + if seat == Seat::SecondRow { height } else { 0.0 };
+    Note { text, rect: Rect::around(Point { x: card.centre().x, y: top + height / 2.0 }, width, height) }
+}

@@ -1,0 +1,80 @@
+//! The log grid beside the stage. Each cell is one line, so that a log's start stays in view as it grows.
+
+use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridWindow, grid, terms};
+use crate::scene::View;
+use crate::scene::typesetting::Font;
+use crate::sim::History;
+use crate::text::say;
+
+pub(super) const SLOTS_WANTED: usize = 8;
+/// Long commands leave room for fewer slots.
+const SLOTS_MIN: usize = 4;
+/// The width of all slots together, the least width of one, and what a cell adds to its text. In em, as in `grid.css`.
+const SLOTS_WIDTH: f32 = 33.0;
+const SLOT_WIDTH_MIN: f32 = 2.2;
+const CELL_PADDING: f32 = 1.0;
+
+/// The notes of cells without an entry.
+pub(super) const DISCARDED: &str = "×";
+pub(super) const NO_VOTE: &str = "–";
+
+/// Like [`grid`], for the panel beside the stage.
+#[doc(hidden)]
+pub fn grid_beside_stage(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+    if GridKind::of(view.setup())? != GridKind::Log {
+        return grid(history, view, window);
+    }
+    let mut length = SLOTS_WANTED;
+    if terms::applies(view.setup()) {
+        let used = view.setup().nodes().map(|node| view.world.node(node).last_slot() as usize).max();
+        length = used.unwrap_or(0).clamp(SLOTS_WANTED, terms::INDICES_MAX);
+    }
+    loop {
+        let mut table =
+            grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window })?;
+        table.abbreviate();
+        if length == SLOTS_MIN || table.slots_width() <= SLOTS_WIDTH {
+            return Some(table);
+        }
+        length -= 1;
+    }
+}
+
+impl GridCell {
+    /// The width of the cell on one line, in em.
+    pub(super) fn one_line_width(&self) -> f32 {
+        let value = self.value.as_ref().map_or(0.0, |pill| Font::EM_BOLD.width(&pill.text));
+        (value + Font::EM.width(&self.note) + CELL_PADDING).max(SLOT_WIDTH_MIN)
+    }
+}
+
+impl Grid {
+    fn slots_width(&self) -> f32 {
+        let column =
+            |index: usize| self.rows.iter().map(|row| row.cells[index].one_line_width()).fold(0.0, f32::max);
+        (0..self.columns.len() - 1).map(column).sum()
+    }
+
+    /// Explains the styles of the cells, which have no room for words. Raft's grid has notes of its own.
+    #[doc(hidden)]
+    pub fn key(&self) -> String {
+        type Applies = fn(&GridCell) -> bool;
+        const ENTRIES: [(&str, Applies); 9] = [
+            ("grid-key-proposed", |cell| cell.state == CellState::Proposed),
+            ("grid-key-accepted", |cell| cell.state == CellState::Accepted),
+            ("grid-key-learned", |cell| cell.state == CellState::Learned),
+            ("grid-key-executed", |cell| cell.state == CellState::Executed),
+            ("grid-key-ballot", |cell| {
+                cell.value.is_some() && cell.state != CellState::Chosen && !cell.note.is_empty()
+            }),
+            ("grid-key-no-vote", |cell| cell.note == NO_VOTE),
+            ("grid-key-discarded", |cell| cell.note == DISCARDED),
+            ("grid-key-stale", |cell| cell.emphasis == Some(Emphasis::Stale)),
+            ("grid-key-conflict", |cell| cell.emphasis == Some(Emphasis::Conflict)),
+        ];
+        let cells =
+            || self.rows.iter().flat_map(|row| &row.cells).filter(|_| self.is_one_line && !self.is_by_term);
+        let used = ENTRIES.into_iter().filter(|(_, applies)| cells().any(applies));
+        used.map(|(key, _)| say(key, &[])).collect::<Vec<_>>().join(" · ")
+    }
+}
