@@ -223,6 +223,7 @@ fn node(placed: &PlacedCard) -> NodeLayout {
         countdown: None,
         buttons: Vec::new(),
         tag: None,
+        is_heading_covered: false,
         head_room: 0.0,
         is_leader: false,
         card: placed.card.clone(),

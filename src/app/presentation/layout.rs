@@ -325,6 +325,7 @@ struct Score {
     grid_fits: bool,
     /// The cards' font size, capped where it is legible.
     legible_font_size: f32,
+    has_full_trays: bool,
     /// The number of slots or ballots in the table.
     grid_length: usize,
     is_grid_usual: bool,
@@ -369,6 +370,7 @@ impl Scorer<'_> {
         Score {
             grid_fits: grid.is_none_or(|(_, format)| fits(format.size)),
             legible_font_size: room.font_size.min(legible),
+            has_full_trays: !room.has_short_trays,
             grid_length: grid.map_or(0, |(_, format)| format.length),
             is_grid_usual: grid.is_none_or(|grid| self.is_usual(grid)),
             band_height,

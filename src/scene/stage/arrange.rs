@@ -31,6 +31,9 @@ const UNIT_SMALL_PROJECTOR: f32 = 1.54;
 const UNIT_LAPTOP: f32 = 1.0;
 const UNIT_PHONE: f32 = 0.93;
 
+/// The least space between columns at which a projected stage keeps its font size.
+const PROJECTOR_GAP_MIN: f32 = 40.0;
+
 /// The height from which a projected stage aims for the larger of the projector font sizes.
 const PROJECTOR_HEIGHT: f32 = 660.0;
 
@@ -88,7 +91,7 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
     let above = down(largest, floors[0]).map(move |unit| style(unit, usual_gap, false, false));
     let at_floors = floors.iter().flat_map(move |&floor| {
         let lower = floors.iter().copied().find(|&other| other < floor);
-        let gaps = [76.0, 60.0].into_iter().chain(medium.is_projected().then_some(40.0));
+        let gaps = [76.0, 60.0].into_iter().chain(medium.is_projected().then_some(PROJECTOR_GAP_MIN));
         let below =
             down(floor, lower.unwrap_or(UNIT_LAPTOP)).map(move |unit| style(unit, 48.0, false, false));
         gaps.map(move |gap| style(floor, gap, false, false)).chain(below)
@@ -115,8 +118,10 @@ fn styles(size: Size, medium: Medium) -> impl Iterator<Item = Style> {
 fn tray_choices(size: Size, medium: Medium, style: Style) -> &'static [Trays] {
     let legible = if size.width < PHONE_WIDTH { UNIT_PHONE } else { UNIT_LAPTOP };
     let is_last_resort = style.unit < legible || style.unit <= legible && style.is_dense;
+    let is_last_for_hall = style.unit <= UNIT_SMALL_PROJECTOR && style.gap <= PROJECTOR_GAP_MIN;
     match (medium.has_buttons(), is_last_resort) {
         (false, _) => &[Trays::None],
+        (true, false) if medium.is_projected() && is_last_for_hall => &[Trays::Full, Trays::Short],
         (true, false) => &[Trays::Full],
         (true, true) => &[Trays::Full, Trays::Short, Trays::None],
     }
@@ -152,12 +157,14 @@ pub(crate) struct Room {
     pub font_size: f32,
     /// The least distance between columns, in pixels at unit 1.
     pub gap: f32,
+    /// Whether a button must lie on its card's heading.
+    pub has_short_trays: bool,
 }
 
 /// Returns the space on a stage of this size.
 pub(crate) fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
-    let Style { unit, gap, .. } = Arrangement::best(view.setup(), &groups(view), size, medium).style;
-    Room { font_size: 13.0 * unit, gap }
+    let Style { unit, gap, trays, .. } = Arrangement::best(view.setup(), &groups(view), size, medium).style;
+    Room { font_size: 13.0 * unit, gap, has_short_trays: trays == Trays::Short }
 }
 
 fn groups(view: &View<'_>) -> Vec<Group> {

@@ -39,6 +39,8 @@ pub struct NodeLayout {
     pub(crate) tag: Option<Note>,
     /// The free width beside the name and the headline, at unit 1.
     pub(crate) head_room: f32,
+    /// Whether a button leaves no room for the text beside the name.
+    pub(crate) is_heading_covered: bool,
     /// Whether the node leads, and no other has been elected since.
     pub(crate) is_leader: bool,
 }
@@ -122,6 +124,7 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<
             countdown: countdown(view.world, node, recent.flow),
             buttons: Vec::new(),
             tag: None,
+            is_heading_covered: false,
             is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
     };

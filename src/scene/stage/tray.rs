@@ -11,10 +11,11 @@ use crate::scene::offers::buttons::{CardButton, card_buttons};
 use crate::scene::stage::annotations::Note;
 use crate::scene::typesetting::{Font, Placer};
 use crate::sim::Restrictions;
+use crate::text::say;
 
 /// The height of a row, the padding of a button, and how far a long label may widen it, at unit 1.
-const ROW_HEIGHT: f32 = 21.0;
-const BUTTON_PADDING: f32 = 8.0;
+const ROW_HEIGHT: f32 = 19.0;
+const BUTTON_PADDING: f32 = 10.0;
 const OVERHANG_MAX: f32 = 30.0;
 /// The least size of a target for a pointer and for a finger, in pixels at any unit.
 const POINTER_TARGET: f32 = 24.0;
@@ -105,7 +106,12 @@ pub(super) fn place_buttons(
         for placed in node.buttons.iter().filter(|placed| placed.button.is_natural) {
             let rect = placed.label.rect;
             match placed.seat {
-                Seat::Heading => node.head_room = 0.0,
+                Seat::Heading => {
+                    let status =
+                        if node.card.is_down { say("card-down", &[]) } else { node.card.headline.clone() };
+                    node.is_heading_covered = heading_room(node, &status, frame.unit) < rect.width;
+                    node.head_room = 0.0;
+                }
                 Seat::FirstRow | Seat::SecondRow => {
                     let from_card =
                         Rect { y: node.rect.bottom(), height: rect.bottom() - node.rect.bottom(), ..rect };
@@ -117,17 +123,20 @@ pub(super) fn place_buttons(
     }
 }
 
+/// The width that a card's heading has left after its name and this text.
+fn heading_room(node: &NodeLayout, text: &str, unit: f32) -> f32 {
+    node.rect.width - (PADDING_X / 2.0 + head_width(&node.card.name, text) + GAP) * unit
+}
+
 fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let unit = frame.unit;
     let card = node.rect;
     let fitted = |room: f32| Font::STAGE_BOLD.truncated(action, room - BUTTON_PADDING);
     if seat == Seat::Heading {
-        let width = card.width - (PADDING_X / 2.0 + head_width(&node.card.name, "") + GAP) * unit;
+        let text = fitted(heading_room(node, "", unit) / unit);
+        let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;
         let height = ((LINE_HEIGHT + GAP) * unit).max(POINTER_TARGET);
-        return Note {
-            text: fitted(width / unit),
-            rect: Rect { x: card.right() - width, width, height, ..card },
-        };
+        return Note { text, rect: Rect { x: card.right() - width, width, height, ..card } };
     }
     let text = fitted(card.width / unit + OVERHANG_MAX);
     let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);

@@ -83,7 +83,7 @@ pub fn Clock(props: &ClockProps) -> Html {
             if let Some(timing) = world.timing().filter(|_| is_open) {
                 <section class="clock-panel" aria-label={localized_attr("clock-panel")}>
                     <header>
-                        { leaf("h3", "", localized("clock-panel")) }
+                        { leaf("b", "", localized("clock-panel")) }
                         { icon_button(localized_attr("clock-close"), icon("close"), false, send(dispatch, ClockAction::TogglePanel)) }
                     </header>
                     <TimingForm setup={Rc::clone(world.setup())} timing={Rc::clone(timing)} {on_change} />

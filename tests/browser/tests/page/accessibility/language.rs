@@ -100,7 +100,7 @@ async fn untranslated_text_falls_back_to_english_with_a_notice() -> Result<()> {
     for file in fs::read_dir(folder)? {
         let file = file?;
         let Ok(mut bytes) = fs::read(file.path()) else { continue };
-        if let Some(at) = bytes.windows(translated.len()).position(|window| window == translated) {
+        while let Some(at) = bytes.windows(translated.len()).position(|window| window == translated) {
             bytes[at..at + translated.len()].copy_from_slice(untranslated);
         }
         fs::write(copy.path().join(file.file_name()), bytes)?;

@@ -15,9 +15,9 @@ async fn home_fits_two_screens_and_its_duel_can_be_ended() -> Result<()> {
         press(page, ".duel > p > .solid").await?;
         wait_for_text(page, ".duel > p", "Ballot 3").await?;
         press(page, ".duel > p > .line").await?;
-        wait_for_text(page, ".duel > p", "gets foo chosen").await?;
+        wait_for_text(page, ".duel > p", "gets x chosen").await?;
         page.click("link", "Continue in the sandbox").await?;
-        page.wait_for_status("(3, foo), which it has already learned").await
+        page.wait_for_status("(3, x), which it has already learned").await
     })
     .await
 }

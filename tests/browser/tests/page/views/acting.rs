@@ -64,7 +64,7 @@ async fn leader_is_crashed_during_playback_and_the_logs_stay_in_view() -> Result
         press(page, ".card[data-leader]").await?;
         press(page, ".menu [data-verb=crash]").await?;
         page.wait_for(".card[data-state=down]").await?;
-        wait_for_text(page, ".card[data-leader]", "term 2").await?;
+        wait_for_text(page, ".card[data-leader]", "currentTerm = 2").await?;
         ensure!(page.holds("document.querySelector('.beside .grid')").await?);
         press(page, ".card[data-leader]").await?;
         page.choose("Show state").await?;

@@ -34,13 +34,13 @@ async fn enter_alone_follows_the_tour_of_the_duel() -> Result<()> {
         page.click("button", "Run a duel by hand").await?;
         page.wait_for(".hint").await?;
         let moves = [
-            "A: Prepare 1",
-            "A: Deliver all",
-            "A: Deliver all",
-            "B: Prepare 2",
-            "B: Deliver all",
-            "A: Propose foo",
-            "A: Deliver all",
+            "P₁: Prepare 1",
+            "P₁: Deliver all",
+            "P₁: Deliver all",
+            "P₂: Prepare 2",
+            "P₂: Deliver all",
+            "P₁: Propose x",
+            "P₁: Deliver all",
         ];
         for name in moves {
             page.wait_until(&format!("document.activeElement.ariaLabel === '{name}'")).await?;

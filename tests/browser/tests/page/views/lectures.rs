@@ -32,7 +32,7 @@ async fn add_lesson(page: &Visit, name: &str, end: &str, part: usize) -> Result<
 
 /// Builds a lecture from the home page, and returns its link's fragment.
 async fn build(page: &Visit) -> Result<String> {
-    const DUEL: &str = "A: Prepare 1; A: Deliver all; A: Deliver all; B: Prepare 2; B: Deliver all; A: Propose foo; A: Deliver all";
+    const DUEL: &str = "P₁: Prepare 1; P₁: Deliver all; P₁: Deliver all; P₂: Prepare 2; P₂: Deliver all; P₁: Propose x; P₁: Deliver all";
     // Choosing from a list takes two clicks, which the driver does not make.
     const COUNT_CLICKS: &str = "(window.clicks = 0,
         addEventListener('click', event => window.clicks += !event.target.closest('select'), true),

@@ -110,13 +110,14 @@ async fn details_and_step_size_are_remembered() -> Result<()> {
 }
 
 #[tokio::test]
-async fn badge_opens_on_a_violation_and_a_card_opens_the_inspector() -> Result<()> {
+async fn badge_opens_on_a_violation_and_a_menu_opens_the_inspector() -> Result<()> {
     first_visit("#/lesson/split-brain/16", async |page| {
         wait_for_text(page, ".badge > p", "neither is a prefix").await?;
         page.check_light_and_dark("a split brain").await?;
         page.key("v").await?;
         press(page, ".card[data-role=server]").await?;
-        page.shows("Inspector", "{1:").await?;
+        page.choose("Show state").await?;
+        page.shows("Inspector", "slot 1: m1").await?;
         page.key("Escape").await?;
         wait_for_text(page, ".grid", "conflict").await
     })

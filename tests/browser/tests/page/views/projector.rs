@@ -75,7 +75,7 @@ async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
         assert_eq!(page.evaluate(TOOLS_OPACITY).await?, json!("1"));
         ensure!(!page.holds("document.querySelector('.enlarged')").await?, "the state covers the stage");
         page.choose("Show state").await?;
-        wait_for_text(page, ".enlarged", "{1:(1,m1)}").await?;
+        wait_for_text(page, ".enlarged", "slot 1: m1 (ballot 1)").await?;
         page.check_light_and_dark("an enlarged node").await
     })
     .await
