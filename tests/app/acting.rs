@@ -186,7 +186,10 @@ fn captions_lead_with_a_choice_and_the_inspector_has_no_brackets() {
             let sentences: Vec<&str> = caption.split(". ").collect();
             assert!(sentences.len() <= 2, "{protocol}, seed {seed}: {caption}");
             if world(&state).ledger().all_chosen().count() > chosen && protocol != "raft" {
-                assert!(sentences[0].contains("chosen"), "{protocol}, seed {seed}: {caption}");
+                assert!(
+                    sentences[0].contains("chosen") || caption.starts_with("Safety is violated"),
+                    "{protocol}, seed {seed}: {caption}"
+                );
                 choices += 1;
             }
         }
@@ -221,4 +224,30 @@ fn eight_slots_fit_beside_the_stage() {
         }
         assert_eq!(filled(&state), 7, "{address}");
     }
+}
+
+#[test]
+fn caption_leads_with_a_violation_in_the_step_that_causes_it() {
+    let mut state = at("#/sandbox?protocol=attempt-4");
+    let mut captions = Vec::new();
+    for _ in 0..26 {
+        state.handle(Playback::Step);
+        captions.push(state.caption(200.0));
+    }
+    captions.retain(|caption| caption.contains("violated"));
+    assert_eq!(captions.len(), 1, "{captions:?}");
+    assert!(
+        captions[0].starts_with("Safety is violated: ") && captions[0].contains(". Deposit $10 is chosen"),
+        "{captions:?}"
+    );
+}
+
+#[test]
+fn timed_playback_lingers_on_a_crash_by_hand() {
+    let mut state = playing(SANDBOXES[0], true);
+    let frame_ms = state.dwell_ms();
+    state.handle(Simulation::Do(Event::Crash(NodeId(2))));
+    assert!(state.dwell_ms() >= 1000);
+    state.handle(Playback::Tick);
+    assert!(state.dwell_ms() <= frame_ms.max(200));
 }

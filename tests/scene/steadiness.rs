@@ -146,7 +146,7 @@ fn count_rounds(history: &History, view: &View<'_>, stage: &StageLayout) -> (usi
 }
 
 #[test]
-fn ninety_nine_rounds_in_a_hundred_have_a_label_if_few_are_in_flight() {
+fn nearly_each_of_a_few_rounds_has_a_label() {
     const FEW: usize = 4;
     let mut faults = Vec::new();
     let mut seen = 0;
@@ -173,7 +173,7 @@ fn ninety_nine_rounds_in_a_hundred_have_a_label_if_few_are_in_flight() {
             });
         }
     }
-    // Messages only move forwards, so a dot that has been pushed close to its receiver has no room for a label.
+    // The label of a message that has just been lost may take the only room on a short link.
     assert!(seen > 100 && faults.len() * 100 < seen, "{} faults in {seen} rounds: {faults:#?}", faults.len());
 }
 
@@ -185,10 +185,9 @@ fn heartbeats_share_one_short_label() {
 
 #[test]
 fn partition_is_one_line_that_crosses_no_card() {
-    for (settings, names) in [
-        (DUEL, ["A", "B", "X", "Y", "Z"]),
-        ("protocol: raft\nservers: 5\nclients: 0", ["S1", "S2", "S3", "S4", "S5"]),
-    ] {
+    for (settings, names) in
+        [(DUEL, ["A", "B", "X", "Y", "Z"]), ("protocol: raft\nservers: 5", ["S1", "S2", "S3", "S4", "S5"])]
+    {
         let mut straight = 0;
         // Each bit puts one node on the second side. The first node stays on the first.
         for members in (2..32).step_by(2) {
@@ -202,8 +201,9 @@ fn partition_is_one_line_that_crosses_no_card() {
             let script = format!("partition {} | {}", side(0), side(1));
             let stage = after(settings, &script);
             let lines = stage.dividers(&stage.regions());
-            // Neighbours on a ring, or in a column, that are on different sides need a second line.
-            assert!((1..=2).contains(&lines.len()), "{script}: {} lines", lines.len());
+            // A side whose cards lie on both sides of another card needs a second line.
+            let most = if settings == DUEL { 2 } else { 1 };
+            assert!((1..=most).contains(&lines.len()), "{script}: {} lines", lines.len());
             straight += usize::from(lines.concat().len() == 2);
             for ends in lines.iter().flat_map(|line| line.windows(2)) {
                 assert!(

@@ -98,7 +98,8 @@ fn motion_fault(before: &StageLayout, after: &StageLayout) -> Option<String> {
         let way =
             Point { x: token.route.to.x - token.route.from.x, y: token.route.to.y - token.route.from.y };
         let progress = ((token.at.x - from.x) * way.x + (token.at.y - from.y) * way.y) / way.x.hypot(way.y);
-        token.route.via.is_none() && progress < -0.5
+        let has_gained_label = earlier.is_some_and(|earlier| earlier.is_dot) && !token.is_dot;
+        token.route.via.is_none() && progress < -0.5 && !has_gained_label
     });
     backwards.map(|token| format!("{} moves backwards", token.spoken))
 }

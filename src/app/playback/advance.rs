@@ -147,7 +147,11 @@ impl AppState {
 
     /// The time for which playback stays at the current moment, in milliseconds.
     pub fn dwell_ms(&self) -> u32 {
+        let cursor = self.session().map(|session| session.history.cursor());
+        let has_just_moved = self.layout().moved_by_hand == cursor && self.extension().playhead.is_none();
         match (self.flow(), self.step_group().zip(self.view())) {
+            // The next event would replace the caption of the user's own move at once.
+            (Some(_), _) if has_just_moved => self.at_speed(super::pace::FAILURE_MS),
             (Some(frame), _) => frame.ms,
             (None, Some((group, view))) => self.at_speed(super::pace::dwell_ms(&self.page, &view, &group)),
             (None, None) => self.step_ms(),

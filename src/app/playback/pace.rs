@@ -15,7 +15,7 @@ const READING_MS_MAX: u32 = 20_000;
 /// The extra time for a step that decides something.
 const DECISION_MS: u32 = 1_800;
 /// The extra time for a fault or a refusal.
-const FAILURE_MS: u32 = 1_200;
+pub(super) const FAILURE_MS: u32 = 1_200;
 
 /// The time for which playback stays after a group of steps, at normal speed.
 pub(super) fn dwell_ms(page: &Page, view: &View<'_>, group: &StepGroup<'_>) -> u32 {

@@ -113,10 +113,11 @@ impl AppState {
     pub(crate) fn round_at(&self, target: Option<Target>) -> Option<Vec<MsgId>> {
         let session = self.session()?;
         let view = session.view();
-        let member = match target.or(session.selection) {
+        let picked = match target.or(session.selection) {
             Some(Target::Message(id)) => view.world.packet(id),
-            _ => view.world.in_flight().iter().rfind(|packet| !packet.is_held),
+            _ => None,
         };
+        let member = picked.or_else(|| view.world.in_flight().iter().rfind(|packet| !packet.is_held));
         Some(round_with(&session.history, &view, member?).messages())
     }
 

@@ -42,7 +42,7 @@ impl KeyHint {
             KeyHint::NeedsMessage => say("key-needs-message", &[]),
             KeyHint::NeedsNode => say("key-needs-node", &[]),
             KeyHint::NoTimer => say("key-no-timer", &[]),
-            KeyHint::NothingInFlight => say("in-flight-none", &[]),
+            KeyHint::NothingInFlight => say("key-no-round", &[]),
             KeyHint::NothingToFinish => say("key-nothing-to-finish", &[]),
             KeyHint::NoSuchMove => say("key-no-such-move", &[]),
             KeyHint::NoSuchAnswer => say("key-no-such-answer", &[]),

@@ -71,10 +71,9 @@ fn is_follow_up(setup: &Setup, node: NodeId, event: &Event) -> bool {
     match event {
         Event::Fire(_, timer) if role == Role::Leader => *timer != Timer::Detector,
         Event::Fire(..) => matches!(role, Role::Client | Role::Coordinator | Role::Proposer),
-        Event::Act(_, Act::Prepare { .. } | Act::SendCheck) => false,
+        Event::Restart(_) | Event::Act(_, Act::Prepare { .. } | Act::SendCheck) => false,
         Event::Act(_, Act::SendAccept) if !has_phase_1() => false,
         Event::Act(..) => matches!(role, Role::Server | Role::Leader | Role::Proposer),
-        Event::Restart(_) => false,
         _ => true,
     }
 }

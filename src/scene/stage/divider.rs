@@ -1,6 +1,8 @@
-//! The line that shows a partition: straight if the sides allow it, and otherwise a curve between their cards.
+//! The line that shows a partition: straight if the sides allow it, and otherwise a curve between their cards or a
+//! loop around one side.
 
 use super::arrange::sin_cos;
+use super::outline::{corners_of, encloses, outline};
 use super::partitions::Region;
 use super::{NodeLayout, Point, Rect, StageLayout, Wire};
 use crate::scene::drawing::distance;
@@ -12,31 +14,52 @@ const UPRIGHT_BONUS: f32 = 3.0;
 /// The least gap that a straight line passes through, and how far it runs on beyond the cards, at unit 1.
 const CLEARANCE_MIN: f32 = 4.0;
 const OVERSHOOT: f32 = 36.0;
+const LOOP_MARGIN: f32 = 6.0;
 /// How often the corners of a crooked border are cut.
 const SMOOTHING_PASSES: usize = 3;
+
+type Shape = fn(&NodeLayout) -> Rect;
+/// A line keeps clear of the trays if it can, and otherwise only of the cards.
+const SHAPES: [Shape; 2] = [|node| node.footprint, |node| node.rect];
 
 impl StageLayout {
     /// Returns the lines between the sides of the partition, each as a series of points.
     #[doc(hidden)]
     pub fn dividers(&self, regions: &[Region]) -> Vec<Vec<Point>> {
         if let [one, other] = regions {
-            let shapes: [fn(&NodeLayout) -> Rect; 2] = [|node| node.footprint, |node| node.rect];
             let straight =
                 |shape| self.straight_divider(&self.corners(one, shape), &self.corners(other, shape));
-            if let Some(line) = shapes.into_iter().find_map(straight) {
+            if let Some(line) = SHAPES.into_iter().find_map(straight) {
                 return vec![line];
             }
         }
         let borders = regions.iter().flat_map(|region| region.borders.iter().copied()).collect();
         let smooth = |line| (0..SMOOTHING_PASSES).fold(line, |line: Vec<Point>, _| with_corners_cut(&line));
-        joined(borders).into_iter().map(smooth).collect()
+        let curves: Vec<Vec<Point>> = joined(borders).into_iter().map(smooth).collect();
+        // Two curves would suggest three sides.
+        let is_ambiguous = regions.len() == 2 && curves.len() > 1;
+        let mut sides: Vec<&Region> = regions.iter().filter(|_| is_ambiguous).collect();
+        sides.sort_by_key(|side| side.nodes.len());
+        let mut loops =
+            sides.into_iter().flat_map(|side| SHAPES.map(|shape| self.loop_around(side, shape))).flatten();
+        loops.next().map_or(curves, |line| vec![line])
     }
 
-    fn corners(&self, region: &Region, shape: fn(&NodeLayout) -> Rect) -> Vec<Point> {
+    /// Returns a closed line around a side's cards, unless it would cross a card or enclose another side's.
+    fn loop_around(&self, region: &Region, shape: Shape) -> Option<Vec<Point>> {
+        let (own, others): (Vec<_>, Vec<_>) =
+            self.nodes.iter().partition(|node| region.nodes.contains(&node.card.node));
+        let own: Vec<Rect> = own.into_iter().map(shape).collect();
+        let line = outline(&own, LOOP_MARGIN * self.unit);
+        let is_crossed =
+            |node: &NodeLayout| line.windows(2).any(|ends| node.rect.is_crossed_by(ends[0], ends[1]));
+        let has_stranger = others.iter().any(|node| encloses(&line, node.rect.centre()));
+        (!has_stranger && !self.nodes.iter().any(is_crossed)).then_some(line)
+    }
+
+    fn corners(&self, region: &Region, shape: Shape) -> Vec<Point> {
         let rects = self.nodes.iter().filter(|node| region.nodes.contains(&node.card.node)).map(shape);
-        let corners =
-            |rect: Rect| [rect.x, rect.right()].map(|x| [rect.y, rect.bottom()].map(|y| Point { x, y }));
-        rects.flat_map(corners).flatten().collect()
+        rects.flat_map(corners_of).collect()
     }
 
     fn straight_divider(&self, one: &[Point], other: &[Point]) -> Option<Vec<Point>> {

@@ -143,7 +143,9 @@ impl Fitter {
             let used = head_width(&card.name, "")
                 + card.lines.iter().map(|line| GAP + line_width(line)).sum::<f32>();
             let widest = card.lines.iter_mut().max_by(|a, b| line_width(a).total_cmp(&line_width(b)));
-            widest.into_iter().for_each(|line| cut(line, used - room));
+            if let Some(line) = widest {
+                cut(line, used - room);
+            }
         } else {
             card.lines.iter_mut().for_each(|line| cut(line, line_width(line) - room));
         }
@@ -165,7 +167,8 @@ fn cut(line: &mut Line, excess: f32) {
 
 /// Returns the number of lines that a card of this height has left below its heading and its own lines.
 pub(super) fn spare_lines(height: f32, used: usize) -> usize {
-    (used + 2..).take_while(|&lines| count(lines) * LINE_HEIGHT < height).count()
+    const SPARE_MAX: usize = 4;
+    (used + 2..).take(SPARE_MAX).take_while(|&lines| count(lines) * LINE_HEIGHT < height).count()
 }
 
 /// Whether a line has a slot, a ballot and a command. A flat card has no room for a list of these.

@@ -1,8 +1,9 @@
 //! The routes of links and messages between placed cards.
 
-use super::arrange::{Medium, PHONE_WIDTH};
+use super::arrange::Medium;
 use super::place::{Point, Rect};
 use super::route::Route;
+use super::style::PHONE_WIDTH;
 use super::tray::Trays;
 use super::{Column, Size, Wire};
 use crate::protocol::{Link, NodeId};

@@ -26,6 +26,9 @@ const DOT_COVERS_MAX: f32 = 0.17;
 /// On a phone a label strays less from its arrow, because the next arrow is never far.
 const PHONE_REACH: f32 = 0.5;
 
+/// A loop is too small to hold its label, which lies beside it.
+const LOOP_REACH: f32 = 1.4;
+
 /// How much room labels may take.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Thrift {
@@ -121,11 +124,18 @@ impl<'a> Labeller<'a> {
                 (bare, Form::Kind),
             ],
         };
-        let token = forms.iter().find_map(|&(labels, form)| {
-            members
-                .iter()
-                .find_map(|&&member| self.place_label(&Draft { labels: labels.clone(), ..*member }, form))
-        })?;
+        let mut place = |is_afresh: bool| {
+            forms.iter().find_map(|&(labels, form)| {
+                members.iter().find_map(|&&member| {
+                    let earlier = member.earlier.filter(|token| !(is_afresh && token.is_dot));
+                    self.place_label(&Draft { labels: labels.clone(), earlier, ..*member }, form)
+                })
+            })
+        };
+        // A dot that has been pushed close to its receiver has no room ahead. Its label then appears behind it.
+        let is_waiting = |member: &&&Draft<'_>| member.stop == Stop::Midway && member.earlier.is_some();
+        let may_start_afresh = thrift != Thrift::Generous && members.iter().any(is_waiting);
+        let token = place(false).or_else(|| may_start_afresh.then(|| place(true))?)?;
         Some(Token { stands_for: packets.iter().map(|packet| packet.id).collect(), ..token })
     }
 
@@ -154,7 +164,11 @@ impl<'a> Labeller<'a> {
     }
 
     fn place_label(&mut self, draft: &Draft<'_>, form: Form) -> Option<Token> {
-        let reach = if self.is_phone { PHONE_REACH } else { 1.0 };
+        let reach = match (draft.packet.from == draft.packet.to, self.is_phone) {
+            (true, _) => LOOP_REACH,
+            (false, true) => PHONE_REACH,
+            (false, false) => 1.0,
+        };
         let spots = draft.spots(Some(form), self.label_size(draft, form), reach);
         let free: Vec<&Spot> = spots.iter().filter(|spot| self.placer.is_free(spot.rect)).collect();
         let shows_heads = |spot: &&&Spot| !self.arrowheads.iter().any(|&head| spot.rect.contains(head));

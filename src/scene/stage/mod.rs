@@ -15,6 +15,7 @@ pub(crate) mod label;
 mod labeller;
 mod menu;
 pub(crate) mod node;
+mod outline;
 pub(crate) mod partitions;
 pub(crate) mod place;
 pub(crate) mod popover;
@@ -24,6 +25,7 @@ mod rounds;
 pub(crate) mod route;
 pub(crate) mod sketch;
 mod spots;
+mod style;
 mod timed_tokens;
 pub(crate) mod tokens;
 pub(crate) mod tray;
@@ -150,7 +152,8 @@ impl StageLayout {
         Self::during(view, group, size, medium, StageContext::default())
     }
 
-    /// Lays out the stage that follows this one. No message moves backwards between the two.
+    /// Lays out the stage that follows this one. No message moves backwards between the two, but a dot may give way to a
+    /// label further back.
     #[doc(hidden)]
     #[must_use]
     pub fn followed_by(&self, view: &View<'_>, group: &StepGroup<'_>, medium: Medium) -> Self {

@@ -105,7 +105,7 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<
         let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
         let mut card = fitter.card(card(view, node), room, is_flat);
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
-        for report in lines(view, fitter, reports.clone(), SPOKEN_REPORTS_MAX, f32::INFINITY) {
+        for report in lines(view, fitter, &reports, SPOKEN_REPORTS_MAX, f32::INFINITY) {
             card.spoken = format!("{}. {}", card.spoken, spoken(&report));
         }
         let limit = spare_lines(rect.height / frame.unit, card.lines.len());
@@ -117,7 +117,7 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<
                 room - head_width(&card.name, &card.headline)
             },
             card,
-            reports: lines(view, fitter, reports, limit, room),
+            reports: lines(view, fitter, &reports, limit, room),
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node),

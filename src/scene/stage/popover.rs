@@ -78,18 +78,21 @@ pub(crate) fn next_to(
 
 /// Returns the top left corners to try, in order of preference. They may lie outside the window.
 fn corners(subject: Rect, Size { width, height }: Size, axis: Axis) -> Vec<Point> {
-    let along = |start: f32, length: f32, own: f32| {
-        let aligned = ALIGNMENTS.map(|share| start + (length - own) * share);
-        aligned.into_iter().chain([start + length - CONTACT, start - own + CONTACT])
+    type Starts = fn(start: f32, length: f32, own: f32) -> Vec<f32>;
+    let aligned: Starts =
+        |start, length, own| ALIGNMENTS.map(|share| start + (length - own) * share).to_vec();
+    let slid: Starts = |start, length, own| vec![start + length - CONTACT, start - own + CONTACT];
+    let around = |starts: Starts| -> Vec<Point> {
+        let row = |y| starts(subject.x, subject.width, width).into_iter().map(move |x| Point { x, y });
+        let column = |x| starts(subject.y, subject.height, height).into_iter().map(move |y| Point { x, y });
+        let vertical = [subject.bottom() + GAP, subject.y - height - GAP].into_iter().flat_map(row);
+        let horizontal = [subject.right() + GAP, subject.x - width - GAP].into_iter().flat_map(column);
+        match axis {
+            Axis::Vertical => vertical.chain(horizontal).collect(),
+            Axis::Horizontal => horizontal.chain(vertical).collect(),
+        }
     };
-    let row = |y| along(subject.x, subject.width, width).map(move |x| Point { x, y });
-    let column = |x| along(subject.y, subject.height, height).map(move |y| Point { x, y });
-    let vertical = [subject.bottom() + GAP, subject.y - height - GAP].into_iter().flat_map(row);
-    let horizontal = [subject.right() + GAP, subject.x - width - GAP].into_iter().flat_map(column);
-    match axis {
-        Axis::Vertical => vertical.chain(horizontal).collect(),
-        Axis::Horizontal => horizontal.chain(vertical).collect(),
-    }
+    [around(aligned), around(slid)].concat()
 }
 
 #[cfg(test)]

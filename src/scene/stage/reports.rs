@@ -255,19 +255,19 @@ const STAR_WIDTH: f32 = 18.0;
 pub(super) fn lines(
     view: &View<'_>,
     fitter: &Fitter,
-    reports: Vec<ReportedVote>,
+    reports: &[ReportedVote],
     limit: usize,
     room: f32,
 ) -> Vec<ReportLine> {
     let votes = |reports: &[ReportedVote]| -> Set<Proposal> {
         reports.iter().filter_map(|report| report.vote.clone()).collect()
     };
-    let shown = condensed(reports.clone(), limit);
+    let shown = condensed(reports.to_vec(), limit);
     // Picking the highest of several votes would answer an open question.
-    if view.is_secret && votes(&shown) != votes(&reports) {
+    if view.is_secret && votes(&shown) != votes(reports) {
         return Vec::new();
     }
-    let is_by_slot = lists_slots(&reports);
+    let is_by_slot = lists_slots(reports);
     let format = |report: ReportedVote| {
         let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
         // A line that names a slot has no room for a ballot.

@@ -19,7 +19,7 @@ pub(super) fn place(labeller: &Labeller<'_>, drafts: &[Draft<'_>], foreground: &
     let attempts: &[Thrift] = if drafts.len() <= CROWD {
         &[Thrift::Generous, Thrift::Shared, Thrift::Terse, Thrift::Terse]
     } else {
-        &[Thrift::Shared]
+        &[Thrift::Terse]
     };
     let mut best = Vec::new();
     let mut best_merit = None;

@@ -10,6 +10,8 @@ use crate::sim::Packet;
 
 /// The size of a dot's touch target, in pixels. It is larger than the visible dot.
 const DOT: f32 = 24.0;
+/// The fraction of the way that a waiting dot passes only if it must.
+const DOT_SHARE_MAX: f32 = 0.6;
 /// The fractions of the way at which a lost message may stop, best first.
 const STOPS: [f32; 9] = [0.7, 0.64, 0.76, 0.58, 0.82, 0.5, 0.42, 0.34, 0.26];
 /// The displacements that a token may take, as fractions of its size. With each of them it still touches its route.
@@ -84,6 +86,10 @@ impl Draft<'_> {
             NUDGES.iter().flat_map(|&nudge| shares.iter().map(move |&share| nudged(share, nudge))).collect()
         };
         spots.retain(|spot| is_ahead(spot.rect.centre()));
+        if form.is_none() && self.stop == Stop::Midway {
+            // A dot would rather step aside than go on, because it may need the room ahead for a label.
+            spots.sort_by_key(|spot| spot.share > reached.max(DOT_SHARE_MAX));
+        }
         let is_unchanged =
             |token: &Token| token.route.from == self.route.from && token.is_dot == form.is_none();
         if self.stop == Stop::Midway && self.earlier.is_some_and(is_unchanged) {
@@ -103,12 +109,8 @@ impl Draft<'_> {
             Stop::Midway if self.packet.copy_of.is_some() => {
                 POSITIONS.into_iter().filter(|&share| share > 0.5).chain(POSITIONS).collect()
             }
-            // A dot may also lie close to a card. It prefers the first half, which leaves it room to take over a label.
-            Stop::Midway if form.is_none() => {
-                let mut shares = [&POSITIONS[..], &[0.13, 0.87, 0.08, 0.92]].concat();
-                shares.sort_by_key(|&share| share > 0.5);
-                shares
-            }
+            // A dot may also lie close to a card.
+            Stop::Midway if form.is_none() => [&POSITIONS[..], &[0.13, 0.87, 0.08, 0.92]].concat(),
             Stop::Midway => POSITIONS.to_vec(),
             Stop::Timed(share)
                 if self

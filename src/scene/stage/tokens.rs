@@ -27,6 +27,7 @@ const FAINT_HEAD_LENGTH: f32 = 6.0;
 /// A message on the stage.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Token {
     /// The message's ID.
     pub id: MsgId,

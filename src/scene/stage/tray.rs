@@ -138,9 +138,12 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
         let height = ((LINE_HEIGHT + GAP) * unit).max(POINTER_TARGET);
         return Note { text, rect: Rect { x: card.right() - width, width, height, ..card } };
     }
-    let text = fitted(card.width / unit + OVERHANG_MAX);
-    let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);
     let height = frame.trays.row_height(unit);
     let top = card.bottom() + if seat == Seat::SecondRow { height } else { 0.0 };
-    Note { text, rect: Rect::around(Point { x: card.centre().x, y: top + height / 2.0 }, width, height) }
+    let with_width = |width| Rect::around(Point { x: card.centre().x, y: top + height / 2.0 }, width, height);
+    let widest = with_width(card.width + OVERHANG_MAX * unit);
+    let may_overhang = frame.rects.iter().all(|other| *other == card || other.overlap(&widest) <= 0.0);
+    let text = fitted(if may_overhang { widest.width } else { card.width } / unit);
+    let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);
+    Note { text, rect: with_width(width) }
 }

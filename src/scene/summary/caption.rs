@@ -2,7 +2,9 @@
 
 use super::weight::Weight;
 use super::{Sentence, sentences, summary};
-use crate::scene::{StepGroup, View};
+use crate::check::{Property, first_violation};
+use crate::scene::{StepGroup, View, safety};
+use crate::text::say;
 
 pub(crate) const SENTENCES_MAX: usize = 2;
 const SENTENCE_BREAK: &str = ". ";
@@ -22,7 +24,7 @@ pub(crate) fn caption(
     let Some(main) = ranked.pop() else { return shortened(&summary(view, group), limit) };
     let mut selections = vec![vec![main]];
     if let Some(second) = ranked.pop() {
-        // A choice or a new leader comes first. Anything else would read as if its effect preceded its cause.
+        // A violation, a choice or a new leader comes first. Anything else would read as if its effect preceded its cause.
         let is_news = points[main].weight > points[second].weight.max(Weight::Outcome);
         selections.insert(0, if is_news || main < second { vec![main, second] } else { vec![second, main] });
     }
@@ -44,7 +46,20 @@ fn points(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
         points.retain(|point| point.weight != Weight::Surplus);
     }
     points.dedup_by(|later, earlier| later.text == earlier.text);
+    points.extend(new_violation(view, group).map(|text| Weight::Violation.of(text)));
     points
+}
+
+/// Says why safety is violated, if it held before these steps.
+fn new_violation(view: &View<'_>, group: &StepGroup<'_>) -> Option<String> {
+    let violated = |world| {
+        let rows = safety(&View { world, ..*view }).properties;
+        // Two leaders are no violation of safety.
+        rows.into_iter().find(|row| !row.holds && row.key != Property::OneLeader.key())
+    };
+    first_violation(view.world)?;
+    let row = violated(view.world).filter(|_| violated(group.before()).is_none())?;
+    Some(say("caption-violated", &[("reason", shortened(&row.reason, 1).trim_end_matches('.').into())]))
 }
 
 fn brief(point: &Sentence) -> &str {

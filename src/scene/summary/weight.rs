@@ -24,6 +24,7 @@ pub(super) enum Weight {
     /// A node becomes leader or steps down.
     Leadership,
     Choice,
+    Violation,
 }
 
 /// Pairs each step with the weight of its main rule.

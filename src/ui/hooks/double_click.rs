@@ -1,7 +1,8 @@
 //! Keeps a double click on the stage from applying two different actions.
 //!
-//! A menu closes after its action and uncovers whatever lies beneath, and a card's button goes on to the node's next step.
-//! *Drop* goes on to the next round, which may hold the replies that the lecturer wanted to keep.
+//! A menu may open under the pointer. It closes after its action and uncovers whatever lies beneath, and a card's
+//! button goes on to the node's next step. *Drop* goes on to the next round, which may hold the replies that the lecturer
+//! wanted to keep.
 
 use crate::ui::platform::{dom, window};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -19,8 +20,7 @@ pub fn use_double_click_guard() {
         let listener = EventListener::new_with_options(&window(), "click", capture, move |event| {
             let is_repeat = event.dyn_ref::<MouseEvent>().is_some_and(|click| click.detail() == 2);
             let action = action_of(event);
-            let is_other =
-                first_action.is_some() && action != first_action && dom::is_within(event, ".canvas");
+            let is_other = action != first_action && dom::is_within(event, ".canvas");
             if is_repeat && (is_other || dom::is_within(event, ".round-drop")) {
                 event.stop_propagation();
             }

@@ -87,7 +87,8 @@ pub fn use_reveal(state: &AppState) {
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {
         let lesson = place.as_ref().map(|(slug, _)| slug.clone());
         // A lesson opens at its top, unless it opens at a question.
-        let is_open = previous.replace(lesson.clone()) == lesson;
+        let is_at_start = place.as_ref().is_some_and(|(_, (stop, _))| *stop == 0);
+        let is_open = previous.replace(lesson.clone()) == lesson && !(is_at_start && *focus == Focus::Table);
         if is_in_task && is_stacked() {
             // The stage, its controls and the task fit one screen, and no move scrolls it.
             if *focus == Focus::Question {

@@ -265,6 +265,7 @@ key-only-presenting = { $key } gilt nur beim Präsentieren (F): „{ $command }�
 key-needs-message = Wähle zuerst eine Nachricht aus.
 key-needs-node = Wähle zuerst einen Knoten aus.
 key-no-timer = Bei diesem Knoten läuft kein Timer.
+key-no-round = Keine Nachricht ist unterwegs, außer zurückgehaltenen.
 key-nothing-to-finish = Gerade ist nichts im Gang.
 key-no-such-move = Gerade hat kein Zug diese Nummer.
 key-no-such-answer = Keine Antwort hat diese Nummer.

@@ -125,6 +125,7 @@ step-miss-several = { $message } an { $to }: verloren, weil { $count ->
 }
 step-messages = { $kind }-Nachrichten
 step-likewise = Dasselbe gilt für { $nodes }
+caption-violated = Die Sicherheit ist verletzt: { $reason }
 step-likewise-brief = { $rule } (ebenso { $nodes })
 step-more = Es folgen { $count } weitere Schritte
 notice-lost-at-crashed-node = { $message } erreicht den ausgefallenen Knoten { $to } und geht verloren

@@ -245,6 +245,7 @@ key-only-presenting = { $key } applies only while you present (F): “{ $command
 key-needs-message = Select a message first.
 key-needs-node = Select a node first.
 key-no-timer = This node has no running timer.
+key-no-round = No message is in flight, or those that are have been held.
 key-nothing-to-finish = Nothing is under way.
 key-no-such-move = No move has this number now.
 key-no-such-answer = No answer has this number.

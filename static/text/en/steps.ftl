@@ -125,6 +125,7 @@ step-miss-several = { $message } to { $to }: lost, because { $count ->
 } down
 step-messages = { $kind } messages
 step-likewise = The same holds for { $nodes }
+caption-violated = Safety is violated: { $reason }
 step-likewise-brief = { $rule } (likewise { $nodes })
 step-more = { $count } more steps follow
 notice-lost-at-crashed-node = { $message } reaches { $to }, which is down, and is lost
