@@ -213,7 +213,7 @@ const SCREENS: &[Screen<'static>] = &[
     },
     Screen { name: "duel", route: "#/explore/duel/24", steps: &[] },
     Screen { name: "course-lesson", route: "#/lesson/course-gaps/34", steps: &[] },
-    Screen { name: "log-grid", route: "#/lesson/multi-paxos/20", steps: &[Step::Press("f")] },
+    Screen { name: "log-grid", route: "#/lesson/course-log/20", steps: &[Step::Press("f")] },
     Screen { name: "hand-in", route: "#/hand-in", steps: &[] },
     Screen { name: "lecture", route: "#/lectures/marshall", steps: &[] },
     Screen { name: "time", route: "#/simulate/duel/1", steps: &[Step::Wait(5000)] },
