@@ -330,11 +330,13 @@ struct Score {
     grid_length: usize,
     is_grid_usual: bool,
     band_height: f32,
-    /// The cards' font size, capped at the narration's.
-    font_size: f32,
     /// The room for messages, capped at `SUFFICIENT_GAP`.
     sufficient_gap: f32,
     has_second_line: bool,
+    /// Once the cards are legible and the messages have room, the table may grow.
+    grid_scale: f32,
+    /// The cards' font size, capped at the narration's.
+    font_size: f32,
     has_legend: bool,
     gap: f32,
 }
@@ -374,9 +376,10 @@ impl Scorer<'_> {
             grid_length: grid.map_or(0, |(_, format)| format.length),
             is_grid_usual: grid.is_none_or(|grid| self.is_usual(grid)),
             band_height,
-            font_size: room.font_size.min(self.em),
             sufficient_gap: room.gap.min(SUFFICIENT_GAP),
             has_second_line: grid.is_none_or(|(_, format)| format.has_second_line),
+            grid_scale: grid.map_or(0.0, |(_, format)| format.scale),
+            font_size: room.font_size.min(self.em),
             has_legend: grid.is_none_or(|(_, format)| format.has_legend),
             gap: room.gap,
         }
