@@ -2,7 +2,7 @@
 
 use super::weight::Weight;
 use super::{Sentence, sentences, summary};
-use crate::check::{Property, first_violation};
+use crate::check::first_violation;
 use crate::scene::{StepGroup, View, safety};
 use crate::text::say;
 
@@ -52,13 +52,8 @@ fn points(view: &View<'_>, group: &StepGroup<'_>) -> Vec<Sentence> {
 
 /// Says why safety is violated, if it held before these steps.
 fn new_violation(view: &View<'_>, group: &StepGroup<'_>) -> Option<String> {
-    let violated = |world| {
-        let rows = safety(&View { world, ..*view }).properties;
-        // Two leaders are no violation of safety.
-        rows.into_iter().find(|row| !row.holds && row.key != Property::OneLeader.key())
-    };
-    first_violation(view.world)?;
-    let row = violated(view.world).filter(|_| violated(group.before()).is_none())?;
+    let property = first_violation(view.world).filter(|_| first_violation(group.before()).is_none())?;
+    let row = safety(view).properties.into_iter().find(|row| row.key == property.key())?;
     Some(say("caption-violated", &[("reason", shortened(&row.reason, 1).trim_end_matches('.').into())]))
 }
 
