@@ -40,7 +40,9 @@ pub fn use_rapid_steps(cursor: Option<crate::sim::MomentId>) -> bool {
     let mut last = last.borrow_mut();
     if last.0 != cursor {
         let now = js_sys::Date::now();
-        *last = (cursor, now, now - last.1 < SOON_MS);
+        // Opening a run is no step, so the first one is animated however soon it follows.
+        let step_time = if last.0.is_some() { now } else { f64::NEG_INFINITY };
+        *last = (cursor, step_time, now - last.1 < SOON_MS);
     }
     last.2
 }

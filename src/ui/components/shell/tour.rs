@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 const CONTENT: KeepClear = KeepClear {
-    major: ".card, .pill:enabled, .menu",
+    major: ".card, .pill:enabled, .menu, .banner button",
     minor: ".card-action[data-on-demand=false], .round-label, .chip, .round button:not([aria-disabled]), .table tr, .transport button, .notice > div",
 };
 

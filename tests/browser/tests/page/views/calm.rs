@@ -47,6 +47,12 @@ async fn enter_alone_follows_the_tour_of_the_duel() -> Result<()> {
             page.key("Enter").await?;
         }
         wait_for_text(page, ".hint", "refused ballot 1").await?;
+        // The hint keeps clear of the banner, once it has slid into place.
+        page.wait_until(
+            "document.querySelector('.hint').getBoundingClientRect().top
+                >= document.querySelector('.new-run').getBoundingClientRect().bottom",
+        )
+        .await?;
         page.click("button", "New run").await?;
         wait_for_text(page, ".place", "0 / 0").await
     })
