@@ -64,6 +64,9 @@ pub struct Simulate {
     /// The heartbeat interval in ms
     #[arg(long, value_name = "TIME", allow_hyphen_values = true)]
     pub heartbeat: Option<String>,
+    /// The duration of a lease in ms, such as "100; S1 200" for a slow clock
+    #[arg(long, value_name = "TIMES", allow_hyphen_values = true)]
+    pub lease: Option<String>,
     /// The share of messages that are lost, such as 5%
     #[arg(long, value_name = "PERCENT", allow_hyphen_values = true)]
     pub loss: Option<String>,

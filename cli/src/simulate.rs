@@ -79,6 +79,7 @@ fn configure(measurement: &Measurement, options: &Simulate) -> Result<Measuremen
         (TimingKey::Delays, &options.delays),
         (TimingKey::Timeouts, &options.timeouts),
         (TimingKey::Heartbeat, &options.heartbeat),
+        (TimingKey::Lease, &options.lease),
         (TimingKey::Loss, &options.loss),
         (TimingKey::Retry, &options.retry),
         (TimingKey::Backoff, &options.backoff),

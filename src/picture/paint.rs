@@ -145,6 +145,8 @@ fn board_paint(ink: BoardInk) -> Paint {
         BoardInk::Lane => stroked("line", 1.1),
         BoardInk::LaneDown => Paint { dash: vec![3.0, 4.0], ..stroked("bad", 1.8) },
         BoardInk::Band => Paint { opacity: 0.16, ..filled("warn") },
+        BoardInk::Lease(tone) => Paint { opacity: 0.45, ..filled(colour(tone)) },
+        BoardInk::Grant(tone) => Paint { opacity: 0.18, ..filled(colour(tone)) },
         BoardInk::Request(tone) => stroked(colour(tone), 1.5),
         BoardInk::Reply(tone) => Paint { opacity: 0.65, ..stroked(colour(tone), 0.9) },
         BoardInk::InFlight(tone) => Paint { dash: vec![2.5, 3.0], ..stroked(colour(tone), 1.3) },

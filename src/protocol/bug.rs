@@ -48,6 +48,14 @@ pub enum Bug {
     ExecutesTwice,
     /// A server answers a read from its own state.
     ReadsLocally,
+    /// A new leader answers a read before it has executed the slots that it recovered.
+    AnswersBeforeRecovery,
+    /// A leader counts a confirmation or a grant from an earlier round.
+    CountsOldRound,
+    /// A server promises a rival while its grant runs.
+    BreaksGrant,
+    /// A leader starts its lease timer when the grants arrive.
+    CountsLeaseFromReplies,
     /// An old server stops before the new ones have the log.
     RetiresEarly,
 }

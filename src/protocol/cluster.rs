@@ -88,6 +88,16 @@ pub trait Cluster {
     fn can_be_timed(&self) -> bool {
         false
     }
+    /// Whether servers grant leases, whose safety depends on their timers.
+    #[doc(hidden)]
+    fn has_leases(&self) -> bool {
+        false
+    }
+    /// Whether a ballot proposes one value for each slot. Raft's terms do not.
+    #[doc(hidden)]
+    fn proposes_in_ballots(&self) -> bool {
+        true
+    }
     /// Whether a role other than the client's has local steps of this kind, whatever their ballot or position.
     #[doc(hidden)]
     fn has_act(&self, _role: Role, _act: Act) -> bool {

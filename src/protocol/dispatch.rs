@@ -1,10 +1,10 @@
 //! The macro behind the registry.
 
 /// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`. A line
-/// that ends in `if "full"` exists only with that feature. `+ Variant(Type)` adds a second kind of message, for a
-/// protocol whose released message type cannot grow; it needs `full` too.
+/// that ends in `if "full"` exists only with that feature. `+ Variant(Message, State)` adds a second kind of message, and a
+/// kind of node with further state, for a protocol whose released types cannot grow; it needs `full` too.
 macro_rules! protocols {
-    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)? $(+ $extra:ident($message:ty))?,)*) => {
+    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)? $(+ $extra:ident($message:ty, $state:ty))?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "full", non_exhaustive)]
@@ -13,7 +13,8 @@ macro_rules! protocols {
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         #[cfg_attr(feature = "full", non_exhaustive)]
-        pub enum Node { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::$node),)* }
+        pub enum Node { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::$node),)*
+            $($(#[doc(hidden)] #[cfg(feature = "full")] $extra($module::$node, $state),)?)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -58,9 +59,10 @@ macro_rules! protocols {
 
             /// The initial state of each node, by id.
             pub fn start(&self) -> Vec<Node> {
-                match self {
+                let nodes: Vec<Node> = match self {
                     $($(#[cfg(feature = $feature)])? Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
-                }
+                };
+                nodes.into_iter().map(|node| node.with_read_state(self)).collect()
             }
         }
 
@@ -87,7 +89,10 @@ macro_rules! protocols {
         /// Evaluates an expression on the protocol's own node type.
         macro_rules! with_node {
             ($any:expr, |$inner:ident| $body:expr) => {
-                match $any { $($(#[cfg(feature = $feature)])? Node::$variant($inner) => $body,)* }
+                match $any {
+                    $($(#[cfg(feature = $feature)])? Node::$variant($inner) => $body,)*
+                    $($(#[cfg(feature = "full")] Node::$extra($inner, _) => $body,)?)*
+                }
             };
         }
 
@@ -99,6 +104,10 @@ macro_rules! protocols {
                         let $context = Context { config, me: $me };
                         $body
                     })*
+                    $($(#[cfg(feature = "full")] (Node::$extra($inner, _), Setup::$variant(config)) => {
+                        let $context = Context { config, me: $me };
+                        $body
+                    })?)*
                     _ => unreachable!("a node runs in a cluster of its own protocol"),
                 }
             };

@@ -24,6 +24,11 @@ pub trait ProtocolMessage {
     fn wanted_slots(&self) -> &[u32] {
         &[]
     }
+    /// The round in which a leader has its ballot confirmed, if the message belongs to one.
+    #[doc(hidden)]
+    fn read_round(&self) -> Option<u32> {
+        None
+    }
     /// The fields to show a reader, most important first, if [`Content`] cannot express them.
     #[doc(hidden)]
     fn details(&self) -> Vec<Detail> {
@@ -135,6 +140,10 @@ impl Message {
 
     pub(crate) fn commit_index(&self) -> Option<u32> {
         self.inner().commit_index()
+    }
+
+    pub(crate) fn read_round(&self) -> Option<u32> {
+        self.inner().read_round()
     }
 
     /// The slots for which a promise reports a vote.

@@ -1,5 +1,6 @@
 //! Protocol-independent queries and input handling for a node.
 
+use super::ladder::textbook::{Grant, ReadState};
 use super::{
     Act, Actor, Ballot, Bug, Cited, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase,
     Proposal, Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
@@ -50,7 +51,9 @@ impl Node {
 
     /// Whether the node's state allows this local action.
     pub fn allows(&self, setup: &Setup, me: NodeId, act: Act) -> bool {
-        with_context!(self, setup, me, |node, context| node.allows(context, act))
+        // A server that has granted a lease does not stand until the grant ends.
+        let is_barred = matches!(act, Act::Prepare { .. }) && self.grant().is_some();
+        !is_barred && with_context!(self, setup, me, |node, context| node.allows(context, act))
     }
 
     /// The action that eager mode takes immediately, if any.
@@ -169,7 +172,44 @@ impl Node {
 
     /// The node as a server on the ladder, if it is one.
     pub fn server(&self) -> Option<&ladder::Server> {
-        if let Node::Ladder(node) = self { node.server() } else { None }
+        self.ladder()?.server()
+    }
+
+    /// The node as one of the ladder or of textbook Multi-Paxos, if it is one.
+    pub(crate) fn ladder(&self) -> Option<&ladder::Node> {
+        match self {
+            Node::Ladder(node) => Some(node),
+            #[cfg(feature = "full")]
+            Node::Textbook(node, _) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// The server's state for reads, if the leader answers them without the log.
+    pub(crate) fn read_state(&self) -> Option<&ReadState> {
+        match self {
+            #[cfg(feature = "full")]
+            Node::Textbook(_, state) => Some(state),
+            _ => None,
+        }
+    }
+
+    /// The grant or lease for which the server's lease timer runs.
+    pub(crate) fn grant(&self) -> Option<Grant> {
+        self.read_state()?.grant
+    }
+
+    /// Adds the state for reads to a new server, if its cluster needs that.
+    pub(super) fn with_read_state(self, setup: &Setup) -> Node {
+        match (self, setup) {
+            #[cfg(feature = "full")]
+            (Node::Ladder(server @ ladder::Node::Server(_)), Setup::Ladder(config))
+                if config.has_leader_reads() =>
+            {
+                Node::Textbook(server, ReadState::default())
+            }
+            (node, _) => node,
+        }
     }
 
     /// The node's options for reaching a commit decision; `None` if it has decided or the protocol has no commit.
@@ -184,7 +224,11 @@ impl Node {
 
     /// The node's state as named fields.
     pub fn fields(&self, setup: &Setup, me: NodeId) -> Vec<Field> {
-        with_context!(self, setup, me, |node, context| node.fields(context))
+        let mut fields = with_context!(self, setup, me, |node, context| node.fields(context));
+        if let (Some(state), Setup::Ladder(config)) = (self.read_state(), setup) {
+            fields.extend(state.fields(Context { config, me }));
+        }
+        fields
     }
 
     /// Handles one input, appends the applied rules in order and returns the other effects.
@@ -207,10 +251,16 @@ impl Node {
         trace: Trace<'_>,
     ) -> Effects {
         #[cfg(feature = "full")]
-        if let (Node::Ladder(node), Setup::Ladder(config)) = (&mut *self, setup)
+        if let Setup::Ladder(config) = setup
             && config.has_extended_messages()
         {
-            return effects(me, node.handle_extended(Context { config, me }, input), trace);
+            let (node, reads) = match self {
+                Node::Ladder(node) => (node, None),
+                // `World::under` may have put the node into a cluster with other reads.
+                Node::Textbook(node, state) => (node, config.has_leader_reads().then_some(state)),
+                _ => unreachable!("a node runs in a cluster of its own protocol"),
+            };
+            return effects(me, node.handle_extended(Context { config, me }, reads, input), trace);
         }
         with_context!(self, setup, me, |node, context| drive(node, context, input, trace))
     }

@@ -180,6 +180,9 @@ impl Timer {
     pub const ALL: [Timer; 5] =
         [Timer::Retry, Timer::Timeout, Timer::Heartbeat, Timer::Retransmit, Timer::Detector];
 
+    /// The timer of a lease or a grant, in a cluster that has them. Its servers have no other use for it.
+    pub(crate) const LEASE: Timer = Timer::Timeout;
+
     /// The timer with this key.
     pub fn named(key: &str) -> Option<Timer> {
         Timer::ALL.into_iter().find(|timer| timer.key() == key)

@@ -52,6 +52,9 @@ pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
+#[doc(hidden)]
+pub use panels::caveats::clock_assumption;
+pub(crate) use panels::caveats::early_expiry_notice;
 pub(crate) use panels::caveats::shared_ballot_notice;
 #[doc(hidden)]
 pub use panels::caveats::unsafe_rules;
@@ -107,10 +110,11 @@ pub(crate) use tables::step_names::step_names;
 #[doc(hidden)]
 pub use {
     controls::rounds::round_name,
-    panels::algorithm::{algorithm, is_single_decree},
+    panels::algorithm::{algorithm, has_exhibits, has_instances, is_single_decree},
     panels::sheet::{LineMark, SheetLine},
+    tables::grid::instance::chosen_slots,
     tables::grid::one_line::grid_beside_stage,
-    tables::grid::proof::{Lemma, ProofStep, proof},
+    tables::grid::proof::{Lemma, ProofStep, proof, proof_of_slot},
 };
 
 #[expect(deprecated, reason = "released names")]

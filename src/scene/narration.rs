@@ -12,7 +12,9 @@ use crate::text::{Arg, Notation, Terms, has, milliseconds, say};
 pub fn rule_name(setup: &Setup, key: &str) -> Option<String> {
     let text_key = format!("cluster-switch-{key}");
     let is_rule = setup.cluster().rules().iter().any(|(rule, _)| *rule == key);
-    (is_rule && has(&text_key)).then(|| setup.say(&text_key, &[]))
+    // Multi-Paxos has three correct ways to read, so its setting is a choice and no switch.
+    let is_choice = key == "reads" && setup.cluster().options(key).len() > 2;
+    (is_rule && !is_choice && has(&text_key)).then(|| setup.say(&text_key, &[]))
 }
 
 /// Describes a changed setting with one of three messages: rule enabled, rule disabled, or any other setting. Numeric

@@ -149,6 +149,9 @@ fn config_message(error: ConfigError) -> String {
         ConfigError::Names => say("config-names", &[]),
         ConfigError::FirstNumber => say("config-first-number", &[]),
         ConfigError::Value => say("config-value", &[]),
+        ConfigError::Switches(key) if has(&format!("config-conflict-{key}")) => {
+            say(&format!("config-conflict-{key}"), &[])
+        }
         ConfigError::Switches(key) => {
             let label_key = format!("cluster-{key}");
             // Fall back to the setting's key in URLs if the catalogue has no label for it.

@@ -62,3 +62,5 @@ pub use world::{Packet, Parts, PendingTimer, World};
 pub use crate::compat::renamed::{
     print_of, print_of_cuts, print_of_ledger, print_of_node, print_of_packet, print_of_world,
 };
+pub(crate) use world::EarlyExpiry;
+pub(crate) use world::fingerprint::lease_order_fingerprint;

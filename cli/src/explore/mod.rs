@@ -16,7 +16,7 @@ use paxoscope::check::{
     SearchProgress, Shortage, StandardCheck, Verdict, Violation, judge,
 };
 use paxoscope::protocol::Setup;
-use paxoscope::scene::{changed_rules, coverage_words, untried_faults};
+use paxoscope::scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
 use paxoscope::sim::{Event, History, World};
 use paxoscope::text::{grouped, say};
 use problem::Problem;
@@ -108,6 +108,7 @@ impl Exploration<'_> {
             self.problem.sampled.iter().map(|root| Setup::clone(root.setup())).collect();
         self.line(&random_search_words(&clusters));
         self.line(&changed_rules(self.root().setup()));
+        self.line(&clock_assumption(self.root().setup()));
         let started = Instant::now();
         let bar = progress_bar("runs");
         let mut search = self.random_search(RandomSearch::RUNS);
@@ -203,6 +204,7 @@ impl Exploration<'_> {
         let root = self.root();
         self.line(&preset.as_ref().map(preset_words).unwrap_or_default());
         self.line(&changed_rules(root.setup()));
+        self.line(&clock_assumption(root.setup()));
         if bounds.partitions > 0 && !Bounds::can_split(root.setup()) {
             self.line(&format!("partitions are not tried: more than {} nodes", Bounds::SPLIT_MAX));
         }

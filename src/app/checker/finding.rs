@@ -6,7 +6,7 @@ use crate::check::{
     Bounds, Contention, Goal, Limit, NoLivelock, Shortage, StandardCheck, Violation, checks, properties,
 };
 use crate::protocol::{Numbering, Setup};
-use crate::scene::{changed_rules, coverage_words, untried_faults};
+use crate::scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
 use crate::sim::World;
 use crate::text::Label as _;
 use crate::text::{grouped, say, tenths};
@@ -134,7 +134,7 @@ impl Finding {
     fn full_note(&self, checker: &Checker, mut explanation: String) -> String {
         let is_inaccurate = checker.report.as_ref().is_some_and(|report| report.is_inaccurate);
         let inaccuracy = if is_inaccurate { say("verdict-inaccurate", &[]) } else { String::new() };
-        let caveats = [inaccuracy, changed_rules(&self.setup)];
+        let caveats = [inaccuracy, changed_rules(&self.setup), clock_assumption(&self.setup)];
         let has_caveats = caveats.iter().any(|caveat| !caveat.is_empty());
         // A property's name is not a sentence, so it needs a full stop if more text follows.
         if has_caveats && !explanation.is_empty() && !explanation.ends_with('.') {

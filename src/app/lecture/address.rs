@@ -4,6 +4,8 @@ use crate::lesson::{Deck, decks};
 use std::fmt;
 use std::rc::Rc;
 
+const SHORT: &str = "short";
+
 /// Says where a lecture's source is. No name contains a dot, so the three forms cannot be confused.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,16 +41,23 @@ pub(crate) struct Cue {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bookmark {
-    /// The title slide is item 0.
+    /// The title slide is item 0. In an address this is the item's number, and elsewhere its position.
     pub(crate) item: usize,
     pub(crate) cue: Cue,
     /// The screenful, if the slide's text needs several.
     pub(crate) page: usize,
+    /// Whether an address is on the route that skips the optional items.
+    pub(crate) is_short: bool,
 }
 
 impl Bookmark {
     pub(crate) fn new(item: usize, step: usize) -> Self {
-        Bookmark { item, cue: Cue { step, is_answered: false }, page: 0 }
+        Bookmark { item, cue: Cue { step, is_answered: false }, ..Bookmark::default() }
+    }
+
+    /// The title slide of the short route.
+    pub(crate) fn short() -> Self {
+        Bookmark { is_short: true, ..Bookmark::default() }
     }
 }
 
@@ -59,7 +68,7 @@ pub enum LectureRoute {
     List,
     /// `#/lectures/KEY`
     Outline(LectureKey),
-    /// `#/lecture/KEY/BOOKMARK` or `#/build/DECK/BOOKMARK`
+    /// `#/lecture/KEY/BOOKMARK`, `#/lecture/KEY/short/BOOKMARK` or `#/build/DECK/BOOKMARK`
     Slide(LectureKey, Bookmark),
 }
 
@@ -68,6 +77,13 @@ impl LectureRoute {
         Some(match *segments {
             ["lectures" | "lecture"] => LectureRoute::List,
             ["lectures", key] => LectureRoute::Outline(parse_key(key)),
+            ["lecture", key, SHORT, ref place @ ..] if place.first() != Some(&SHORT) => {
+                let LectureRoute::Slide(key, place) = Self::parse(&[&["lecture", key], place].concat())?
+                else {
+                    return None;
+                };
+                LectureRoute::Slide(key, Bookmark { is_short: true, ..place })
+            }
             [page @ ("lecture" | "build"), key, ref place @ ..] if place.len() <= 3 => {
                 let number =
                     |index: usize| place.get(index).unwrap_or(&"0").trim_end_matches('a').parse().ok();
@@ -75,7 +91,10 @@ impl LectureRoute {
                 let cue = Cue { step: number(1)?, is_answered };
                 let deck = || decks().iter().find(|deck| deck.key.eq_ignore_ascii_case(key));
                 let key = if page == "build" { LectureKey::Construction(deck()?) } else { parse_key(key) };
-                LectureRoute::Slide(key, Bookmark { item: number(0)?, cue, page: number(2)? })
+                LectureRoute::Slide(
+                    key,
+                    Bookmark { item: number(0)?, cue, page: number(2)?, is_short: false },
+                )
             }
             _ => return None,
         })
@@ -115,9 +134,13 @@ impl fmt::Display for LectureRoute {
             LectureRoute::List => f.write_str("#/lectures"),
             LectureRoute::Outline(key) => write!(f, "#/lectures/{key}"),
             LectureRoute::Slide(key, start) if *start == Bookmark::default() => write!(f, "#/{path}/{key}"),
-            LectureRoute::Slide(key, Bookmark { item, cue, page }) => {
+            LectureRoute::Slide(key, start) if *start == Bookmark::short() => {
+                write!(f, "#/{path}/{key}/{SHORT}")
+            }
+            LectureRoute::Slide(key, Bookmark { item, cue, page, is_short }) => {
+                let route = if *is_short { format!("/{SHORT}") } else { String::new() };
                 let answered = if cue.is_answered { "a" } else { "" };
-                write!(f, "#/{path}/{key}/{item}/{}{answered}", cue.step)?;
+                write!(f, "#/{path}/{key}{route}/{item}/{}{answered}", cue.step)?;
                 if *page == 0 { Ok(()) } else { write!(f, "/{page}") }
             }
         }

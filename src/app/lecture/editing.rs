@@ -32,6 +32,7 @@ pub enum LectureEdit {
     Trim(RangeInclusive<usize>),
     Pace(Pace),
     View(Option<ItemView>),
+    ToggleOptional,
     AddQuestion,
     RemoveQuestion(usize),
     MarkRight {
@@ -291,7 +292,11 @@ fn edit_item(item: &mut LectureItem, lecture: &PlayedLecture, index: usize, edit
         LectureEdit::Pace(pace) => {
             item.show.set(Setting::Pace, (pace != Pace::Normal).then_some(pace.into()));
         }
-        LectureEdit::View(view) => item.show.set(Setting::View, view.map(Into::into)),
+        LectureEdit::View(view) => {
+            item.show.set(Setting::View, view.map(Into::into));
+            item.show.set(Setting::Slot, None);
+        }
+        LectureEdit::ToggleOptional => item.is_optional ^= true,
         LectureEdit::AddQuestion => item.questions.push(blank_question()),
         LectureEdit::RemoveQuestion(question) if question < item.questions.len() => {
             _ = item.questions.remove(question);

@@ -9,7 +9,7 @@ use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
 use crate::app::{Location, Page, PlayedLesson, Sandbox, Section};
 use crate::lesson::construction::Construction;
-use crate::lesson::lecture::{LectureItem, Located, Setting, Subject};
+use crate::lesson::lecture::{LectureItem, Located, Setting, Show, Subject};
 use crate::lesson::pictures::mentions;
 use crate::lesson::{Block, Inline, Item, LessonError};
 use crate::protocol::{Map, Setup, saturating_u32};
@@ -59,6 +59,8 @@ pub(crate) struct PlayedItem {
     pub venue: Venue,
     pub pace: Pace,
     pub view: Option<ItemView>,
+    /// The slot that its proof is about.
+    pub slot: Option<u32>,
     /// Its slides. There is at least one.
     pub cues: Vec<Cue>,
     pub errors: Vec<LessonError>,
@@ -74,6 +76,7 @@ impl PlayedItem {
             material,
             pace,
             view: None,
+            slot: None,
             errors: Vec::new(),
         }
     }
@@ -91,6 +94,7 @@ impl PlayedItem {
             material: Material::Beat,
             pace: Pace::Normal,
             view: Some(ItemView::Diagram),
+            slot: None,
             cues: (0..beat.beat().slide_count()).map(|step| Cue { step, is_answered: false }).collect(),
             errors: Vec::new(),
             venue: Venue::Beat(Rc::new(beat)),
@@ -133,6 +137,13 @@ impl PlayedItem {
         self.cues.binary_search_by_key(&step, |cue| cue.step).is_ok()
     }
 
+    /// The number of questions on which the class votes.
+    pub(crate) fn votes(&self) -> usize {
+        let Venue::Lesson(played) = &self.venue else { return 0 };
+        let items = played.lesson.parts.iter().flat_map(|part| &part.items);
+        items.filter(|item| matches!(item, Item::Ask(_))).count()
+    }
+
     pub(crate) fn error(&self) -> Option<&LessonError> {
         self.errors.first()
     }
@@ -169,6 +180,14 @@ impl PlayedItem {
     }
 }
 
+fn proof_slot(show: &Show, view: Option<ItemView>) -> Result<Option<u32>, LessonError> {
+    let Some(slot) = show.get(Setting::Slot) else { return Ok(None) };
+    match slot.text.parse() {
+        Ok(number @ 1..) if view == Some(ItemView::Proof) => Ok(Some(number)),
+        _ => Err(slot.error("lecture-bad-slot")),
+    }
+}
+
 fn paragraph(text: &str) -> Vec<Item> {
     vec![Item::Prose(Block::Paragraph(vec![Inline::Text(text.to_owned())]))]
 }
@@ -186,7 +205,7 @@ impl Library<'_> {
             Some(name) if view.is_some_and(|view| !played.offers(view)) => {
                 Err(name.error("lecture-unsuitable-view"))
             }
-            _ => Ok(PlayedItem { view, ..played }),
+            _ => Ok(PlayedItem { view, slot: proof_slot(&item.show, view)?, ..played }),
         }
     }
 
@@ -311,6 +330,7 @@ impl Library<'_> {
             venue: Venue::Sandbox(Box::new(Sandbox { link, ..Sandbox::new(session, None) })),
             pace: Pace::Normal,
             view: None,
+            slot: None,
             cues: vec![Cue::default()],
             errors: Vec::new(),
         })
@@ -372,6 +392,7 @@ fn stepped_section(
         material: Material::Comparison(moves, count),
         venue: Venue::Section(section),
         view: None,
+        slot: None,
         errors: Vec::new(),
         pace: Pace::Normal,
     })

@@ -322,7 +322,7 @@ impl Lectures {
             self.player = None;
         }
         let Some(key) = self.wanted(context) else { return Vec::new() };
-        let running = self.player().map(|player| player.place);
+        let running = self.player().map(|player| player.lecture.address_of(player.place));
         let is_translated = self.open(context).is_some_and(|open| open.language == spoken());
         // An edit in another tab must not disturb a running lecture.
         if running.is_some() && (is_translated || self.shown(context).is_none() || context.is_in_what_if) {
@@ -337,7 +337,9 @@ impl Lectures {
             current.unwrap_or_else(|| Rc::new(library.play_lecture(key, source, self.open.as_deref())));
         self.open = Some(Rc::clone(&lecture));
         match (context.section, running) {
-            (Some(&Section::Lectures(LectureRoute::Slide(_, place))), _) | (_, Some(place)) => {
+            (Some(&Section::Lectures(LectureRoute::Slide(_, address))), _) | (_, Some(address)) => {
+                let lecture = if address.is_short { Rc::new(lecture.shortened()) } else { lecture };
+                let place = lecture.place_at(address);
                 let mut effects = self.start(lecture, place);
                 effects.extend(self.tab.take().map(Effect::RestoreTab));
                 effects

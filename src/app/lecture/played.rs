@@ -15,8 +15,9 @@ use std::rc::Rc;
 const SLIDES_MAX: usize = 2_000;
 /// For an item whose time is not given.
 const SLIDES_PER_MINUTE: usize = 3;
+const MINUTES_PER_VOTE: usize = 3;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct PlayedLecture {
     pub key: LectureKey,
     /// The key under which it opens in any browser, unless it is too long for a link.
@@ -26,6 +27,10 @@ pub(crate) struct PlayedLecture {
     pub file: Lecture,
     /// The title slide, and then the file's items.
     pub items: Vec<Rc<PlayedItem>>,
+    /// The items' numbers, which their addresses use.
+    numbers: Vec<usize>,
+    /// Whether the optional items have been left out, of `file` too. Such a lecture is only presented.
+    pub is_short: bool,
 }
 
 impl PlayedLecture {
@@ -45,12 +50,14 @@ impl PlayedLecture {
     }
 
     pub(crate) fn minutes(&self, item: usize) -> u32 {
-        let estimate = match self.items[item].material {
+        let played = &self.items[item];
+        let for_votes = played.votes() * MINUTES_PER_VOTE;
+        let estimate = saturating_u32(match played.material {
             Material::Sandbox => 5,
-            Material::Question => 3,
-            _ if self.items[item].view == Some(super::ItemView::Proof) => 4,
-            _ => saturating_u32(self.items[item].cues.len().div_ceil(SLIDES_PER_MINUTE)),
-        };
+            Material::Question => for_votes.max(MINUTES_PER_VOTE),
+            _ if played.view == Some(super::ItemView::Proof) => 4 + for_votes,
+            _ => played.cues.len().div_ceil(SLIDES_PER_MINUTE) + for_votes,
+        });
         self.written(item).map_or(0, |written| written.minutes.unwrap_or(estimate))
     }
 
@@ -61,7 +68,7 @@ impl PlayedLecture {
     pub(crate) fn slides(&self) -> Vec<Bookmark> {
         let mut slides = Vec::new();
         for (item, played) in self.items.iter().enumerate() {
-            slides.extend(played.cues.iter().map(|&cue| Bookmark { item, cue, page: 0 }));
+            slides.extend(played.cues.iter().map(|&cue| Bookmark { item, cue, ..Bookmark::default() }));
         }
         slides
     }
@@ -74,16 +81,53 @@ impl PlayedLecture {
 
     /// States the planned time and the number of slides.
     pub(crate) fn length(&self) -> String {
-        let minutes = self.minutes_before(self.items.len());
-        say(
-            "lecture-length",
-            &[("minutes", minutes.into()), ("slides", saturating_u32(self.slides().len()).into())],
-        )
+        let slides = saturating_u32(self.slides().len());
+        let length =
+            say("lecture-length", &[("minutes", self.total_minutes().into()), ("slides", slides.into())]);
+        if !self.file.has_short_route() {
+            return length;
+        }
+        let minutes = self.shortened().total_minutes();
+        say("lecture-lengths", &[("length", length.into()), ("minutes", minutes.into())])
+    }
+
+    pub(crate) fn total_minutes(&self) -> u32 {
+        self.minutes_before(self.items.len())
     }
 
     /// The address of an item.
     pub(crate) fn route(&self, item: usize) -> LectureRoute {
-        LectureRoute::Slide(self.shown_key().clone(), Bookmark::new(item, 0))
+        LectureRoute::Slide(self.shown_key().clone(), self.address_of(Bookmark::new(item, 0)))
+    }
+
+    pub(crate) fn address_of(&self, place: Bookmark) -> Bookmark {
+        Bookmark { item: self.numbers[place.item], is_short: self.is_short, ..place }
+    }
+
+    /// An address whose item is missing leads to the start of the one with the next higher number, or else to the last item.
+    pub(crate) fn place_at(&self, address: Bookmark) -> Bookmark {
+        let at_or_above = self.numbers.iter().enumerate().filter(|(_, number)| **number >= address.item);
+        match at_or_above.min_by_key(|(_, number)| **number) {
+            Some((item, &number)) if number > address.item => Bookmark::new(item, 0),
+            found => Bookmark {
+                item: found.map_or(self.items.len() - 1, |(item, _)| item),
+                is_short: false,
+                ..address
+            },
+        }
+    }
+
+    /// Returns the lecture without its optional items.
+    pub(crate) fn shortened(&self) -> Self {
+        let mut short = PlayedLecture { is_short: true, ..self.clone() };
+        for item in (1..self.items.len()).rev() {
+            if self.written(item).is_some_and(|written| written.is_optional) {
+                short.file.items.remove(item - 1);
+                short.items.remove(item);
+                short.numbers.remove(item);
+            }
+        }
+        short
     }
 
     /// The key in the address of a slide. It is the public one, because lecturers pass on whatever is in the address bar.
@@ -93,7 +137,12 @@ impl PlayedLecture {
 
     /// Finds an item that plays like this one, so that a keystroke in the outline does not play every lesson again.
     fn find(&self, wanted: &LectureItem) -> Option<&Rc<PlayedItem>> {
-        let shown = |item: &LectureItem| LectureItem { minutes: None, notes: String::new(), ..item.clone() };
+        let shown = |item: &LectureItem| LectureItem {
+            minutes: None,
+            is_optional: false,
+            notes: String::new(),
+            ..item.clone()
+        };
         let index = self
             .file
             .items
@@ -126,6 +175,8 @@ fn play_construction(deck: &'static Deck) -> PlayedLecture {
         language: spoken(),
         file: Lecture::default(),
         items: (0..construction.beats.len()).map(item).collect(),
+        numbers: (0..construction.beats.len()).collect(),
+        is_short: false,
     }
 }
 
@@ -167,7 +218,8 @@ impl Library<'_> {
             LectureKey::Saved(_) => LectureKey::linked(&source),
             _ => Some(key.clone()),
         };
-        PlayedLecture { key, public_key, source, language: spoken(), file, items }
+        let numbers = [vec![0], file.numbers()].concat();
+        PlayedLecture { key, public_key, source, language: spoken(), file, items, numbers, is_short: false }
     }
 }
 

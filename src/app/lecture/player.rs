@@ -8,10 +8,10 @@ use super::{Direction, Lectures, SLUG_PREFIX};
 use crate::app::homework::responses::checksum;
 use crate::app::root::modes::Source;
 use crate::app::{
-    Context, Effect, Jump, KeyHint, LessonPage, Location, Navigation, Page, Playback, PlayedLesson, Request,
-    Sandbox, Section, Session, Simulation, ViewChange,
+    Context, Effect, Jump, KeyHint, LayoutChange, LessonPage, Location, Navigation, Page, Playback,
+    PlayedLesson, Request, Sandbox, Section, Session, Simulation, ViewChange,
 };
-use crate::scene::is_single_decree;
+use crate::scene::has_exhibits;
 use crate::text::Terms;
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ impl Player {
     }
 
     pub(crate) fn route(&self) -> LectureRoute {
-        LectureRoute::Slide(self.lecture.shown_key().clone(), self.place)
+        LectureRoute::Slide(self.lecture.shown_key().clone(), self.lecture.address_of(self.place))
     }
 
     /// The name of the item's lesson. Votes are filed under it, so it differs between items and changes with their questions.
@@ -44,7 +44,7 @@ impl Player {
             (LectureKey::Named(name), _) if super::READY_LECTURES.contains(&name.as_str()) => name.clone(),
             (_, written) => checksum(written.map(ToString::to_string)).to_string(),
         };
-        format!("{SLUG_PREFIX}{edition}.{}", self.place.item)
+        format!("{SLUG_PREFIX}{edition}.{}", self.lecture.address_of(self.place).item)
     }
 
     /// The item's page as it was last shown. A detour does not change it.
@@ -52,7 +52,7 @@ impl Player {
         self.pages[self.place.item].as_deref()
     }
 
-    /// The run of the nearest earlier item with single-decree Paxos: as the class left it, or else at its end.
+    /// The run of the nearest earlier item with Paxos or Multi-Paxos: as the class left it, or else at its end.
     fn earlier_run(&self) -> Option<Session> {
         let earlier = self.lecture.items.iter().zip(&self.pages).take(self.place.item).rev();
         let mut runs = earlier.filter(|(item, _)| item.setup().is_some()).filter_map(|(item, kept)| {
@@ -63,7 +63,7 @@ impl Player {
                 (None, Venue::Section(_) | Venue::Beat(_)) => None,
             }
         });
-        runs.find(|run| is_single_decree(run.history.world().setup()))
+        runs.find(|run| has_exhibits(run.history.world().setup()))
     }
 
     /// The lecture's notation applies to every protocol with quorums.
@@ -127,7 +127,7 @@ impl Player {
         let item = self.place.item.checked_sub(1)?;
         let last = self.lecture.items[item].cues.last()?;
         let is_answered = matches!(self.pages[item].as_deref(), Some(Page::Lesson(page)) if page.is_told && page.stop == last.step);
-        Some(Bookmark { item, cue: Cue { is_answered, ..*last }, page: 0 })
+        Some(Bookmark { item, cue: Cue { is_answered, ..*last }, ..Bookmark::default() })
     }
 
     fn start_of_next(&self) -> Option<Bookmark> {
@@ -183,6 +183,7 @@ impl Lectures {
         self.attempt = None;
         let mut effects = vec![Effect::ShowItem(Box::new(player.page()))];
         effects.extend(item.view.map(Effect::ShowItemView));
+        effects.extend(item.slot.map(|slot| Effect::request(LayoutChange::OpenSlot(Some(slot)))));
         if let Venue::Section(section) = &item.venue {
             effects.push(Effect::ShowSection(section.at_step(place.cue.step)));
         }
@@ -219,10 +220,10 @@ impl Lectures {
         let player = self.player()?;
         let place = match navigation {
             Navigation::Return => player.place,
-            Navigation::Go(Location::Section(Section::Lectures(LectureRoute::Slide(key, place))))
-                if key == player.lecture.shown_key() =>
+            Navigation::Go(Location::Section(Section::Lectures(LectureRoute::Slide(key, address))))
+                if key == player.lecture.shown_key() && address.is_short == player.lecture.is_short =>
             {
-                *place
+                player.lecture.place_at(*address)
             }
             // A slide's links to runs, and the class's own moves in a comparison, are detours.
             Navigation::Go(Location::Route(crate::share::Route::Run(_)) | Location::WhatIf(..))

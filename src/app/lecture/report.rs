@@ -77,7 +77,7 @@ impl Lectures {
         Some(Plan {
             start: lecture.minutes_before(place.item),
             end: lecture.minutes_before(place.item + 1),
-            total: lecture.minutes_before(lecture.items.len()),
+            total: lecture.total_minutes(),
         })
     }
 }

@@ -3,7 +3,7 @@
 use crate::lesson::LessonError;
 use crate::lesson::lecture::{Setting, Show};
 use crate::protocol::Setup;
-use crate::scene::{GridKind, is_single_decree};
+use crate::scene::{GridKind, has_exhibits};
 
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
@@ -31,7 +31,7 @@ impl ItemView {
         match self {
             ItemView::Stage | ItemView::Diagram | ItemView::Why => setup.is_some(),
             ItemView::Table => setup.and_then(GridKind::of).is_some(),
-            ItemView::Algorithm | ItemView::Proof => setup.is_none_or(is_single_decree),
+            ItemView::Algorithm | ItemView::Proof => setup.is_none_or(has_exhibits),
         }
     }
 }

@@ -80,7 +80,7 @@ pub(crate) struct Slide {
 
 /// Identifies a stop and the state of its question or task.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool, Option<Exhibit>);
+struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool, Option<Exhibit>, Option<u32>);
 
 /// Converts a lesson's blocks, without the pictures, which replace the stage.
 pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a lesson::Block>) -> Vec<Block> {
@@ -193,17 +193,17 @@ impl AppState {
     /// Returns a slide for each step of the proof, after those with the text of a lecture's item.
     fn proof_slides(&self, layout: &SlideLayout) -> Option<Vec<Slide>> {
         let view = self.view().filter(|_| self.exhibit() == Some(Exhibit::Proof))?;
-        let steps = scene::proof(&self.session()?.history, &view);
+        let steps = scene::proof_of_slot(&self.session()?.history, &view, self.open_slot());
         let opening = blocks(self.narration());
         let has_opening = self.layout().item_view == Some(ItemView::Proof) && !opening.is_empty();
+        let before_proof = ProofStep::before(&steps);
         let texts = steps.into_iter().map(|step| (vec![paragraph(&step.text)], step));
-        let slides = has_opening.then(|| (opening, ProofStep::default())).into_iter().chain(texts).flat_map(
-            |(text, step)| {
+        let slides =
+            has_opening.then(|| (opening, before_proof)).into_iter().chain(texts).flat_map(|(text, step)| {
                 text_slides(text, layout.band, Backdrop::Picture)
                     .into_iter()
                     .map(move |slide| Slide { proof: Some(step.clone()), ..slide })
-            },
-        );
+            });
         Some(slides.collect())
     }
 
@@ -223,6 +223,7 @@ impl AppState {
             lesson,
             self.guess.is_some(),
             self.exhibit(),
+            self.open_slot(),
         )
     }
 

@@ -5,7 +5,7 @@ use super::reconfigure::Reconfiguration;
 use super::restrictions::describe_bans;
 use crate::app::{Alert, AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
 use crate::protocol::Setup;
-use crate::scene::{Target, Verb, neighbour_setup, offers, shared_ballot_notice};
+use crate::scene::{Target, Verb, early_expiry_notice, neighbour_setup, offers, shared_ballot_notice};
 use crate::sim::{ClockEvent, Event, transpose};
 use crate::text::{Terms, say};
 use std::rc::Rc;
@@ -102,7 +102,10 @@ impl AppState {
         };
         self.extension_mut().layout.is_menu_closed = true;
         self.problem = result.err().map(Problem::NotEnabled);
-        if let Some(warning) = self.session().and_then(|session| shared_ballot_notice(&session.history)) {
+        let warning = |session: &Session| {
+            shared_ballot_notice(&session.history).or_else(|| early_expiry_notice(&session.view()))
+        };
+        if let Some(warning) = self.session().and_then(warning) {
             self.extension_mut().notice = Some(warning);
         }
     }

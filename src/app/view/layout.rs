@@ -4,7 +4,7 @@ use crate::app::lecture::ItemView;
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::lesson::Beside;
 use crate::scene::causes::Why;
-use crate::scene::{GridKind, Target, is_single_decree};
+use crate::scene::{GridKind, Target, has_exhibits, has_instances};
 use crate::sim::MomentId;
 use crate::text::Terms;
 use serde::{Deserialize, Serialize};
@@ -57,6 +57,8 @@ pub struct Layout {
     /// Whether the diagram takes the stage's place.
     pub(crate) is_board_enlarged: bool,
     pub(crate) exhibit: Option<Exhibit>,
+    /// The slot that is open as an instance of Paxos, in the grid or in the proof.
+    pub(crate) open_slot: Option<u32>,
     pub(crate) asked: Option<super::why::Asked>,
     /// The view that a lecture's item has asked for. It ends with that item.
     pub(crate) item_view: Option<ItemView>,
@@ -95,6 +97,9 @@ pub enum LayoutChange {
     ToggleBoard,
     #[doc(hidden)]
     ToggleExhibit(Exhibit),
+    /// Opens a slot as an instance of Paxos, or returns to the log. A slide shows the proof for that slot.
+    #[doc(hidden)]
+    OpenSlot(Option<u32>),
     /// Traces the answer to a question on the diagram, or ends that.
     #[doc(hidden)]
     Explain(Option<Why>),
@@ -115,7 +120,7 @@ pub enum BoardPlace {
     Alone,
 }
 
-/// A view that explains single-decree Paxos itself, with the open run as its example.
+/// A view that explains Paxos or Multi-Paxos itself, with the open run as its example.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exhibit {
@@ -127,7 +132,7 @@ impl AppState {
     pub(crate) fn can_show_exhibits(&self) -> bool {
         self.presentation().is_on
             && self.shows_cluster()
-            && self.view().is_some_and(|view| is_single_decree(view.setup()))
+            && self.view().is_some_and(|view| has_exhibits(view.setup()))
     }
 
     /// The proof makes way for a question, because it could answer it.
@@ -138,7 +143,14 @@ impl AppState {
         let is_added_question =
             self.page.shown_lesson().is_some_and(|page| page.course.is_own_question(page.at().part));
         let is_hidden = exhibit == Exhibit::Proof && (self.keeps_secret() || is_added_question);
-        (!is_hidden && is_single_decree(self.view()?.setup())).then_some(exhibit)
+        (!is_hidden && has_exhibits(self.view()?.setup())).then_some(exhibit)
+    }
+
+    /// The slot that is open as an instance of Paxos. It makes way for a question, because it could answer it.
+    #[doc(hidden)]
+    pub fn open_slot(&self) -> Option<u32> {
+        let can_open = has_instances(self.view()?.setup()) && !self.keeps_secret();
+        self.layout().open_slot.filter(|_| can_open)
     }
 
     pub(crate) fn show_item_view(&mut self, view: ItemView) {
@@ -263,6 +275,13 @@ impl AppState {
             LayoutChange::ToggleBoard => layout.is_board_enlarged ^= true,
             LayoutChange::ToggleExhibit(exhibit) => {
                 layout.exhibit = (layout.exhibit != Some(exhibit)).then_some(exhibit);
+                layout.open_slot = None;
+            }
+            LayoutChange::OpenSlot(slot) => {
+                layout.open_slot = slot;
+                if self.can_show_exhibits() && slot.is_some() {
+                    layout.exhibit = Some(Exhibit::Proof);
+                }
             }
             LayoutChange::ToggleCosts => layout.shows_costs ^= true,
             LayoutChange::ToggleRules => layout.shows_rules ^= true,
@@ -286,6 +305,7 @@ impl AppState {
         self.extension_mut().layout.is_duel_guided = false;
         self.extension_mut().layout.is_board_enlarged = false;
         self.extension_mut().layout.exhibit = None;
+        self.extension_mut().layout.open_slot = None;
         let had_first_view = std::mem::take(&mut self.extension_mut().layout.has_first_view);
         if self.extension_mut().layout.item_view.take().is_some() || had_first_view {
             self.extension_mut().layout.wants_grid = None;

@@ -81,7 +81,7 @@ pub(crate) trait FairRun {
 
     /// Applies an event and all that follows from it, if the run admits it.
     fn start(&mut self, event: Event) {
-        if self.admits(&event) && !self.forbids(&event) {
+        if self.admits(&event) && !self.forbids(&event) && self.world().keeps_lease_order(&event) {
             self.apply(event);
             self.settle();
         }

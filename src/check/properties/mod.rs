@@ -45,9 +45,8 @@ impl Property {
             }
             Property::Validity | Property::LearnedIsChosen => votes,
             Property::ExecutedIsChosen | Property::SlotAgreement => votes && has_log,
-            // A protocol with its own terms does not propose values in ballots.
             Property::OneValue | Property::SafeProposals => {
-                has_ballots && setup.cluster().vocabulary().is_none()
+                has_ballots && setup.cluster().proposes_in_ballots()
             }
             Property::PromisesKept => has_ballots && checks(setup).records_promises,
             Property::SameState | Property::ServersAgree | Property::LogsAgree => has_log,

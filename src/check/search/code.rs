@@ -12,6 +12,8 @@ pub(super) struct EncodedState {
     pub(super) ledger: u32,
     /// The id of the set of cut links.
     pub(super) cuts: u32,
+    /// The id of the order of the lease timers.
+    pub(super) leases: u32,
     /// The id of the budget spent.
     pub(super) spent: u32,
     /// The nodes that have been leader on the path to this state. Not part of the fingerprint.
@@ -21,6 +23,9 @@ pub(super) struct EncodedState {
     /// The ids of the messages in flight, oldest first.
     pub(super) messages: Vec<u32>,
 }
+
+/// The numbers that precede a state's nodes and messages in the frontier.
+const HEADER_LENGTH: usize = 9;
 
 /// The unexpanded states, stored in one flat list per level at about a hundred bytes each.
 #[derive(Default)]
@@ -39,7 +44,9 @@ impl Frontier {
     pub(super) fn push(&mut self, index: u32, code: &EncodedState) {
         let messages = saturating_u32(code.messages.len());
         let [low, high] = halves(code.fingerprint);
-        self.next.extend([index, low, high, code.ledger, code.cuts, code.spent, code.leaders.0, messages]);
+        let header: [u32; HEADER_LENGTH] =
+            [index, low, high, code.ledger, code.cuts, code.leases, code.spent, code.leaders.0, messages];
+        self.next.extend(header);
         self.next.extend_from_slice(&code.nodes);
         self.next.extend_from_slice(&code.messages);
         self.len += 1;
@@ -53,12 +60,12 @@ impl Frontier {
             self.at = 0;
             self.depth += 1;
         }
-        let [index, low, high, ledger, cuts, spent, leaders, messages] =
+        let [index, low, high, ledger, cuts, leases, spent, leaders, messages] =
             *self.current[self.at..].first_chunk()?;
-        (code.ledger, code.cuts, code.spent) = (ledger, cuts, spent);
+        (code.ledger, code.cuts, code.leases, code.spent) = (ledger, cuts, leases, spent);
         code.fingerprint = u64::from(high) << 32 | u64::from(low);
         code.leaders = NodeSet(leaders);
-        let nodes = self.at + 8;
+        let nodes = self.at + HEADER_LENGTH;
         let first = nodes + code.nodes.len();
         self.at = first + messages as usize;
         code.nodes.copy_from_slice(&self.current[nodes..first]);

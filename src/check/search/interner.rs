@@ -6,6 +6,7 @@
 
 use super::code::EncodedState;
 use super::coverage::{self, Coverage};
+use super::leases::{LeaseChange, LeaseOrder};
 use super::memo::Memo;
 use super::moves::{BallotToBeat, splits};
 use crate::check::{Bounds, Goal, Spent};
@@ -38,6 +39,7 @@ pub(super) struct Successor {
     pub(super) fingerprint: u64,
     pub(super) ledger: u32,
     pub(super) cuts: u32,
+    pub(super) leases: u32,
     pub(super) spent: u32,
     /// The id of the transition's effect on a node, if it has one.
     pub(super) reaction: Option<u32>,
@@ -103,6 +105,7 @@ pub(super) struct Reaction {
     pub(super) fingerprint_delta: u64,
     /// Whether the event updates the ledger.
     pub(super) updates_ledger: bool,
+    pub(super) lease: Option<LeaseChange>,
     /// A fingerprint of all effects visible to other nodes or to the goals, or `None` if there are none.
     pub(super) output: Option<u64>,
 }
@@ -125,6 +128,7 @@ pub(super) struct Interner {
     pub(super) messages: Vec<InternedPacket>,
     pub(super) ledgers: Vec<InternedLedger>,
     pub(super) cuts: Vec<Cuts>,
+    pub(super) lease_orders: Vec<LeaseOrder>,
     pub(super) spent: Vec<InternedBudget>,
     pub(super) events: Vec<InternedEvent>,
     pub(super) reactions: Vec<Reaction>,
@@ -168,6 +172,7 @@ impl Interner {
             messages: Vec::new(),
             ledgers: Vec::new(),
             cuts: Vec::new(),
+            lease_orders: Vec::new(),
             spent: Vec::new(),
             events: Vec::new(),
             reactions: Vec::new(),
@@ -187,6 +192,7 @@ impl Interner {
             messages: root.in_flight().iter().map(|packet| interner.message(packet)).collect(),
             ledger: interner.ledger(root, &parts.ledger),
             cuts: interner.cuts(root),
+            leases: interner.lease_order(root.lease_order()),
             spent: interner.spent(spent),
             leaders: coverage::leaders(root),
             ..EncodedState::default()
@@ -194,8 +200,12 @@ impl Interner {
         let fingerprint = code.nodes.iter().map(|&state| interner.states[state as usize].fingerprint);
         let fingerprint = fingerprint
             .chain(code.messages.iter().map(|&message| interner.messages[message as usize].fingerprint));
-        let rest =
-            [interner.ledgers[0].fingerprint, interner.cuts[0].fingerprint, interner.spent[0].fingerprint];
+        let rest = [
+            interner.ledgers[0].fingerprint,
+            interner.cuts[0].fingerprint,
+            interner.lease_orders[0].fingerprint,
+            interner.spent[0].fingerprint,
+        ];
         let fingerprint = fingerprint.chain(rest).fold(0, u64::wrapping_add);
         (interner, EncodedState { fingerprint, ..code })
     }
@@ -214,7 +224,7 @@ impl Interner {
     }
 
     /// Returns the id of the part with this fingerprint, and whether it is new.
-    fn intern(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
+    pub(super) fn intern(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
         if let Some(known) = self.ids.get(fingerprint) {
             return (known, false);
         }
@@ -313,6 +323,11 @@ impl Interner {
         let timers = states().flat_map(|state| {
             state.timers.iter().map(|&timer| PendingTimer { node: state.id, timer, set_at: 0 })
         });
+        let mut timers: Vec<PendingTimer> = timers.collect();
+        let lease_order = &self.lease_orders[code.leases as usize].servers;
+        timers.sort_by_key(|pending| {
+            lease_order.iter().position(|&server| (server, Timer::LEASE) == (pending.node, pending.timer))
+        });
         let messages = code.messages.iter().zip(0..).map(|(&message, position)| {
             let packet = &self.messages[message as usize].packet;
             Rc::new(Packet { id: MsgId(position), ..Packet::clone(packet) })
@@ -321,7 +336,7 @@ impl Interner {
             nodes: states().map(|state| Rc::clone(&state.node)).collect(),
             down: states().filter(|state| state.is_down).map(|state| state.id).collect::<NodeSet>(),
             in_flight: messages.collect(),
-            timers: timers.collect(),
+            timers,
             cuts: self.cuts[code.cuts as usize].links.clone(),
             ledger: Rc::clone(&record.ledger),
             steps: record.steps,

@@ -17,6 +17,7 @@ mod finder;
 pub(crate) mod partial_order;
 mod goal;
 pub(crate) mod interner;
+mod leases;
 mod livelock;
 mod memo;
 mod moves;

@@ -2,6 +2,7 @@
 
 use super::code::EncodedState;
 use super::interner::{Cause, Interner, Kind, NEVER, Reaction, Successor};
+use super::leases::LeaseChange;
 use crate::protocol::{Link, NodeId, Observation};
 use crate::sim::{Event, MsgId, World, fingerprint_of, packet_fingerprint};
 
@@ -38,6 +39,7 @@ impl Interner {
             fingerprint: code.fingerprint.wrapping_add(budget_delta),
             ledger: code.ledger,
             cuts: code.cuts,
+            leases: code.leases,
             spent,
             reaction: None,
         };
@@ -79,8 +81,15 @@ impl Interner {
             let lost = lost.map(|&message| self.messages[message as usize].fingerprint);
             fingerprint = lost.fold(fingerprint, u64::wrapping_sub);
         }
+        let (updates_ledger, lease) = (reaction.updates_ledger, reaction.lease);
+        let mut leases = code.leases;
+        if let Some(change) = lease {
+            leases = self.lease_order_after(code.leases, node, change)?;
+            let [old, new] = [code.leases, leases].map(|order| self.lease_orders[order as usize].fingerprint);
+            fingerprint = fingerprint.wrapping_sub(old).wrapping_add(new);
+        }
         let mut ledger = code.ledger;
-        if reaction.updates_ledger {
+        if updates_ledger {
             let key = pair(code.ledger, number);
             ledger = self.ledger_updates.get(key).or_else(|| {
                 self.simulate(code, cause, node);
@@ -89,7 +98,7 @@ impl Interner {
             let [old, new] = [code.ledger, ledger].map(|ledger| self.ledgers[ledger as usize].fingerprint);
             fingerprint = fingerprint.wrapping_sub(old).wrapping_add(new);
         }
-        Some(Successor { fingerprint, ledger, reaction: Some(number), ..same })
+        Some(Successor { fingerprint, ledger, leases, reaction: Some(number), ..same })
     }
 
     /// Runs the simulator to memoize a transition's effect on a node and the ledger. Returns the reaction's id.
@@ -124,14 +133,17 @@ impl Interner {
             // No property depends on the ledger's record of elections.
             observations.retain(|observation| !matches!(observation, Observation::Led(..)));
             let [old, new] = [state, next].map(|state| self.states[state as usize].visible);
-            let is_silent = sends.is_empty() && observations.is_empty() && old == new;
-            let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new)));
+            let fired = if let Event::Fire(_, timer) = step.event { Some(timer) } else { None };
+            let lease = LeaseChange::between(&before, &after, id, fired);
+            let is_silent = sends.is_empty() && observations.is_empty() && old == new && lease.is_none();
+            let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new, lease)));
             self.reactions.push(Reaction {
                 id,
                 state: next,
                 sends,
                 fingerprint_delta,
                 updates_ledger,
+                lease,
                 output,
             });
             self.reaction_ids.insert(pair(state, cause.0), number);
@@ -201,6 +213,7 @@ impl Interner {
         next.messages.clone_from(&code.messages);
         (next.fingerprint, next.ledger, next.cuts, next.spent) =
             (after.fingerprint, after.ledger, after.cuts, after.spent);
+        next.leases = after.leases;
         next.leaders = code.leaders;
         let message = cause.0 >> 2;
         match cause.kind() {

@@ -17,6 +17,7 @@ use super::visited::VisitedSet;
 use crate::check::interface::backlog::has_laggard;
 use crate::check::properties::standstill::reached_voters;
 use crate::check::{Bounds, Goal, Spent, checks};
+use crate::protocol::ladder::textbook::ReadState;
 use crate::protocol::{Act, MessageKind, saturating_u32};
 use crate::sim::{Event, SeededRng, World};
 
@@ -52,6 +53,8 @@ struct Continuation<'a> {
     start: &'a EncodedState,
     /// The highest round that is worth preparing.
     round_max: u32,
+    /// The highest round in which it is worth asking for confirmations or grants.
+    read_round_max: u32,
     /// The most identical messages that are kept in flight.
     copies_max: usize,
 }
@@ -108,13 +111,17 @@ impl StuckCheck {
             return Ok(true);
         }
         let copies_max = if checks(world.setup()).backlog.counts_copies() { world.setup().size() } else { 1 };
-        let mut continuation = Continuation { interner, start: code, round_max: u32::MAX, copies_max };
+        let mut continuation =
+            Continuation { interner, start: code, round_max: u32::MAX, read_round_max: u32::MAX, copies_max };
         if (0..ATTEMPTS + HASTY_ATTEMPTS)
             .any(|number| self.attempt(&mut continuation, Schedule::of_attempt(number)))
         {
             return Ok(false);
         }
         continuation.round_max = round_max(&world);
+        if continuation.round_max < u32::MAX {
+            continuation.read_round_max = read_round_max(&world);
+        }
         Ok(!continuation.search(bytes_used)?)
     }
 
@@ -208,8 +215,9 @@ impl Continuation<'_> {
         let sends = after.reaction.map_or(&[][..], |reaction| &reactions[reaction as usize].sends);
         let is_futile = |&id: &u32| {
             let message = &messages[id as usize].packet.message;
-            message.kind() == MessageKind::Prepare
-                && message.ballot().is_some_and(|ballot| ballot.round > self.round_max)
+            let is_too_high = message.ballot().is_some_and(|ballot| ballot.round > self.round_max);
+            message.kind() == MessageKind::Prepare && is_too_high
+                || message.read_round().is_some_and(|round| round > self.read_round_max)
         };
         if self.round_max < u32::MAX && sends.iter().any(is_futile) {
             return false;
@@ -267,4 +275,12 @@ fn round_max(world: &World) -> u32 {
             .map(|ballot| ballot.round)
             .max()
             .unwrap_or(0)
+}
+
+/// Returns the highest round worth asking in, if no new ballot can succeed. The same servers answer every round, so one
+/// more shows what they can do. A second lets a lease end once more, so that a leader can make way.
+fn read_round_max(world: &World) -> u32 {
+    const FURTHER_ROUNDS: u32 = 2;
+    let states = world.setup().nodes().filter_map(|id| world.node(id).read_state());
+    states.map(ReadState::latest_round).max().unwrap_or(0) + FURTHER_ROUNDS
 }

@@ -1,7 +1,7 @@
 //! Warnings about a lecture that presents, but probably not as its author meant.
 
-use super::read::{fence_content, fence_words, title_and_minutes};
-use super::{Located, SourceLine, is_lecture};
+use super::read::{fence_content, fence_words};
+use super::{Lecture, LectureItem, Located, SourceLine, is_lecture};
 use crate::lesson::editing::blocks;
 use crate::lesson::parsing::structure::{BlockKind, Extent};
 use crate::lesson::parsing::{front, yaml};
@@ -39,7 +39,12 @@ pub(in crate::lesson) fn warnings(source: &str) -> Vec<LessonError> {
         };
         Some(line.error(key, &[]))
     };
-    extents.iter().filter_map(check).chain(unknown_terms(&source).filter(|_| is_marked)).collect()
+    extents
+        .iter()
+        .filter_map(check)
+        .chain(unknown_terms(&source).filter(|_| is_marked))
+        .chain(repeated_numbers(&source))
+        .collect()
 }
 
 fn unknown_terms(source: &str) -> Option<LessonError> {
@@ -59,6 +64,17 @@ fn is_unclosed(block: &[&str]) -> bool {
 }
 
 fn has_unread_time(heading: &[&str]) -> bool {
-    let (title, minutes) = title_and_minutes(heading);
-    minutes.is_none() && ["min)", "minutes)"].iter().any(|end| title.ends_with(end))
+    let mut item = LectureItem::default();
+    item.read_heading(heading);
+    item.minutes.is_none() && ["min)", "minutes)", ", optional)"].iter().any(|end| item.title.ends_with(end))
+}
+
+fn repeated_numbers(source: &str) -> Vec<LessonError> {
+    let lecture = Lecture::parse(source).unwrap_or_default();
+    let warning = |(item, number): (&LectureItem, usize)| {
+        let stated = item.number.filter(|&stated| stated != number)?;
+        let args = [("stated", stated.to_string().into()), ("number", number.to_string().into())];
+        Some(item.line.error("lecture-number-twice", &args))
+    };
+    lecture.items.iter().zip(lecture.numbers()).filter_map(warning).collect()
 }

@@ -6,6 +6,7 @@
 
 mod content;
 pub(super) mod lint;
+mod heading;
 mod passages;
 #[doc(hidden)]
 pub mod pictures;
@@ -46,6 +47,10 @@ pub(crate) struct LectureItem {
     pub title: String,
     /// `None` leaves the time to an estimate.
     pub minutes: Option<u32>,
+    /// Whether the short route skips it.
+    pub is_optional: bool,
+    /// The number that it states for its address. See [`Lecture::numbers`].
+    pub number: Option<usize>,
     pub show: Show,
     /// The text before the first question.
     pub text: String,

@@ -98,7 +98,7 @@ impl Lecture {
         let item = self.items.last_mut().expect("an item has begun");
         let content = fence_content(block);
         match role {
-            Role::Heading => (item.title, item.minutes) = title_and_minutes(block),
+            Role::Heading => item.read_heading(block),
             Role::Notes => append(&mut item.notes, content),
             Role::Question => item.questions.push(question(&content.join("\n"), line)),
             Role::Show => {
@@ -177,21 +177,6 @@ pub(super) fn heading_text(block: &[&str]) -> String {
         [line] => line.trim().trim_start_matches('#').trim().to_owned(),
         _ => block[..block.len() - 1].join(" ").trim().to_owned(),
     }
-}
-
-/// Reads a heading such as `## The duel (7 min)`.
-pub(super) fn title_and_minutes(block: &[&str]) -> (String, Option<u32>) {
-    let heading = heading_text(block);
-    let timed = || {
-        let (title, time) = heading.strip_suffix(')')?.rsplit_once('(')?;
-        let time = time.to_lowercase();
-        let number = ["min", "min.", "mins", "minute", "minutes", "minuten"]
-            .iter()
-            .find_map(|unit| time.strip_suffix(unit))?;
-        let minutes: u16 = number.trim().parse().ok()?;
-        Some((title.trim().to_owned(), Some(minutes.into())))
-    };
-    timed().unwrap_or((heading, None))
 }
 
 fn question(content: &str, line: SourceLine) -> OwnQuestion {

@@ -27,6 +27,7 @@ pub(crate) enum Setting {
     To,
     Pace,
     View,
+    Slot,
 }
 
 /// The block's `key: value` lines, as written. A slide of text has none.
@@ -66,7 +67,8 @@ impl Show {
             seen.push(key);
         }
         // The algorithm and the proof need no run of their own.
-        let is_only_view = seen.len() == 1 && self.get(Setting::View).is_some();
+        let settings = 1 + usize::from(self.get(Setting::Slot).is_some());
+        let is_only_view = seen.len() == settings && self.get(Setting::View).is_some();
         match self.0.first().filter(|_| !is_only_view) {
             Some(first) if subject.is_none() => Err(first.error("lecture-one-subject")),
             _ => Ok(subject),

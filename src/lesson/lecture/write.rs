@@ -20,8 +20,7 @@ impl Display for Lecture {
 
 impl Display for LectureItem {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let time = self.minutes.map(|minutes| format!(" ({minutes} min)")).unwrap_or_default();
-        writeln!(f, "\n## {}{time}", self.title)?;
+        writeln!(f, "\n## {}", self.heading())?;
         let settings: Vec<&str> = self.show.0.iter().map(|entry| entry.text.as_str()).collect();
         if !settings.is_empty() {
             fenced(f, "show", &settings.join("\n"))?;

@@ -9,6 +9,7 @@ use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerC
 use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
 use crate::sim::TimingKey;
 use crate::text::Terms;
+use crate::text::has;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -422,7 +423,13 @@ impl<'a> Entries<'a> {
             ConfigError::Names => (self.duplicate_name_key(), "lesson-names"),
             ConfigError::FirstNumber => ("proposers", "lesson-first-number"),
             ConfigError::Value => ("proposers", "lesson-value"),
-            ConfigError::Switches(key) => (key, "lesson-switches"),
+            ConfigError::Switches(key) => {
+                let own = format!("config-conflict-{key}");
+                if has(&own) {
+                    return self.get(key).unwrap_or(self.start).error(&own, &[]);
+                }
+                (key, "lesson-switches")
+            }
         };
         let maximum = match error {
             ConfigError::Proposers(_) => Config::PROPOSERS_MAX,

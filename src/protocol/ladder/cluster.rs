@@ -1,5 +1,6 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
+use super::textbook::Reads;
 use super::{Config, Executes, Gaps, Leaders, Rung, Takeover, textbook};
 use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
@@ -168,6 +169,8 @@ impl Cluster for Config {
             (self.executes == Executes::OnCommit, MessageKind::Commit),
             (self.has_commit_index(), MessageKind::Heartbeat),
             (self.has_commit_index(), MessageKind::Inquire),
+            (self.has_leader_reads(), MessageKind::Check),
+            (self.has_leader_reads(), MessageKind::Ack),
             (true, MessageKind::Request),
             (true, MessageKind::Reply),
         ];
@@ -282,6 +285,18 @@ impl Cluster for Config {
         self.is_textbook()
     }
 
+    fn has_leases(&self) -> bool {
+        self.reads() == Reads::Lease
+    }
+
+    fn vocabulary(&self) -> Option<&'static str> {
+        match self.reads() {
+            Reads::Confirmed => Some("vocabulary-confirmed"),
+            Reads::Lease => Some("vocabulary-lease"),
+            Reads::Log | Reads::Local => None,
+        }
+    }
+
     fn first_slot(&self) -> Option<u32> {
         Some(1)
     }
@@ -304,7 +319,8 @@ impl Cluster for Config {
         match timer {
             Timer::Heartbeat => self.has_commit_index(),
             Timer::Retransmit | Timer::Detector => self.sends(MessageKind::Accept),
-            _ => false,
+            Timer::LEASE => self.has_leases(),
+            Timer::Retry => false,
         }
     }
 

@@ -150,6 +150,54 @@ rules! {
     TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply" if "full";
     /// A client ignores a reply to a request that is no longer pending.
     IgnoreReply { from: Node(NodeId) } = "ignore-reply" if "full";
+    /// A server that does not lead ignores a read.
+    IgnoreRead { value: Value(Value) } = "ignore-read" if "full";
+    /// The leader notes its commit index for a read.
+    NoteRead { value: Value(Value), commit: Count(u32) } = "note-read" if "full";
+    /// A read must wait until the new leader has executed the slots that it recovered.
+    AwaitRecovery { value: Value(Value), slot: Count(u32) } = "await-recovery" if "full";
+    /// The leader asks the others to confirm its ballot.
+    AskToConfirm { ballot: Ballot(Ballot) } = "ask-to-confirm" if "full";
+    /// A server confirms that it has promised no higher ballot.
+    Confirm { ballot: Ballot(Ballot) } = "confirm-ballot" if "full";
+    /// A server that has promised a higher ballot neither confirms nor grants.
+    RefuseToConfirm { ballot: Ballot(Ballot), promised: Ballot(Ballot) } = "refuse-to-confirm" if "full";
+    /// The leader counts a confirmation.
+    CountConfirmation { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-confirmation" if "full";
+    /// The leader ignores a reply to an earlier round.
+    IgnoreOldRound { from: Node(NodeId), round: Count(u32), latest: Count(u32) } = "ignore-old-round" if "full";
+    /// A server ignores a confirmation or a grant that it no longer needs.
+    IgnoreUnneeded { from: Node(NodeId) } = "ignore-unneeded" if "full";
+    /// The leader answers a read after a quorum has confirmed its ballot.
+    AnswerConfirmed { value: Value(Value), result: Value(Value) } = "answer-confirmed" if "full";
+    /// The leader answers a read while it holds a lease.
+    AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease" if "full";
+    /// The leader starts its lease timer, and asks for grants.
+    AskForLease { ballot: Ballot(Ballot) } = "ask-for-lease" if "full";
+    /// A server grants the leader a lease.
+    GrantLease { leader: Node(NodeId) } = "grant-lease" if "full";
+    /// The leader counts a grant.
+    CountGrant { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-grant" if "full";
+    /// The leader has a quorum's grants.
+    HoldLease {} = "hold-lease" if "full";
+    /// The deliberate bug: the leader has a quorum's grants, and only now starts to count.
+    RestartLease {} = "restart-lease" if "full";
+    /// A server refuses a rival's prepare during its grant.
+    KeepGrant { ballot: Ballot(Ballot), leader: Node(NodeId) } = "keep-grant" if "full";
+    /// A server refuses a rival's prepare during its own lease.
+    KeepLease { ballot: Ballot(Ballot) } = "keep-lease" if "full";
+    /// A server refuses a prepare during the period after a restart.
+    KeepForgottenGrant { ballot: Ballot(Ballot) } = "keep-forgotten-grant" if "full";
+    /// A server does not stand while its lease timer runs.
+    WaitForGrant {} = "wait-for-grant" if "full";
+    /// A restarted server starts its lease timer.
+    WaitAfterRestart {} = "wait-after-restart" if "full";
+    /// A server's grant ends.
+    EndGrant {} = "end-grant" if "full";
+    /// A server's own lease ends.
+    EndLease {} = "end-lease" if "full";
+    /// The leader steps down at the end of its lease, because it has seen a higher ballot.
+    YieldToRival { ballot: Ballot(Ballot) } = "yield-to-rival" if "full";
 }
 
 #[cfg(feature = "full")]

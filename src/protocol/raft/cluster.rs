@@ -161,6 +161,10 @@ impl Cluster for Config {
         Some(1)
     }
 
+    fn proposes_in_ballots(&self) -> bool {
+        false
+    }
+
     fn vocabulary(&self) -> Option<&'static str> {
         Some("vocabulary-raft")
     }

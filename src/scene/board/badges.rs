@@ -80,7 +80,10 @@ impl Wording<'_> {
                 let name = if *outcome == Outcome::Commit { "COMMIT" } else { "ABORT" };
                 result(name.to_owned(), outcome_slot(*outcome))
             }
-            Deed::ReadAlone => word("board-reads-alone", Tone::Ink, BoardInk::Frame(Tone::Muted)),
+            Deed::Read { is_alone } => {
+                let key = if *is_alone { "board-reads-alone" } else { "board-reads" };
+                word(key, Tone::Ink, BoardInk::Frame(Tone::Muted))
+            }
             Deed::Elected => word("board-elected", Tone::Good, BoardInk::Frame(Tone::Good)),
             Deed::Crashed => {
                 let erased = record.report(stop.step).bugs.last().map_or("", |bug| bug.key());

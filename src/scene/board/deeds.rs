@@ -1,9 +1,7 @@
 //! What a node did in a step, according to its report and its rules. The board shows it as a box on the node's lane.
 
 use super::Story;
-use crate::protocol::{
-    Ballot, Bug, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32,
-};
+use crate::protocol::{Ballot, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32};
 use crate::scene::View;
 use crate::scene::causes::{Record, value_of};
 use crate::scene::protocols::{Achievement, achievements, depiction};
@@ -33,7 +31,9 @@ pub(super) enum Deed {
     },
     Decided(Outcome),
     /// A server answers a read from its own state.
-    ReadAlone,
+    Read {
+        is_alone: bool,
+    },
     Elected,
     TimedOut,
     Crashed,
@@ -82,7 +82,7 @@ impl<'a> Turn<'a> {
                 self.result(),
                 self.promise(),
                 self.answer(),
-                self.report.bugs.contains(&Bug::ReadsLocally).then_some(Deed::ReadAlone),
+                self.read(),
             ]
             .into_iter()
             .flatten()
@@ -134,11 +134,23 @@ impl<'a> Turn<'a> {
         let mut sent = self.step.sent.iter().chain(&self.step.lost);
         let answer = sent.find(|packet| kinds.contains(&packet.message.kind()))?;
         let notation = self.view.notation();
+        if answer.message.read_round().is_some() {
+            // A grant has its band.
+            return (!self.view.setup().cluster().has_leases())
+                .then(|| Deed::Answered(say("board-confirms", &[])));
+        }
         if answer.message.kind() != MessageKind::Found {
             return Some(Deed::Answered(notation.short_content(&answer.message)));
         }
         let vote = value_of(answer).map_or_else(|| say("board-no-vote", &[]), ToString::to_string);
         Some(Deed::Answered(say("board-had", &[("vote", vote.into())])))
+    }
+
+    fn read(&self) -> Option<Deed> {
+        self.achievements.iter().find_map(|achievement| match *achievement {
+            Achievement::AnswersRead { is_alone } => Some(Deed::Read { is_alone }),
+            _ => None,
+        })
     }
 
     fn result(&self) -> Option<Deed> {

@@ -31,6 +31,9 @@ pub(crate) enum BoardInk {
     LaneDown,
     /// The stripe along a lane whose links are cut.
     Band,
+    /// The stripe along a leader's lane while it holds a lease, and the fainter one of a grant.
+    Lease(Tone),
+    Grant(Tone),
     Request(Tone),
     Reply(Tone),
     InFlight(Tone),

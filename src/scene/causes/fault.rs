@@ -3,6 +3,7 @@
 use super::Tracer;
 use super::record::value_of;
 use crate::protocol::{Bug, NodeSet};
+use crate::scene::panels::caveats::early_expiry_words;
 use crate::sim::{Event, Notice};
 use std::collections::BTreeSet;
 
@@ -10,7 +11,7 @@ use std::collections::BTreeSet;
 const FAULTS_MAX: usize = 2;
 
 impl Tracer<'_> {
-    /// Adds the deliberate bugs and lost disks that took part. A protocol that is unsafe by design has none, and fails
+    /// Adds the deliberate bugs, lost disks and early ends of grants that took part. A protocol that is unsafe by design has none, and fails
     /// after a crash or a loss.
     pub(super) fn faults(&mut self) {
         let record = self.record;
@@ -20,17 +21,24 @@ impl Tracer<'_> {
         let is_involved = |&step: &usize| record.node(step).is_some_and(|node| involved.contains(node));
         let is_wipe = |step| record.step(step).is_some_and(|step| step.event.wiped_node().is_some());
         let is_bug = |&step: &usize| is_wipe(step) || !record.report(step).bugs.is_empty();
+        if let Some(expiry) = record.history.world().early_expiry() {
+            self.add(expiry.step as usize);
+            self.say_with(|notation| early_expiry_words(notation, expiry));
+        }
         // A fault matters most if it is one of the steps, or if it lies between two of them on its lane.
         let relevance = |&step: &usize| {
             let is_on_lane = |other: &usize| record.node(*other) == record.node(step);
             let is_between = steps.range(..step).any(is_on_lane) && steps.range(step..).any(is_on_lane);
             (steps.contains(&step) || is_between, step)
         };
-        let mut faults: Vec<usize> = (1..=end).filter(is_bug).filter(is_involved).collect();
+        // The server that broke its grant need not have voted.
+        let breaks_grant = |step: &usize| record.report(*step).bugs.contains(&Bug::BreaksGrant);
+        let mut faults: Vec<usize> =
+            (1..=end).filter(is_bug).filter(|step| is_involved(step) || breaks_grant(step)).collect();
         faults.sort_by_key(relevance);
         let is_direct = faults.last().is_some_and(|last| relevance(last).0);
         faults.retain(|step| relevance(step).0 == is_direct);
-        if faults.is_empty() {
+        if faults.is_empty() && record.history.world().early_expiry().is_none() {
             faults.extend((start..=end).filter(|&step| self.is_mishap(step, involved, &steps)));
         }
         for (index, &step) in faults.iter().rev().take(FAULTS_MAX).enumerate() {
@@ -59,10 +67,11 @@ impl Tracer<'_> {
         }
     }
 
-    /// A step's rule describes most bugs, but not what a crash erases or a promise leaves out.
+    /// A step's rule describes most bugs, but not what a crash erases, or what a node fails to do.
     fn say_fault(&mut self, step: usize) {
         let is_silent = |bug: &&Bug| {
             matches!(bug, Bug::ForgetsPromise | Bug::ForgetsVote | Bug::ForgetsBallot | Bug::HidesVotes)
+                || matches!(bug, Bug::AnswersBeforeRecovery | Bug::CountsOldRound | Bug::BreaksGrant)
         };
         match self.record.report(step).bugs.iter().rfind(is_silent).zip(self.record.node(step)) {
             Some((bug, node)) => {

@@ -5,7 +5,7 @@ use super::record::{reports_of, value_of};
 use crate::protocol::{Ballot, Bug, MessageKind, NodeId, NodeSet, Role, Value};
 use crate::scene::View;
 use crate::scene::narration::spoken;
-use crate::scene::protocols::depiction;
+use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::scene::stage::refusals::{Ground, ground};
 use crate::scene::summary::names;
 use crate::sim::{Choice, Event, Notice, Packet};
@@ -39,6 +39,10 @@ impl<'a> Tracer<'a> {
             self.refusal(step, node, ground);
         } else if let Some((slot, value)) = record.result(step) {
             self.result(step, node, slot, &value);
+        } else if self.answers_read(step) && record.result(step).is_none() {
+            self.say_rule(step);
+            self.support(step, node);
+            self.what_it_sends(step, node);
         } else if record.is_elected(step) {
             self.election(step, node);
         } else if record.decides(step) {
@@ -101,6 +105,7 @@ impl<'a> Tracer<'a> {
             Ground::Promise => record.latest_at(node, step - 1, |earlier| record.promised(earlier).is_some()),
             Ground::Vote => record.latest_vote(node, slot, step - 1).map(|(vote, _)| vote),
             Ground::Log => record.latest_at(node, step - 1, |earlier| record.votes_anew(earlier)),
+            Ground::Grant => self.start_of_grant(node, step),
             Ground::Other => None,
         };
         self.causes.is_surprising = true;
@@ -120,6 +125,13 @@ impl<'a> Tracer<'a> {
         if let Some(earlier) = earlier {
             self.add_wait(earlier, step);
         }
+    }
+
+    /// The step that started the lease timer which runs at a node after this one.
+    fn start_of_grant(&self, node: NodeId, step: usize) -> Option<usize> {
+        let world = &self.record.history.at(step).world;
+        let mut own = world.timers().iter().filter(|pending| pending.node == node);
+        own.find(|pending| world.is_lease_timer(pending.timer)).map(|pending| pending.set_at as usize)
     }
 
     /// The step in which a node promised a ballot, or else the one in which it first heard of it.
@@ -208,6 +220,27 @@ impl<'a> Tracer<'a> {
         }
     }
 
+    fn answers_read(&self, step: usize) -> bool {
+        let is_read = |achievement| matches!(achievement, Achievement::AnswersRead { .. });
+        self.record.step(step).is_some_and(|taken| achievements(self.record.setup(), taken).any(is_read))
+    }
+
+    /// Adds the confirmations or grants that a leader has received since it last asked for any.
+    fn support(&mut self, step: usize, node: NodeId) {
+        let record = self.record;
+        let is_about_reads = |packet: &Packet| packet.message.read_round().is_some();
+        let Some(asking) = record.latest_at(node, step, |earlier| record.sent(earlier).any(is_about_reads))
+        else {
+            return;
+        };
+        self.add(asking);
+        for earlier in (asking + 1..=step).filter(|&earlier| record.node(earlier) == Some(node)) {
+            if record.consumed(earlier).is_some_and(is_about_reads) {
+                self.add_wait(earlier, step);
+            }
+        }
+    }
+
     /// A reply is explained by the step that sent it.
     fn reply(&mut self, step: usize, reply: &'a Packet) {
         let sending = self.record.sending(reply);
@@ -235,8 +268,8 @@ impl<'a> Tracer<'a> {
         let reply = record.sent(step).find(|packet| packet.message.kind() == MessageKind::Reply);
         let Some(command) = reply.and_then(value_of) else { return };
         let executes_it = |earlier| record.result(earlier).is_some_and(|(_, value)| value == *command);
-        let is_local = record.report(step).bugs.contains(&Bug::ReadsLocally);
-        // A local read answers from whatever the server executed last.
+        let is_local = record.report(step).bugs.contains(&Bug::ReadsLocally) || self.answers_read(step);
+        // A read without the log answers from whatever the server executed last.
         let execution = record.latest_at(node, step, |earlier| {
             if is_local { record.result(earlier).is_some() } else { executes_it(earlier) }
         });

@@ -231,6 +231,7 @@ fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
     let has_starters = setup.first_slot().is_none() || setup.with_role(Role::Client).next().is_some();
     let value = match key {
         TimingKey::Starts if !has_starters => return None,
+        TimingKey::Lease if !setup.cluster().has_leases() => return None,
         TimingKey::Backoff if timing.retry == RetryPolicy::Fixed => return None,
         TimingKey::Crashes if timing.crashes.exceptions.is_empty() => {
             return Some(say("measure-no-crash", &[]));

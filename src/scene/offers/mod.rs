@@ -221,8 +221,17 @@ fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {
         .filter(|pending| pending.node == node && !view.is_secret)
         .map(|pending| pending.timer);
     timers.filter(is_useful).min_by_key(|&timer| {
-        (timer == Timer::Detector, timer == Timer::Heartbeat && world.node(node).server().is_some())
+        // A leader's lease timer always runs, and would hide its other timers.
+        let is_own_lease = world.is_lease_timer(timer) && world.node(node).leads();
+        let is_heartbeat = timer == Timer::Heartbeat && world.node(node).server().is_some();
+        (timer == Timer::Detector, is_own_lease && !is_lease_in_the_way(world, node), is_heartbeat)
     })
+}
+
+/// Whether a leader is cut off from a server or has a rival, so that the end of its lease is worth offering.
+fn is_lease_in_the_way(world: &World, leader: NodeId) -> bool {
+    let is_cut = world.cuts().iter().any(|link| link.low == leader || link.high == leader);
+    is_cut || world.is_deposed(leader)
 }
 
 /// Whether a server is a candidate whose prepares or promises are still on their way.

@@ -1,6 +1,7 @@
 //! Names a timer's button after what firing the timer would do.
 
 use crate::protocol::ladder::Server;
+use crate::protocol::ladder::textbook::Grant;
 use crate::protocol::{FieldKey, FieldValue, MessageKind, NodeId, NodeState, Outcome, Timer};
 use crate::scene::View;
 use crate::sim::{Event, World};
@@ -29,6 +30,8 @@ pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String
     let becomes_leader = || after.node(node).leads() && !view.world.node(node).leads();
     let key = match timer {
         Timer::Retry | Timer::Retransmit => "fire-resend",
+        _ if view.world.is_lease_timer(timer) => lease_key(view.world, node),
+        Timer::Detector if view.world.node(node).grant().is_some() => "fire-time-out",
         Timer::Detector if is_alone(&after, node) => "fire-go-alone",
         Timer::Detector if sent(MessageKind::Inquire).is_some() => "fire-inquire",
         Timer::Detector => "fire-take-over",
@@ -41,6 +44,16 @@ pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String
         Timer::Timeout => "fire-time-out",
     };
     view.setup().say(key, &[])
+}
+
+fn lease_key(world: &World, node: NodeId) -> &'static str {
+    if world.node(node).grant() == Some(Grant::To(node)) {
+        "fire-end-lease"
+    } else if world.outlasting_leader(node).is_some() {
+        "fire-end-grant-early"
+    } else {
+        "fire-end-grant"
+    }
 }
 
 fn has_decided(world: &World, node: NodeId, outcome: Outcome) -> bool {

@@ -1,4 +1,4 @@
-//! All of single-decree Paxos on one slide, with the lines that the last round of a run has applied.
+//! All of Paxos or Multi-Paxos on one slide, with the lines that the last round of a run has applied.
 
 use super::rules::{CodeLine, section};
 use super::sheet::{LineMark, SheetLine};
@@ -8,14 +8,24 @@ use crate::scene::{StepGroup, View};
 use crate::sim::{History, Step};
 use crate::text::has;
 
-/// The section of `static/rules.txt`, and the width of its indentation.
-const SECTION: &str = "synod-in-short";
+/// The section of `static/rules.txt` for single-decree Paxos, and the width of every section's indentation.
+const SINGLE_DECREE: &str = "synod-in-short";
 const INDENT: usize = 4;
 
 /// Whether a cluster runs single-decree Paxos, perhaps without one of its rules.
 pub fn is_single_decree(setup: &Setup) -> bool {
     setup.script().is_none()
         && ["synod", "attempt-4", "attempt-4-continued"].contains(&depiction(setup).pseudocode().section)
+}
+
+/// Whether each slot of a cluster's log can be shown as an instance of single-decree Paxos.
+pub fn has_instances(setup: &Setup) -> bool {
+    !depiction(setup).pseudocode().in_short.is_empty()
+}
+
+/// Whether the algorithm and the proof can be shown on a cluster's runs.
+pub fn has_exhibits(setup: &Setup) -> bool {
+    is_single_decree(setup) || has_instances(setup)
 }
 
 /// A rule that a node applied, or a deliberate bug that took effect.
@@ -41,7 +51,9 @@ pub fn algorithm(run: Option<(View<'_>, StepGroup<'_>)>) -> Vec<SheetLine> {
             remark: run.and_then(|(view, _)| latest_remark(&view, &own)).unwrap_or_default(),
         }
     };
-    section(SECTION).into_iter().flat_map(|(lines, _)| lines).map(line).collect()
+    let with_log = run.map(|(view, _)| view.setup()).filter(|setup| has_instances(setup));
+    let sections = with_log.map_or(&[SINGLE_DECREE][..], |setup| depiction(setup).pseudocode().in_short);
+    sections.iter().filter_map(|key| section(key)).flat_map(|(lines, _)| lines).map(line).collect()
 }
 
 /// One press may play several rounds, and marking them all would mark the whole algorithm.
@@ -55,7 +67,9 @@ fn last_round(view: &View<'_>, steps: &StepGroup<'_>) -> Vec<Application> {
     let mut applied: Vec<_> =
         positions.map(|position| (round(position), applications(view, history, position))).collect();
     applied.retain(|(_, applications)| !applications.is_empty());
-    let rounds = applied.chunk_by_mut(|(one, _), (next, _)| one == next);
+    // Proposing and executing follow at once from the round that made them possible.
+    let has_follow_ups = depiction(view.setup()).style().has_routine_steps;
+    let rounds = applied.chunk_by_mut(|(one, _), (next, _)| one == next || has_follow_ups && next.is_none());
     let mut latest_first = rounds
         .rev()
         .map(|steps| steps.iter_mut().flat_map(|(_, applied)| applied.drain(..)).collect::<Vec<_>>());

@@ -3,9 +3,9 @@
 use crate::check::{Bounds, Coverage, Milestone, checks, judge, judged_properties};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{View, rule_name};
-use crate::sim::{BallotLog, History};
+use crate::sim::{BallotLog, EarlyExpiry, History};
 use crate::text::Label as _;
-use crate::text::{has, say};
+use crate::text::{Notation, has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
 pub(crate) const NOT_RULES: [&str; 15] = [
@@ -27,7 +27,7 @@ pub(crate) const NOT_RULES: [&str; 15] = [
 ];
 
 /// The options that never break safety, whatever protocol they depart from. `tests/check/matrix.rs` checks them.
-const HARMLESS: [(&str, &str); 23] = [
+const HARMLESS: [(&str, &str); 25] = [
     ("accept", "at-least"),
     ("accepting", "keeps-highest"),
     ("execute", "commit"),
@@ -46,6 +46,8 @@ const HARMLESS: [(&str, &str); 23] = [
     ("phase-1", "every-slot"),
     ("promises", "accepted"),
     ("pvalues", "latest"),
+    ("reads", "confirmed"),
+    ("reads", "lease"),
     ("repeats", "promised"),
     ("sequence-numbers", "yes"),
     ("takeover", "never"),
@@ -159,6 +161,8 @@ pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
         && view.world.ledger().issued.twins.is_some();
     let cause = if view.world.has_lost_disk() {
         format!("{rules} {}", say("unsafe-disk", &[])).trim().to_owned()
+    } else if let Some(expiry) = view.world.early_expiry() {
+        format!("{rules} {}.", early_expiry_words(&view.notation(), expiry)).trim().to_owned()
     } else if rules.is_empty() && shares_ballot {
         say("unsafe-ballot", &[])
     } else {
@@ -166,6 +170,24 @@ pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
     };
     let is_violated = |property| judge(property, view.world).is_violated();
     (!cause.is_empty() && !view.is_secret && judged_properties(view.world).any(is_violated)).then_some(cause)
+}
+
+pub(crate) fn early_expiry_words(notation: &Notation<'_>, expiry: EarlyExpiry) -> String {
+    let args =
+        [("server", notation.node(expiry.server).into()), ("leader", notation.node(expiry.leader).into())];
+    say("unsafe-clock", &args)
+}
+
+/// Returns a warning if the last step ended a grant too early.
+pub(crate) fn early_expiry_notice(view: &View<'_>) -> Option<String> {
+    let expiry = view.world.early_expiry().filter(|expiry| expiry.step == view.world.steps())?;
+    Some(format!("{}.", early_expiry_words(&view.notation(), expiry)))
+}
+
+/// Says what a search, or a continuation without time, assumes about the clocks; empty if nothing.
+#[doc(hidden)]
+pub fn clock_assumption(setup: &Setup) -> String {
+    if setup.cluster().has_leases() { say("caveat-lease-order", &[]) } else { String::new() }
 }
 
 /// Names every rule in which a cluster differs from its protocol; empty if there is none.

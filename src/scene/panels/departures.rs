@@ -15,6 +15,8 @@ pub(crate) enum Departure {
     SharedBallots,
     /// A node that relies on stable storage has lost it.
     LostDisk(NodeId),
+    /// A grant has ended before the lease that relies on it.
+    EarlyExpiry,
     /// A deliberate bug has taken effect.
     Bug(Bug),
 }
@@ -26,7 +28,8 @@ impl Departure {
             (Departure::Setting(one), Departure::Setting(other)) => one == other,
             (Departure::LostDisk(one), Departure::LostDisk(other)) => one == other,
             (Departure::Bug(one), Departure::Bug(other)) => discriminant(one) == discriminant(other),
-            (Departure::SharedBallots, Departure::SharedBallots) => true,
+            (Departure::SharedBallots, Departure::SharedBallots)
+            | (Departure::EarlyExpiry, Departure::EarlyExpiry) => true,
             _ => false,
         }
     }
@@ -45,7 +48,9 @@ pub(crate) fn departures(run: &History) -> Vec<Departure> {
     let shares_ballots = warnings.contains(&ConfigWarning::NumbersNotUnique) || has_shared_ballot(run);
     let ballots = shares_ballots.then_some(Departure::SharedBallots);
     let bugs = run.reports().flat_map(|(_, report)| &report.bugs).copied().map(Departure::Bug);
-    settings.chain(ballots).chain(run.lost_disks().iter().map(Departure::LostDisk)).chain(bugs).collect()
+    let disks = run.lost_disks().iter().map(Departure::LostDisk);
+    let clocks = run.world().early_expiry().map(|_| Departure::EarlyExpiry);
+    settings.chain(ballots).chain(disks).chain(clocks).chain(bugs).collect()
 }
 
 pub(crate) fn is_within_model(run: &History) -> bool {

@@ -132,6 +132,10 @@ pub(crate) enum Achievement {
     Recovers,
     /// The node has executed one command.
     Executed,
+    /// The node answers a read without the log. It is alone unless a quorum has confirmed this very read.
+    AnswersRead {
+        is_alone: bool,
+    },
 }
 
 pub(crate) fn achievements<'a>(setup: &'a Setup, step: &'a Step) -> impl Iterator<Item = Achievement> + 'a {
@@ -181,12 +185,14 @@ pub(crate) enum LogStyle {
 pub(crate) struct Pseudocode {
     pub section: &'static str,
     pub appendix: Option<&'static str>,
+    /// The whole protocol on one slide, if each slot of its log is an instance of Paxos.
+    pub in_short: &'static [&'static str],
     /// Replaces the protocol's name as the title.
     pub title_key: Option<&'static str>,
 }
 
 impl Pseudocode {
     fn of(section: &'static str) -> Self {
-        Pseudocode { section, appendix: None, title_key: None }
+        Pseudocode { section, appendix: None, in_short: &[], title_key: None }
     }
 }

@@ -46,6 +46,7 @@ impl Exchange {
             MessageKind::Promise => MessageKind::Prepare,
             MessageKind::Accepted => MessageKind::Accept,
             MessageKind::Found => MessageKind::Check,
+            MessageKind::Ack if packet.message.read_round().is_some() => MessageKind::Check,
             MessageKind::State => MessageKind::Inquire,
             other => other,
         };

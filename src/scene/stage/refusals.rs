@@ -41,6 +41,9 @@ pub(crate) enum Ground {
     Vote,
     /// The end of its log does not fit.
     Log,
+    /// Its lease timer is running.
+    #[cfg_attr(not(feature = "full"), expect(dead_code, reason = "only textbook Multi-Paxos has leases"))]
+    Grant,
     Other,
 }
 

@@ -10,7 +10,7 @@ use crate::protocol::{NodeId, NodeSet};
 use crate::scene::panels::departures::is_within_model;
 use crate::scene::stage::card::card;
 use crate::scene::tables::grid::plain_grid;
-use crate::scene::{Grid, GridKind, GridWindow, View, safety, slots_used, violation_cause};
+use crate::scene::{Grid, GridKind, GridWindow, View, clock_assumption, safety, slots_used, violation_cause};
 use crate::sim::replay::{Changes, NewNodes, Replay};
 use crate::sim::{Event, History, World};
 use crate::text::{Terms, milliseconds, say};
@@ -194,6 +194,10 @@ impl Answer {
         let excuse =
             has_other_winner.then(|| missed_messages_note(without, replay, changes, terms)).flatten();
         explanation.extend(excuse.or_else(|| membership_note(run, replay, terms, has_other_outcome)));
+        let assumption = clock_assumption(changed_end.world().setup());
+        if !assumption.is_empty() && changed_end.world().time().is_none() {
+            explanation.push(assumption);
+        }
         let [original_status, changed_status] = both.map(|played| played.status());
         original.remarks.extend(original_status);
         changed.remarks.extend(changed_status.filter(|status| *status != conclusion));

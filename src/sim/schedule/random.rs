@@ -155,7 +155,8 @@ impl RandomSchedule {
         };
         let mut others: Vec<Event> = spontaneous(world).collect();
         let fires = world.timers().iter().filter(|pending| age(pending.set_at) >= self.patience);
-        others.extend(fires.map(|pending| Event::Fire(pending.node, pending.timer)));
+        let timeouts = fires.map(|pending| Event::Fire(pending.node, pending.timer));
+        others.extend(timeouts.filter(|timeout| world.keeps_lease_order(timeout)));
         let messages = ready().count();
         match rng.below(messages + others.len()) {
             Some(index) if index < messages => {

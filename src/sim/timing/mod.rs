@@ -22,6 +22,8 @@ use std::rc::Rc;
 const USUAL_DELAY: TimeRange = TimeRange::exactly(Time::ms(10));
 /// The election timeouts that the Raft paper recommends (§9.3).
 const USUAL_TIMEOUT: TimeRange = TimeRange { min: Time::ms(150), max: Time::ms(300) };
+/// It is below the timeouts, so a grant has ended by the time that its server suspects the leader.
+const USUAL_LEASE: TimeRange = TimeRange::exactly(Time::ms(100));
 
 /// An event that concerns the clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,6 +47,8 @@ pub struct Timing {
     /// The duration of a node's election, retry and retransmission timers.
     pub(crate) timeouts: Table<NodeId>,
     pub(crate) heartbeat: Option<Time>,
+    /// The duration of a server's lease timer. A slow clock makes it longer.
+    pub(crate) leases: Table<NodeId>,
     /// The share of messages that are lost, in thousandths.
     pub(crate) loss: u32,
     pub(crate) retry: RetryPolicy,
@@ -145,6 +149,7 @@ impl Default for Timing {
             delays: Table::of(Some(USUAL_DELAY)),
             timeouts: Table::of(Some(USUAL_TIMEOUT)),
             heartbeat: None,
+            leases: Table::of(Some(USUAL_LEASE)),
             loss: 0,
             retry: RetryPolicy::Fixed,
             backoff: None,
@@ -168,6 +173,10 @@ impl Timing {
 
     pub(crate) fn timeout(&self, node: NodeId) -> TimeRange {
         self.timeouts.get(node).unwrap_or(USUAL_TIMEOUT)
+    }
+
+    pub(crate) fn lease(&self, node: NodeId) -> TimeRange {
+        self.leases.get(node).unwrap_or(USUAL_LEASE)
     }
 
     pub(crate) fn default_delay(&self) -> TimeRange {
@@ -220,7 +229,9 @@ impl Timing {
     pub(crate) fn is_random(&self, draw: Draw) -> bool {
         match draw {
             Draw::Message(_) => self.delays.varies() || self.loss > 0,
-            Draw::Timeout(..) => self.timeouts.varies() || self.retry != RetryPolicy::Fixed,
+            Draw::Timeout(..) => {
+                self.timeouts.varies() || self.leases.varies() || self.retry != RetryPolicy::Fixed
+            }
             Draw::Start(_) => self.starts.varies(),
             Draw::Crash(_) => self.crashes.varies(),
         }
@@ -244,6 +255,7 @@ impl Timing {
         Timing {
             delays: self.delays.renamed(path),
             timeouts: self.timeouts.renamed(&rename),
+            leases: self.leases.renamed(&rename),
             starts: self.starts.renamed(&rename),
             crashes: self.crashes.renamed(victim),
             ..self.clone()

@@ -27,11 +27,18 @@ pub enum TimingKey {
     Starts,
     Crashes,
     Seed,
+    Lease,
 }
 
 impl TimingKey {
     pub fn all() -> impl Iterator<Item = TimingKey> + Clone {
         Self::VARIANTS.iter().copied()
+    }
+
+    /// Whether the setting has an effect on this cluster.
+    #[cfg(feature = "ui")]
+    pub(crate) fn applies_to(self, setup: &Setup) -> bool {
+        self != TimingKey::Lease || setup.cluster().has_leases()
     }
 
     pub fn name(self) -> &'static str {
@@ -53,6 +60,7 @@ impl Timing {
             TimingKey::Delays => self.set_delays(durations(value, |name| path(setup, name))?),
             TimingKey::Timeouts => self.timeouts.edit(durations(value, node)?),
             TimingKey::Heartbeat => self.heartbeat = optional()?,
+            TimingKey::Lease => self.leases.edit(durations(value, node)?),
             TimingKey::Loss => self.loss = thousandths(value).ok_or_else(|| Mistake::Loss.in_text(value))?,
             TimingKey::Retry => self.retry = value.parse().map_err(|_| Mistake::Policy.in_text(value))?,
             TimingKey::Backoff => self.backoff = optional()?,
@@ -87,6 +95,7 @@ impl Timing {
             }),
             TimingKey::Timeouts => written(&self.timeouts, node),
             TimingKey::Heartbeat => optional(self.heartbeat),
+            TimingKey::Lease => written(&self.leases, node),
             // Like a time, the percentage has one decimal.
             TimingKey::Loss => format!("{}%", Time(self.loss.into())),
             TimingKey::Retry => <&str>::from(self.retry).to_owned(),

@@ -68,7 +68,7 @@ impl World {
             (Node::Synod(state), Setup::Synod(config)) if !self.is_down(node) => {
                 state.optional_acts(Context { config, me: node })
             }
-            (Node::Ladder(state), Setup::Ladder(config)) if !self.is_down(node) => {
+            (state, Setup::Ladder(config)) if !self.is_down(node) => {
                 let next = state.server().and_then(|server| config.next_round(node, server.round));
                 let prepare = next.map(|ballot| Act::Prepare { round: ballot.round });
                 prepare.filter(|&act| self.node(node).allows(self.setup(), node, act)).into_iter().collect()

@@ -18,7 +18,11 @@ pub fn world_fingerprint(world: &World) -> u64 {
         node_fingerprint(id, world.node(id), &timers, world.is_down(id))
     });
     let in_flight = world.in_flight().iter().map(|packet| packet_fingerprint(packet));
-    let rest = [ledger_fingerprint(world.ledger()), cuts_fingerprint(world.cuts())];
+    let rest = [
+        ledger_fingerprint(world.ledger()),
+        cuts_fingerprint(world.cuts()),
+        lease_order_fingerprint(&world.lease_order()),
+    ];
     nodes.chain(in_flight).chain(rest).fold(0, u64::wrapping_add)
 }
 
@@ -35,6 +39,11 @@ pub fn packet_fingerprint(packet: &Packet) -> u64 {
 /// Returns the fingerprint of the set of cut links.
 pub fn cuts_fingerprint(cuts: &Set<Link>) -> u64 {
     fingerprint_of(&(cuts, "cuts"))
+}
+
+/// Returns the fingerprint of the order of the lease timers. It adds nothing to a state without any.
+pub(crate) fn lease_order_fingerprint(order: &[NodeId]) -> u64 {
+    if order.is_empty() { 0 } else { fingerprint_of(&(order, "leases")) }
 }
 
 /// Hashes a value with a fixed seed, so the result is the same in every run.

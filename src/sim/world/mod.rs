@@ -10,11 +10,13 @@ pub(super) mod fingerprint;
 pub(super) mod timetable;
 
 mod clock;
+mod leases;
 mod members;
 mod parts;
 mod requests;
 mod timestamps;
 
+pub(crate) use leases::EarlyExpiry;
 pub use parts::Parts;
 
 use super::analysis::costs::CostBook;
@@ -42,7 +44,9 @@ pub struct World {
     /// The requests that came with a sequence number.
     numbered: Sequence,
     in_flight: Vec<Rc<Packet>>,
+    /// The running timers, in the order in which they were started.
     timers: Vec<PendingTimer>,
+    early_expiry: Option<EarlyExpiry>,
     cuts: Set<Link>,
     steps: u32,
     messages_sent: u32,
@@ -101,6 +105,7 @@ impl World {
             numbered: Sequence::default(),
             in_flight: Vec::new(),
             timers: Vec::new(),
+            early_expiry: None,
             cuts: Set::default(),
             steps: 0,
             messages_sent: 0,
@@ -385,6 +390,7 @@ impl World {
     }
 
     fn fire(&mut self, node: NodeId, timer: Timer, step: &mut Step) {
+        self.record_expiry(node, timer);
         self.timers.retain(|t| (t.node, t.timer) != (node, timer));
         self.run(node, Input::Timer(timer), step);
     }

@@ -43,6 +43,7 @@ impl World {
             numbered: Sequence::default(),
             in_flight,
             timers,
+            early_expiry: None,
             cuts,
             steps,
             messages_sent,

@@ -120,12 +120,15 @@ impl Timetable {
     }
 
     fn plan_deadline(&self, pending: PendingTimer, started: Time, attempts: u32) -> Deadline {
-        let duration = if pending.timer == Timer::Heartbeat {
-            self.timing.heartbeat()
-        } else {
-            let mut rng = self.rng(Draw::Timeout(pending.node, pending.set_at));
-            let timeout = self.timing.timeout(pending.node).draw(&mut rng);
-            timeout + self.timing.backoff_after(attempts).draw(&mut rng)
+        let rng = || self.rng(Draw::Timeout(pending.node, pending.set_at));
+        let duration = match pending.timer {
+            Timer::Heartbeat => self.timing.heartbeat(),
+            Timer::LEASE => self.timing.lease(pending.node).draw(&mut rng()),
+            Timer::Retry | Timer::Retransmit | Timer::Detector => {
+                let mut rng = rng();
+                let timeout = self.timing.timeout(pending.node).draw(&mut rng);
+                timeout + self.timing.backoff_after(attempts).draw(&mut rng)
+            }
         };
         Deadline { pending, started, due: started + duration, attempts }
     }

@@ -135,7 +135,7 @@ pub fn Beside(StateProps { state }: &StateProps) -> Html {
             } else if state.exhibit() == Some(Exhibit::Algorithm) {
                 { algorithm(state) }
             } else if state.exhibit() == Some(Exhibit::Proof) {
-                <ProofList run={run.clone()} />
+                <ProofList run={run.clone()} slot={state.open_slot()} />
             } else {
                 <Companion state={state.clone()} />
             }

@@ -17,6 +17,9 @@ cause-unchosen = Kein Quorum hatte{ $slot } in einem Ballot für { $value } gest
 cause-elected = Unterstützt wird das von { $nodes }
 cause-ended-before = „{ $earlier }“ war bei { $client } beendet, bevor „{ $command }“ begann
 cause-bug = { $bug ->
+    [answers-before-recovery] { $node } beantwortet einen Lesezugriff, bevor die übernommenen Slots ausgeführt sind
+    [counts-old-round] { $node } zählt eine Antwort aus einer früheren Runde
+    [breaks-grant] { $node } gibt einem Rivalen ein Versprechen, obwohl der eigene Grant noch läuft
     [hides-votes] { $node } hatte schon gestimmt, doch das Versprechen verschweigt es
     [forgets-promise] { $node } hat bei einem Absturz sein Versprechen verloren
     [forgets-vote] { $node } hat bei einem Absturz seine Stimme verloren

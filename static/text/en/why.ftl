@@ -17,6 +17,9 @@ cause-unchosen = No quorum had voted for { $value }{ $slot } in one ballot
 cause-elected = It has the support of { $nodes }
 cause-ended-before = “{ $earlier }” had finished at { $client } before “{ $command }” began
 cause-bug = { $bug ->
+    [answers-before-recovery] { $node } answers a read before it has executed the slots that it recovered
+    [counts-old-round] { $node } counts a reply from an earlier round
+    [breaks-grant] { $node } promises a rival although its grant still runs
     [hides-votes] { $node } had voted, but its promise leaves that out
     [forgets-promise] { $node } lost its promise in a crash
     [forgets-vote] { $node } lost its vote in a crash

@@ -33,6 +33,7 @@ impl BallotDriver for Config {
 
     fn begin(&self, run: &mut dyn BallotRun, Start { proposer, value }: &Start) -> Option<()> {
         let highest = self.server_ids().filter_map(|node| run.world().node(node).promised()).max();
+        end_leases(run);
         run.apply(Event::Request(*proposer, value.clone()))?;
         // Each timeout takes the server's next round, until it is the highest.
         for _ in 0..=highest.map_or(0, |ballot| ballot.round) {
@@ -61,5 +62,18 @@ impl BallotDriver for Config {
 
     fn has_decided(&self, world: &World, node: NodeId) -> bool {
         world.node(node).server().is_some_and(|server| server.done > 0)
+    }
+}
+
+/// Lets every lease and grant end, so that a new ballot can begin. A leader would renew its lease, so it restarts first.
+fn end_leases(run: &mut dyn BallotRun) {
+    if !run.world().setup().cluster().has_leases() {
+        return;
+    }
+    for leader in run.world().leaders().iter() {
+        run.restart(leader);
+    }
+    for server in run.world().lease_order() {
+        run.apply(Event::Fire(server, Timer::LEASE));
     }
 }

@@ -18,7 +18,8 @@ impl Contention for Config {
         let canonical = canonical(world, self);
         let hash_node = |id: NodeId| match node(world, id)? {
             Node::Server(server) => {
-                Some(hash_of(&(id, world.is_down(id), canonical.server(world, self, server))))
+                let reads = world.node(id).read_state();
+                Some(hash_of(&(id, world.is_down(id), canonical.server(world, self, server), reads)))
             }
             Node::Client(client) => Some(hash_of(&(id, world.is_down(id), client.sent, &client.waits_for))),
         };
@@ -28,7 +29,8 @@ impl Contention for Config {
         };
         let additions = sum(&mut textbook_messages(world).map(|Packet { from, to, message, .. }| {
             let subject = (message.request(), message.slot(), message.commit_index(), message.wanted_slots());
-            hash_of(&(from, to, message.ballot().map(|ballot| canonical.ballot(ballot)), subject))
+            let read = message.read_round().map(|round| (round, message.kind()));
+            hash_of(&(from, to, message.ballot().map(|ballot| canonical.ballot(ballot)), subject, read))
         }));
         hash_of(&(nodes, sum(&mut messages(world).map(message)), additions, world.cuts()))
     }
@@ -62,9 +64,10 @@ impl Contention for Config {
 
     fn preparing_node(&self, world: &World, event: &Event) -> Option<NodeId> {
         match event {
-            // A leader has no reason to take over, and a server outside the configuration cannot.
+            // A leader has no reason to take over. A server outside the configuration, or with a grant, cannot.
             &Event::Fire(me, Timer::Detector) if !world.node(me).leads() => {
-                world.node(me).server()?.members(Context { config: self, me }).contains(me).then_some(me)
+                let is_member = world.node(me).server()?.members(Context { config: self, me }).contains(me);
+                (is_member && world.node(me).grant().is_none()).then_some(me)
             }
             _ => None,
         }
@@ -78,10 +81,7 @@ impl Contention for Config {
 }
 
 fn node(world: &World, id: NodeId) -> Option<&Node> {
-    match world.node(id) {
-        protocol::Node::Ladder(node) => Some(node),
-        _ => None,
-    }
+    world.node(id).ladder()
 }
 
 /// Returns the messages in flight.

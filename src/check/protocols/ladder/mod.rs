@@ -6,6 +6,8 @@ pub(crate) mod canonical;
 pub(crate) mod experiments;
 mod obsolescence;
 #[cfg(feature = "full")]
+mod reads;
+#[cfg(feature = "full")]
 pub(crate) mod textbook;
 pub(crate) mod witness;
 mod workload;

@@ -2,7 +2,7 @@
 
 use crate::check::Bounds;
 use crate::check::interface::checks::Obsolescence;
-use crate::protocol::ladder::{Config, Message, Node, Takeover};
+use crate::protocol::ladder::{Config, Message, Takeover};
 use crate::protocol::{self, MessageKind};
 use crate::sim::{Packet, World};
 
@@ -13,12 +13,10 @@ impl Obsolescence for Config {
         {
             return false;
         }
-        if packet.message.commit_index().is_some() {
+        if packet.message.commit_index().is_some() || packet.message.read_round().is_some() {
             return packet.message.ballot() < receiver.promised();
         }
-        let (protocol::Message::Ladder(message), protocol::Node::Ladder(Node::Server(server))) =
-            (&packet.message, receiver)
-        else {
+        let (protocol::Message::Ladder(message), Some(server)) = (&packet.message, receiver.server()) else {
             return false;
         };
         match message {

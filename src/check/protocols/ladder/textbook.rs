@@ -1,5 +1,6 @@
 //! The properties, standard check and experiments of textbook Multi-Paxos.
 
+use super::reads;
 use crate::check::definitions::experiment::Experiments;
 use crate::check::interface::checks::Checks;
 use crate::check::interface::standstill::NeededQuorum;
@@ -9,7 +10,7 @@ use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::{Cluster, NodeId, NodeSet, Set, Setup, Timer};
 use crate::sim::{Event, World};
 
-/// The last one is listed only if there are operations, or a rule that endangers it.
+/// The last one is listed only if there are operations, or reads that skip the log.
 const PROPERTIES: [Property; 8] = [
     Property::SlotAgreement,
     Property::ServersAgree,
@@ -22,9 +23,9 @@ const PROPERTIES: [Property; 8] = [
 ];
 
 pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
+    let checks_results = config.has_operations() || config.reads_locally() || config.has_leader_reads();
     Checks {
-        properties: &PROPERTIES
-            [..PROPERTIES.len() - usize::from(!config.has_operations() && !config.reads_locally())],
+        properties: &PROPERTIES[..PROPERTIES.len() - usize::from(!checks_results)],
         needed_quorum: NeededQuorum::Among(current_members),
         experiments: &Experiments::NONE,
         ..*of_rung
@@ -57,7 +58,7 @@ impl Config {
         config
     }
 
-    fn is_set(&self, key: &str, value: &str) -> bool {
+    pub(super) fn is_set(&self, key: &str, value: &str) -> bool {
         self.rules().iter().any(|rule| (rule.0, rule.1.as_str()) == (key, value))
     }
 }
@@ -77,6 +78,8 @@ pub(super) fn preset(config: &Config) -> Preset {
     } else if config.is_set("reads", "local") {
         let settings = [led, ("clients", "2"), ("operations", "Put k new; Get k")];
         cluster(small, &settings).within(timers(1))
+    } else if let Some(risk) = reads::Risk::of(config) {
+        risk.preset(&|settings| cluster(small, settings))
     } else if config.is_set("no-ops", "no") {
         let mut preset =
             cluster(small, &[led]).requesting(&[(0, "x"), (0, "y"), (1, "y")]).seeking(Goal::Stuck);
@@ -104,7 +107,8 @@ pub(super) fn preset(config: &Config) -> Preset {
 }
 
 /// Returns the clusters of the random search: five servers, an even number with clients, and three that change members.
-/// Their configurations share one server of three, two of three, and four of five.
+/// Their configurations share one server of three, two of three, and four of five. Reads without the log need clients,
+/// and allow no change of members.
 pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
     let operations = [("operations", "Put k new; Get k; Put k newer")];
     let cluster = |(servers, clients, new_servers): (&str, &str, &str)| {
@@ -113,6 +117,9 @@ pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
         let sized = base.with(if config.can_resize() { &size } else { &[] });
         Setup::Ladder(sized.with(&[("clients", clients), ("requests", "2")]))
     };
+    if config.has_leader_reads() {
+        return [("3", "2", "0"), ("4", "2", "0"), ("5", "3", "0")].map(cluster).to_vec();
+    }
     let mut clusters = [("5", "0", "0"), ("4", "2", "0"), ("5", "0", "2"), ("4", "0", "1"), ("6", "0", "1")]
         .map(cluster)
         .to_vec();

@@ -5,7 +5,7 @@ use crate::check::interface::workload::{Reconfiguration, VALUES, Workload, varia
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
 use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
-use crate::sim::{Packet, Step, World};
+use crate::sim::{Event, Packet, Step, World};
 use std::rc::Rc;
 
 impl Config {
@@ -86,6 +86,10 @@ impl Workload for Config {
             && !world.has_lost_disk()
             && has_quorum(self.second_members())
             && (has_quorum(self.first_members()) || running.iter().any(has_moved_on))
+    }
+
+    fn admits(&self, world: &World, event: &Event) -> bool {
+        world.keeps_lease_order(event)
     }
 
     fn catches_up_when_idle(&self) -> bool {

@@ -1,8 +1,8 @@
 //! Partial-order reduction for every protocol.
 //!
 //! A step is *silent* if it changes only the private state of its node: it sends nothing, reports nothing to the
-//! ledger, spends no budget and changes nothing that a goal reads. Counting the first promise of a quorum is an
-//! example. The search takes silent steps only as part of a *transaction*: silent steps at one node, followed at once by
+//! ledger, spends no budget, leaves its lease timer alone and changes nothing that a goal reads. Counting the first promise
+//! of a quorum is an example. The search takes silent steps only as part of a *transaction*: silent steps at one node, followed at once by
 //! a visible step at that node (Lipton, "Reduction", CACM 1975).
 //!
 //! This preserves the verdict and the length of the shortest run, because any run to a safety goal can be rewritten,
@@ -171,7 +171,8 @@ impl PartialOrderSearch {
 /// Whether a transition only removed messages or spent budget.
 fn is_only_loss(before: &EncodedState, after: &EncodedState) -> bool {
     let mut earlier = before.messages.iter();
-    (before.ledger, before.cuts, &before.nodes) == (after.ledger, after.cuts, &after.nodes)
+    (before.ledger, before.cuts, before.leases, &before.nodes)
+        == (after.ledger, after.cuts, after.leases, &after.nodes)
         && after.messages.iter().all(|message| earlier.any(|other| other == message))
 }
 

@@ -1,5 +1,5 @@
-//! Enumerates the transactions of a node. They depend only on its state, its inbox and the budget, so each combination
-//! is computed once.
+//! Enumerates the transactions of a node. They depend only on its state, its inbox, the budget and whether its lease
+//! timer may expire, so each combination is computed once.
 
 use crate::check::search::code::EncodedState;
 use crate::check::search::interner::{Cause, Interner, Kind};
@@ -52,7 +52,8 @@ impl Transactions {
         for (&state, inbox) in code.nodes.iter().zip(inboxes) {
             let state = &interner.states[state as usize];
             let node = state.id;
-            let key = inbox.wrapping_add(state.fingerprint);
+            let may_expire = interner.has_oldest_lease(code.leases, node);
+            let key = inbox.wrapping_add(state.fingerprint).wrapping_add(may_expire.into());
             ids.extend(self.group(key, || Local { interner, node }.transactions(code)));
         }
         let copies = code

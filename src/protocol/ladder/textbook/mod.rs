@@ -11,19 +11,26 @@
 //! | `handlers/commit.rs` | the commit index, and catching up |
 //! | `handlers/client.rs` | clients that retry, and the results of their operations |
 //! | `membership.rs`, `handlers/handover.rs` | reconfiguration |
+//! | `reads.rs`, `handlers/reads.rs` | reads without the log |
+//! | `handlers/lease.rs` | leases and grants |
 //! | `options.rs` | settings and deliberate bugs |
 //!
-//! The commit index and the members are computed from the log, because the released `Server` cannot gain fields.
+//! The released `Server` cannot gain fields. So the commit index and the members are computed from the log, and the state
+//! for reads is kept beside it.
 
 mod differences;
 #[cfg(feature = "full")]
 mod handlers;
 mod membership;
 mod options;
+mod reads;
 
 #[cfg(feature = "full")]
 pub use handlers::Message;
 pub(super) use options::Options;
+pub(crate) use options::Reads;
+pub(crate) use reads::Grant;
+pub use reads::ReadState;
 
 /// The protocol's key.
 pub const KEY: &str = "textbook-multi-paxos";

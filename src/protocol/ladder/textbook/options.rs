@@ -5,7 +5,8 @@ use crate::protocol::errata::Erratum;
 use crate::protocol::ladder::{Config, Executes, Rung};
 use crate::protocol::settings::{is_majority, option};
 use crate::protocol::store::{self, Application, Operation, Store};
-use crate::protocol::{ConfigError, Sequence, SettingError, Value, is_plain};
+use crate::protocol::{Cluster, ConfigError, Sequence, SettingError, Value, is_plain};
+use strum::{VariantArray as _, VariantNames as _};
 
 const WINDOW_MAX: u32 = 99;
 const OPERATIONS_LENGTH_MAX: usize = 300;
@@ -25,8 +26,15 @@ pub(in crate::protocol::ladder) struct Options {
     pub trusts_any_vote: bool,
     /// Bug: a request that is retried or chosen twice is executed again.
     pub executes_duplicates: bool,
-    /// Bug: a server answers reads from its own state.
-    reads_locally: bool,
+    pub reads: Reads,
+    /// Bug: a new leader answers reads before it has executed the slots that it recovered.
+    pub skips_recovery: bool,
+    /// Bug: the leader takes a reply to an earlier round for a reply to its latest one.
+    pub counts_old_rounds: bool,
+    /// Bug: a server promises a rival while its grant runs.
+    pub ignores_grants: bool,
+    /// Bug: the leader starts its lease when the grants arrive, and not before it asks.
+    pub counts_lease_from_replies: bool,
     /// Bug: an old server stops once it has executed the last slot of its configuration.
     pub retires_early: bool,
     /// The errata that stored runs may need.
@@ -43,12 +51,34 @@ static DEFAULTS: Options = Options {
     operations: String::new(),
     trusts_any_vote: false,
     executes_duplicates: false,
-    reads_locally: false,
+    reads: Reads::Log,
+    skips_recovery: false,
+    counts_old_rounds: false,
+    ignores_grants: false,
+    counts_lease_from_replies: false,
     retires_early: false,
     ignores_old_heartbeats: false,
     remembers_start: false,
     logs_unlisted_reads: false,
 };
+
+/// The way in which a server answers a client's read.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, strum::EnumString, strum::IntoStaticStr, strum::VariantNames,
+)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Reads {
+    /// The read gets a slot, like any other command.
+    Log,
+    /// Bug: any server answers at once, from its own state.
+    Local,
+    /// The leader answers once a quorum has confirmed its ballot.
+    Confirmed,
+    /// The leader answers alone while it holds a quorum's grants.
+    Lease,
+}
+
+const READS: &str = "reads";
 
 /// A rule that can be switched off.
 #[derive(Clone, Copy, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
@@ -58,8 +88,11 @@ enum Switch {
     NoOps,
     Commit,
     Duplicates,
-    Reads,
     Retire,
+    ReadRecovery,
+    ReadReplies,
+    Grants,
+    LeaseStart,
 }
 
 impl Switch {
@@ -70,8 +103,20 @@ impl Switch {
             Switch::NoOps => &["yes", "no"],
             Switch::Commit => &["own-ballot", "any-ballot"],
             Switch::Duplicates => &["skipped", "executed"],
-            Switch::Reads => &["log", "local"],
             Switch::Retire => &["by-hand", "early"],
+            Switch::ReadRecovery => &["awaited", "skipped"],
+            Switch::ReadReplies => &["fresh", "any"],
+            Switch::Grants => &["kept", "ignored"],
+            Switch::LeaseStart => &["request", "replies"],
+        }
+    }
+
+    /// Whether a cluster with this kind of reads has the rule.
+    fn applies_to(self, reads: Reads) -> bool {
+        match self {
+            Switch::ReadRecovery | Switch::ReadReplies => matches!(reads, Reads::Confirmed | Reads::Lease),
+            Switch::Grants | Switch::LeaseStart => reads == Reads::Lease,
+            _ => true,
         }
     }
 }
@@ -117,8 +162,23 @@ impl Config {
         self.has_operations() || self.operation(command) != Operation::Plain
     }
 
+    pub(crate) fn reads(&self) -> Reads {
+        self.textbook().reads
+    }
+
     pub(crate) fn reads_locally(&self) -> bool {
-        self.textbook().reads_locally && !self.textbook().logs_unlisted_reads
+        self.reads() == Reads::Local && !self.textbook().logs_unlisted_reads
+    }
+
+    /// Whether the leader answers reads without the log, by the rules in `handlers/reads.rs`.
+    pub(crate) fn has_leader_reads(&self) -> bool {
+        matches!(self.reads(), Reads::Confirmed | Reads::Lease)
+    }
+
+    /// Whether the settings leave every rule in force that keeps a slot from choosing two commands.
+    pub(crate) fn runs_paxos_in_each_slot(&self) -> bool {
+        let quorums_meet = self.quorums().is_some_and(|quorums| quorums.meet());
+        self.promise_carries && quorums_meet && !self.textbook().trusts_any_vote
     }
 
     /// The result of a state's last command.
@@ -130,8 +190,8 @@ impl Config {
         commands.into_iter().fold(ok, |_, command| store.apply(&self.operation(command)))
     }
 
-    pub(super) fn is_local_read(&self, command: &Value) -> bool {
-        self.reads_locally() && matches!(self.operation(command), Operation::Get(_))
+    pub(super) fn is_read(&self, command: &Value) -> bool {
+        matches!(self.operation(command), Operation::Get(_))
     }
 
     /// Returns a command's name with its operation, if it has one: `A = Put k v`.
@@ -146,28 +206,34 @@ impl Config {
             Switch::NoOps => !self.fills_gaps,
             Switch::Commit => self.textbook().trusts_any_vote,
             Switch::Duplicates => self.textbook().executes_duplicates,
-            Switch::Reads => self.textbook().reads_locally,
             Switch::Retire => self.textbook().retires_early,
+            Switch::ReadRecovery => self.textbook().skips_recovery,
+            Switch::ReadReplies => self.textbook().counts_old_rounds,
+            Switch::Grants => self.textbook().ignores_grants,
+            Switch::LeaseStart => self.textbook().counts_lease_from_replies,
         }
     }
 
     pub(in crate::protocol::ladder) fn textbook_rules(&self) -> Vec<(&'static str, String)> {
         let rule =
             |&switch: &Switch| (switch.into(), switch.options()[usize::from(self.is_off(switch))].to_owned());
+        let switches = Switch::VARIANTS.iter().filter(|switch| switch.applies_to(self.reads()));
+        // The leader's reads are not a rule that is off, but another mechanism.
+        let reads = (!self.has_leader_reads()).then(|| self.reads_setting());
         let errata = [
             Erratum::IgnoredHeartbeats.rule(self.textbook().ignores_old_heartbeats),
             Erratum::RememberedStart.rule(self.textbook().remembers_start),
             Erratum::LoggedReads.rule(self.textbook().logs_unlisted_reads),
         ];
-        <Switch as strum::VariantArray>::VARIANTS
-            .iter()
-            .map(rule)
-            .chain(errata.into_iter().flatten())
-            .collect()
+        switches.map(rule).chain(reads).chain(errata.into_iter().flatten()).collect()
+    }
+
+    fn reads_setting(&self) -> (&'static str, String) {
+        (READS, <&str>::from(self.reads()).to_owned())
     }
 
     pub(in crate::protocol::ladder) fn textbook_options(key: &str) -> &'static [&'static str] {
-        key.parse().map_or(&[], Switch::options)
+        if key == READS { Reads::VARIANTS } else { key.parse().map_or(&[], Switch::options) }
     }
 
     /// Returns the settings that the deck's rungs lack, and the rules that are switched off.
@@ -181,6 +247,7 @@ impl Config {
             ("window", options.window.to_string()),
             ("operations", options.operations.clone()),
         ];
+        settings.extend(self.has_leader_reads().then(|| self.reads_setting()));
         settings.extend(
             self.textbook_rules()
                 .into_iter()
@@ -209,6 +276,7 @@ impl Config {
             "old-heartbeats" => options.ignores_old_heartbeats = Erratum::IgnoredHeartbeats.parse(value)?,
             "wiped" => options.remembers_start = Erratum::RememberedStart.parse(value)?,
             "unlisted-reads" => options.logs_unlisted_reads = Erratum::LoggedReads.parse(value)?,
+            READS => options.reads = value.parse().map_err(|_| SettingError::Bad)?,
             "window" => options.window = number(WINDOW_MAX)?,
             "operations" if value.is_empty() || are_operations(value) => {
                 value.clone_into(&mut options.operations);
@@ -222,8 +290,11 @@ impl Config {
                     Switch::NoOps => self.fills_gaps = !is_off,
                     Switch::Commit => options.trusts_any_vote = is_off,
                     Switch::Duplicates => options.executes_duplicates = is_off,
-                    Switch::Reads => options.reads_locally = is_off,
                     Switch::Retire => options.retires_early = is_off,
+                    Switch::ReadRecovery => options.skips_recovery = is_off,
+                    Switch::ReadReplies => options.counts_old_rounds = is_off,
+                    Switch::Grants => options.ignores_grants = is_off,
+                    Switch::LeaseStart => options.counts_lease_from_replies = is_off,
                 }
             }
         }
@@ -235,6 +306,14 @@ impl Config {
         // Every server belongs to at least one configuration.
         if members < self.new_servers().into() {
             return Err(ConfigError::Switches("new-servers"));
+        }
+        // A quorum of the old members cannot vouch for a leader once the new ones choose commands.
+        if self.has_leader_reads() && self.new_servers() > 0 {
+            return Err(ConfigError::Switches(READS));
+        }
+        let is_idle_bug = |&&switch: &&Switch| self.is_off(switch) && !switch.applies_to(self.reads());
+        if let Some(switch) = Switch::VARIANTS.iter().find(is_idle_bug) {
+            return Err(ConfigError::Switches(switch.into()));
         }
         match [self.promise_quorum(), self.accept_quorum()].into_iter().find(|&size| size > members) {
             Some(size) => Err(ConfigError::Quorum(size)),

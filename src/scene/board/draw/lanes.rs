@@ -6,7 +6,7 @@ use crate::protocol::NodeId;
 use crate::scene::board::deeds::Deed;
 use crate::scene::board::ends::{BUTTON_WIDTH, EDGE, LaneText, STATE_PADDING};
 use crate::scene::board::lanes::separation;
-use crate::scene::board::plot::Topic;
+use crate::scene::board::plot::{Stop, Topic};
 use crate::scene::board::ruler::ELLIPSIS_WIDTH;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::offers::buttons::{Turn, card_buttons};
@@ -50,23 +50,8 @@ impl Pen<'_> {
     fn lifeline(&mut self, node: NodeId, y: f32, shows_crashes: bool) {
         let layout = self.layout;
         let ink = |is_down| if is_down && shows_crashes { BoardInk::LaneDown } else { BoardInk::Lane };
-        let stops = layout.plot.stops.iter().filter(|stop| stop.node == node);
-        let stops = stops.filter(|stop| matches!(stop.deed, Some(Deed::Crashed | Deed::Restarted)));
-        let stops = stops.map(|stop| {
-            (
-                stop.step,
-                layout.edges(stop).map_or_else(|| layout.x_of_column(stop.place.column), |(left, _)| left),
-            )
-        });
-        let skips = layout
-            .plot
-            .columns
-            .iter()
-            .enumerate()
-            .filter(|(_, column)| matches!(column.topic, Topic::Skipped));
-        let mut changes: Vec<(usize, f32)> =
-            skips.map(|(index, skip)| (skip.step, layout.x_of_column(index))).chain(stops).collect();
-        changes.sort_by_key(|&(step, _)| step);
+        let changes =
+            self.changes_on_lane(node, |stop| matches!(stop.deed, Some(Deed::Crashed | Deed::Restarted)));
         let mut is_down = layout.story.at(layout.plot.start).world.is_down(node);
         let mut x = layout.ruler.left;
         for (step, until) in changes {
@@ -75,6 +60,26 @@ impl Pen<'_> {
             x = until.max(x);
         }
         self.canvas.line(point(x, y), point(layout.ruler.right, y), ink(is_down));
+    }
+
+    /// Returns the step and the x coordinate of some of a node's stops, and of each place where steps are left out.
+    pub(super) fn changes_on_lane(
+        &self,
+        node: NodeId,
+        is_wanted: impl Fn(&Stop) -> bool,
+    ) -> Vec<(usize, f32)> {
+        let layout = self.layout;
+        let x = |stop: &Stop| {
+            layout.edges(stop).map_or_else(|| layout.x_of_column(stop.place.column), |(left, _)| left)
+        };
+        let stops = layout.plot.stops.iter().filter(|stop| stop.node == node && is_wanted(stop));
+        let columns = layout.plot.columns.iter().enumerate();
+        let skips = columns.filter(|(_, column)| matches!(column.topic, Topic::Skipped));
+        let mut changes: Vec<(usize, f32)> =
+            skips.map(|(index, skip)| (skip.step, layout.x_of_column(index))).collect();
+        changes.extend(stops.map(|stop| (stop.step, x(stop))));
+        changes.sort_by_key(|&(step, _)| step);
+        changes
     }
 
     /// Interrupts a lane wherever steps are left out.

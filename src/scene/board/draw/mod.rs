@@ -7,6 +7,7 @@ mod boxes;
 mod canvas;
 mod headings;
 mod lanes;
+mod leases;
 mod quorums;
 mod thread;
 
@@ -37,6 +38,7 @@ pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
         arrowheads: Map::default(),
         losses: Vec::new(),
     };
+    let bands = pen.leases();
     pen.lanes();
     pen.headings();
     let bars = pen.bars();
@@ -55,6 +57,7 @@ pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
     pen.reasons();
     pen.losses();
     pen.ignored_replies();
+    pen.names_of_bands(bands);
     if let Some(thread) = thread {
         pen.thread(thread);
     }

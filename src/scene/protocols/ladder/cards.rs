@@ -1,5 +1,6 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
+use crate::protocol::ladder::textbook::Grant;
 use crate::protocol::ladder::{Config, Server, Takeover};
 use crate::protocol::{Context, FieldKey, FieldValue, NodeId, Sequence, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
@@ -45,8 +46,26 @@ impl CardBuilder<'_> {
         let count = self.promises_line().or_else(|| self.learns_line());
         let commit = self.commit_line();
         // A card has three lines. Its buttons and the log grid show the pending requests too.
+        let count = count.or_else(|| self.read_line());
         let pending = self.pending_line().filter(|_| count.is_none() || commit.is_none());
         [first, commit, pending, count].into_iter().flatten().collect()
+    }
+
+    /// Returns the leader's count of grants, or of confirmations while a read waits, or else a follower's grant.
+    fn read_line(&self) -> Option<Line> {
+        let node = self.view.world.node(self.node);
+        let is_read_waiting =
+            matches!(self.field(FieldKey::Requests), Some(FieldValue::Values(reads)) if !reads.is_empty());
+        let granted = |text| Line { text, ..self.line(FieldKey::Vote, self.label("card-granted")) };
+        match node.grant() {
+            Some(Grant::To(leader)) if leader != self.node => {
+                Some(granted(self.view.notation().node(leader)))
+            }
+            Some(Grant::To(_)) if node.leads() => self.labelled(FieldKey::Acks, "card-grants"),
+            Some(Grant::Forgotten) => Some(granted("?".to_owned())),
+            None if is_read_waiting => self.labelled(FieldKey::Acks, "card-confirmations"),
+            Some(Grant::To(_)) | None => None,
+        }
     }
 
     /// Formats a short state: as the deck's σ, or as its commands without brackets.

@@ -6,11 +6,13 @@ pub(crate) mod reach;
 pub(crate) mod rungs;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::ladder::textbook::RECONFIGURE;
+use crate::protocol::ladder::textbook::{RECONFIGURE, Reads};
 use crate::protocol::ladder::{Config, Rule};
 use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
 use crate::scene::View;
 use crate::scene::stage::card::{CardBuilder, Line};
+#[cfg(feature = "full")]
+use crate::scene::stage::refusals::Ground;
 use crate::sim::World;
 use crate::text::{say, state_word};
 
@@ -42,11 +44,16 @@ impl Depiction for Config {
         if role == Role::Client {
             return samples.client();
         }
-        let lines = vec![
+        let mut lines = vec![
             samples.text("card-commit-index", "40"),
             samples.text("card-pending", "m4, m4"),
             samples.count("card-promises"),
         ];
+        match self.reads() {
+            Reads::Confirmed => lines.push(samples.count("card-confirmations")),
+            Reads::Lease => lines.extend([samples.count("card-grants"), samples.text("card-granted", "S₄")]),
+            Reads::Log | Reads::Local => {}
+        }
         Template {
             headlines: vec![samples.word("card-candidate")],
             lines,
@@ -66,8 +73,18 @@ impl Depiction for Config {
     }
 
     fn pseudocode(&self) -> Pseudocode {
-        let appendix = (self.new_servers() > 0).then_some("textbook-reconfiguration");
-        Pseudocode { appendix, ..Pseudocode::of(self.key()) }
+        let appendix = match self.reads() {
+            Reads::Confirmed => Some("textbook-confirmed-reads"),
+            Reads::Lease => Some("textbook-leases"),
+            Reads::Log | Reads::Local => (self.new_servers() > 0).then_some("textbook-reconfiguration"),
+        };
+        let in_short: &[&str] = match self.reads() {
+            _ if !self.has_commit_index() => &[],
+            Reads::Confirmed => &["multi-paxos-in-short", "confirmed-reads-in-short"],
+            Reads::Lease => &["multi-paxos-in-short", "leases-in-short"],
+            Reads::Log | Reads::Local => &["multi-paxos-in-short"],
+        };
+        Pseudocode { appendix, in_short, ..Pseudocode::of(self.key()) }
     }
 
     fn achievement(&self, _: NodeId, rule: &protocol::Rule) -> Option<Achievement> {
@@ -87,6 +104,12 @@ impl Depiction for Config {
             | Rule::ExecuteCommitted { .. } => Some(Achievement::Executed),
             #[cfg(feature = "full")]
             Rule::ExecuteChosen { .. } => Some(Achievement::Executed),
+            #[cfg(feature = "full")]
+            Rule::ReadOwnState { .. } | Rule::AnswerUnderLease { .. } => {
+                Some(Achievement::AnswersRead { is_alone: true })
+            }
+            #[cfg(feature = "full")]
+            Rule::AnswerConfirmed { .. } => Some(Achievement::AnswersRead { is_alone: false }),
             _ => None,
         }
     }
@@ -100,11 +123,26 @@ impl Depiction for Config {
             Rule::RefuseOrder { .. } => Some(Refusal::Taken),
             Rule::DiscardOrder { .. } => Some(Refusal::OutOfOrder),
             #[cfg(feature = "full")]
-            Rule::IgnoreHeartbeat { .. } => Some(Refusal::Outranked),
+            Rule::IgnoreHeartbeat { .. } | Rule::RefuseToConfirm { .. } => Some(Refusal::Outranked),
             #[cfg(feature = "full")]
-            Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } => Some(Refusal::Late),
+            Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } | Rule::IgnoreUnneeded { .. } => {
+                Some(Refusal::Late)
+            }
+            #[cfg(feature = "full")]
+            Rule::IgnoreOldRound { .. } => Some(Refusal::Stale),
+            #[cfg(feature = "full")]
+            Rule::KeepGrant { .. } | Rule::KeepLease { .. } | Rule::KeepForgottenGrant { .. } => {
+                Some(Refusal::Explained(Ground::Grant))
+            }
+            #[cfg(feature = "full")]
+            Rule::IgnoreRead { .. } => Some(Refusal::Explained(Ground::Other)),
             _ => None,
         }
+    }
+
+    /// With clients, it is they who send commands.
+    fn offers_direct_commands(&self) -> bool {
+        self.has_commit_index() && self.clients == 0
     }
 
     fn promises_report(&self) -> bool {

@@ -116,6 +116,7 @@ fn grid(side: &Side, moves: &[Move], slots: &[u32], apart: NodeSet) -> Grid {
         earlier: None,
         later: None,
         is_by_term: true,
+        instances: Vec::new(),
         is_one_line: false,
     }
 }

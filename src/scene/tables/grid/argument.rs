@@ -67,7 +67,11 @@ impl<'a> Argument<'a> {
         let ballot = |ballot| ("ballot", Arg::from(notation.ballot(ballot)));
         let proposer = || ("proposer", Arg::from(notation.node(record.ballot.proposer)));
         let quorum = ("nodes", notation.nodes(record.reports.keys().copied()).into());
-        let key = if record.reports.is_empty() { "why-no-promises" } else { "why-promises" };
+        let key = match (record.reports.is_empty(), record.slot) {
+            (true, Some(_)) => "why-first-leader",
+            (true, None) => "why-no-promises",
+            (false, _) => "why-promises",
+        };
         let mut sentences = vec![say(key, &[proposer(), ballot(record.ballot), quorum])];
         if let Some((node, vote)) = self.highest {
             sentences.push(say(
@@ -81,6 +85,7 @@ impl<'a> Argument<'a> {
         }
         let key = match (&record.value, self.highest) {
             (None, _) => "why-no-value",
+            (Some(_), None) if record.slot.is_some() => "why-free-slot",
             (Some(_), None) => "why-free",
             (Some(value), Some((_, vote))) if *value == vote.value => {
                 if record.follows_adoption_rule {

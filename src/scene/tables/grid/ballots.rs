@@ -12,8 +12,8 @@ use crate::text::say;
 const BALLOTS_SHOWN: usize = 5;
 
 pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
-    let quorums = view.setup().quorums()?;
-    let records = records(history);
+    let quorums = quorums(view.world, window.slot)?;
+    let records = records(history, window.slot);
     let length = window.length.unwrap_or(BALLOTS_SHOWN);
     let first = window.first.unwrap_or(usize::MAX).min(records.len().saturating_sub(length));
     let selected = records.iter().find(|record| Some(record.id) == window.selected && !view.is_secret);
@@ -31,16 +31,34 @@ pub(super) fn ballot_table(history: &History, view: &View<'_>, window: GridWindo
         kind: GridKind::Ballots,
         is_by_term: false,
         is_one_line: false,
-        columns: [say("grid-ballot", &[])].into_iter().chain(acceptors).collect(),
+        instances: Vec::new(),
+        columns: [window
+            .slot
+            .map_or_else(|| say("grid-ballot", &[]), |slot| about_slot("instance-corner", slot))]
+        .into_iter()
+        .chain(acceptors)
+        .collect(),
         rows: shown.map(|(_, record)| table.row(record)).collect(),
         notes: match &table.argument {
             Some(argument) => argument.sentences(view),
             None if records.is_empty() => vec![say("grid-no-ballots", &[])],
-            None => records.iter().rev().find_map(|record| table.outcome_note(record)).into_iter().collect(),
+            None => {
+                let outcome = records.iter().rev().find_map(|record| table.outcome_note(record));
+                outcome.into_iter().chain(window.slot.map(|slot| about_slot("instance-note", slot))).collect()
+            }
         },
         earlier: (first > 0).then(|| first.saturating_sub(length)),
         later: (first + length < records.len()).then_some(first + length),
     })
+}
+
+/// The quorums of a single-decree run, or of one slot.
+pub(super) fn quorums(world: &World, slot: Option<u32>) -> Option<Quorums> {
+    slot.map_or_else(|| world.setup().quorums(), |slot| world.quorums_in(slot))
+}
+
+fn about_slot(key: &str, slot: u32) -> String {
+    say(key, &[("slot", slot.to_string().into())])
 }
 
 struct Table<'a> {

@@ -3,6 +3,7 @@
 mod argument;
 mod ballots;
 pub(crate) mod format;
+pub(crate) mod instance;
 pub(crate) mod one_line;
 pub(in crate::scene) mod records;
 #[doc(hidden)]
@@ -54,6 +55,9 @@ pub struct GridWindow {
     pub is_tight: bool,
     /// Whether each cell of a log grid has a single line.
     pub(crate) is_one_line: bool,
+    /// The slot whose ballot table takes the place of the log grid.
+    #[doc(hidden)]
+    pub slot: Option<u32>,
 }
 
 /// A log grid or a ballot table.
@@ -74,6 +78,8 @@ pub struct Grid {
     pub later: Option<usize>,
     /// Whether the entries have the colour of their term, and not of their command.
     pub(crate) is_by_term: bool,
+    /// The slots of a log grid's columns, if each can be opened as an instance of Paxos.
+    pub(crate) instances: Vec<u32>,
     /// Whether the cells show their notes instead of their lines.
     pub(crate) is_one_line: bool,
 }
@@ -184,6 +190,7 @@ fn table(
     takeover: fn(&History) -> Option<takeover::Takeover>,
 ) -> Option<Grid> {
     let mut grid = match GridKind::of(view.setup())? {
+        GridKind::Log if window.slot.is_some() => ballots::ballot_table(history, view, window)?,
         GridKind::Log if terms::applies(view.setup()) => terms::log_grid(history, view, window)?,
         GridKind::Log => slots::log_grid(history, view, window, takeover(history))?,
         GridKind::Ballots => ballots::ballot_table(history, view, window)?,

@@ -21,7 +21,7 @@ pub(super) const NO_VOTE: &str = "–";
 /// Like [`grid`], for the panel beside the stage.
 #[doc(hidden)]
 pub fn grid_beside_stage(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
-    if GridKind::of(view.setup())? != GridKind::Log {
+    if GridKind::of(view.setup())? != GridKind::Log || window.slot.is_some() {
         return grid(history, view, window);
     }
     let mut length = SLOTS_WANTED;

@@ -1,12 +1,14 @@
 //! The safety proof of Paxos, carried out on one run. It is the induction of *Paxos Made Simple* §2.2: from the lowest
-//! ballot that chose a value, every higher one must propose that value too.
+//! ballot that chose a value, every higher one must propose that value too. In Multi-Paxos, the same argument
+//! holds for each slot.
 //!
 //! Each step is checked against what happened, so with a rule turned off the proof stops where it needs that rule.
 
-use super::ballots::ballot_table;
+use super::ballots::{ballot_table, quorums};
+use super::instance::most_contested_slot;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridWindow, step_that_made};
-use crate::protocol::{Ballot, NodeId, NodeSet, Premise, Value};
+use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Premise, Setup, Value};
 use crate::scene::panels::departures::is_within_model;
 use crate::scene::{LineMark, SheetLine, View};
 use crate::sim::History;
@@ -35,6 +37,8 @@ pub struct ProofStep {
     pub lemma: Option<Lemma>,
     pub fails: bool,
     pub text: String,
+    /// The slot that the proof is about, in a protocol with a log.
+    pub slot: Option<u32>,
     evidence: Vec<Evidence>,
 }
 
@@ -57,16 +61,36 @@ impl Record {
     }
 }
 
-/// Returns the steps of the proof for the run up to its cursor. Only the last one can fail.
+/// Returns the steps of the proof for the run up to its cursor. Only the last one can fail. With a log, the proof is about
+/// the slot that has the most to prove.
 pub fn proof(history: &History, view: &View<'_>) -> Vec<ProofStep> {
-    let mut proposed = records(history);
+    proof_of_slot(history, view, None)
+}
+
+/// Like [`proof`], for a given slot if the protocol has a log.
+pub fn proof_of_slot(history: &History, view: &View<'_>, wanted: Option<u32>) -> Vec<ProofStep> {
+    let slot = view.setup().first_slot().map(|_| wanted.unwrap_or_else(|| most_contested_slot(history)));
+    let mut steps = steps(history, view, slot);
+    for step in &mut steps {
+        step.slot = slot;
+    }
+    if let Some(slot) = slot {
+        let args = [("slot", slot.to_string().into()), ("text", steps[0].text.as_str().into())];
+        steps[0].text = say("proof-of-slot", &args);
+    }
+    steps
+}
+
+fn steps(history: &History, view: &View<'_>, slot: Option<u32>) -> Vec<ProofStep> {
+    let mut proposed = records(history, slot);
     proposed.retain(|record| record.value.is_some());
     let chosen: Vec<&Record> = proposed.iter().filter(|record| record.is_chosen(view.world)).collect();
-    if let Some(step) = unfounded_result(view, &chosen) {
+    if let Some(step) = unfounded_result(history, slot, &chosen) {
         return vec![step];
     }
     let Some(&first) = chosen.first() else {
-        return vec![before_any_choice(view)];
+        let in_slot = || ProofStep { text: say("proof-nothing-in-slot", &[]), ..ProofStep::default() };
+        return vec![if slot.is_some() { in_slot() } else { before_any_choice(view) }];
     };
     let prover = Prover { history, view, proposed: &proposed, chosen: first };
     let mut steps = vec![prover.base_case()];
@@ -102,17 +126,30 @@ fn before_any_choice(view: &View<'_>) -> ProofStep {
         None if ledger.issued.twins.is_some() => (Some(Lemma::Chosen), say("proof-early-twins", &[])),
         None => (None, say("proof-nothing", &[])),
     };
-    ProofStep { lemma, fails: lemma.is_some(), text, evidence: Vec::new() }
+    ProofStep { lemma, fails: lemma.is_some(), text, ..ProofStep::default() }
 }
 
 /// Some bugs let a value pass for chosen although no ballot has a quorum for it.
-fn unfounded_result(view: &View<'_>, chosen: &[&Record]) -> Option<ProofStep> {
-    let ledger = view.world.ledger();
-    let learned = ledger.learned.iter().map(|learning| &learning.value);
-    let mut results = ledger.all_chosen().map(|proposal| &proposal.value).chain(learned);
-    let value = results.find(|value| chosen.iter().all(|record| record.value.as_ref() != Some(value)))?;
+fn unfounded_result(history: &History, slot: Option<u32>, chosen: &[&Record]) -> Option<ProofStep> {
+    let ledger = history.world().ledger();
+    let results: Vec<&Value> = match slot {
+        None => {
+            let learned = ledger.learned.iter().map(|learning| &learning.value);
+            ledger.all_chosen().map(|proposal| &proposal.value).chain(learned).collect()
+        }
+        Some(slot) => {
+            let observations = history.reports().flat_map(|(_, report)| &report.observations);
+            let executed = observations.filter_map(|observation| match observation {
+                Observation::LearnedIn(other, value) if *other == slot => Some(value),
+                _ => None,
+            });
+            executed.collect()
+        }
+    };
+    let value =
+        results.into_iter().find(|value| chosen.iter().all(|record| record.value.as_ref() != Some(value)))?;
     let text = say("proof-unfounded", &[("value", value.as_str().into())]);
-    Some(ProofStep { lemma: Some(Lemma::Chosen), fails: true, text, evidence: Vec::new() })
+    Some(ProofStep { lemma: Some(Lemma::Chosen), fails: true, text, ..ProofStep::default() })
 }
 
 struct Prover<'a> {
@@ -159,7 +196,7 @@ impl Prover<'_> {
             args.push(("reported", notation.ballot(vote.ballot).into()));
         }
         let (Ok(key) | Err(key)) = finding;
-        ProofStep { lemma: Some(lemma), fails: finding.is_err(), text: say(key, &args), evidence }
+        ProofStep { lemma: Some(lemma), fails: finding.is_err(), text: say(key, &args), slot: None, evidence }
     }
 
     fn base_case(&self) -> ProofStep {
@@ -257,7 +294,12 @@ impl Prover<'_> {
 
     fn conclusion(&self, has_higher_ballot: bool) -> ProofStep {
         let raises_promise = self.view.setup().cluster().accepting_promises();
-        let key = if !is_within_model(self.history) {
+        // A rule for reads or retries is no premise of the argument.
+        let has_premises = match &**self.view.world.setup() {
+            Setup::Ladder(config) => config.runs_paxos_in_each_slot() && !self.view.world.has_lost_disk(),
+            _ => is_within_model(self.history),
+        };
+        let key = if !has_premises {
             "proof-lucky"
         } else if !raises_promise {
             "proof-other-argument"
@@ -271,6 +313,11 @@ impl Prover<'_> {
 }
 
 impl ProofStep {
+    /// A step that marks nothing yet, for the slide before these.
+    pub(crate) fn before(steps: &[ProofStep]) -> Self {
+        ProofStep { slot: steps.first().and_then(|first| first.slot), ..ProofStep::default() }
+    }
+
     /// The argument in general, with this step marked.
     pub fn outline(&self) -> Vec<SheetLine> {
         let mark = if self.fails { LineMark::Broken } else { LineMark::Current };
@@ -290,9 +337,10 @@ impl ProofStep {
 
     /// The ballot table, with this step's evidence marked.
     pub fn table(&self, history: &History, view: &View<'_>) -> Option<Grid> {
-        let window = GridWindow { first: Some(0), length: Some(usize::MAX), ..GridWindow::default() };
+        let window =
+            GridWindow { first: Some(0), length: Some(usize::MAX), slot: self.slot, ..GridWindow::default() };
         let mut grid = ballot_table(history, view, window)?;
-        let acceptors = view.setup().quorums()?.voters;
+        let acceptors = quorums(view.world, self.slot)?.voters;
         for row in &mut grid.rows {
             for (node, cell) in acceptors.iter().zip(&mut row.cells) {
                 if cell.state == CellState::Closed {

@@ -1,4 +1,4 @@
-//! The history of each ballot in a single-decree run.
+//! The history of each ballot in one instance of Paxos: a single-decree run, or one slot of a log.
 
 use crate::protocol::{Ballot, Bug, Map, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
 use crate::sim::{History, Packet, World};
@@ -9,6 +9,7 @@ pub(in crate::scene) struct Record {
     /// The record's index in order of first appearance.
     pub id: usize,
     pub ballot: Ballot,
+    pub slot: Option<u32>,
     pub value: Option<Value>,
     /// The step at which each acceptor promised.
     pub promises: Map<NodeId, usize>,
@@ -19,11 +20,23 @@ pub(in crate::scene) struct Record {
 }
 
 impl Record {
+    pub(super) fn new(id: usize, ballot: Ballot, slot: Option<u32>) -> Self {
+        let (promises, reports) = (Map::default(), Map::default());
+        Record { id, ballot, slot, value: None, promises, reports, follows_adoption_rule: true }
+    }
+
     /// Returns the acceptors that have ever voted for this ballot and value.
     pub fn voters(&self, world: &World) -> NodeSet {
         let ballot = world.setup().numbering().canonical(self.ballot);
-        let votes =
-            self.value.clone().and_then(|value| world.ledger().acceptances.get(&Proposal { ballot, value }));
+        let Some(value) = self.value.clone() else { return NodeSet::default() };
+        let proposal = Proposal { ballot, value };
+        let votes = match self.slot {
+            None => world.ledger().acceptances.get(&proposal),
+            Some(slot) => {
+                let mut tallies = world.ledger().slots.page(slot).into_iter().flat_map(|page| &page.votes);
+                tallies.find(|(other, _)| *other == proposal).map(|(_, voters)| voters)
+            }
+        };
         votes.copied().unwrap_or_default()
     }
 
@@ -39,7 +52,14 @@ impl Record {
 }
 
 /// Returns the ballots up to the cursor, lowest first.
-pub(in crate::scene) fn records(history: &History) -> Vec<Record> {
+pub(in crate::scene) fn records(history: &History, slot: Option<u32>) -> Vec<Record> {
+    let mut records =
+        slot.map_or_else(|| single_decree(history), |slot| super::instance::records(history, slot));
+    records.sort_by(|a, b| history.world().setup().numbering().compare(a.ballot, b.ballot));
+    records
+}
+
+fn single_decree(history: &History) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
     for (at, &id) in history.line()[..=history.position()].iter().enumerate() {
         let moment = history.moment(id);
@@ -56,7 +76,6 @@ pub(in crate::scene) fn records(history: &History) -> Vec<Record> {
             note_sent(&mut records, packet, history, at);
         }
     }
-    records.sort_by(|a, b| history.world().setup().numbering().compare(a.ballot, b.ballot));
     records
 }
 
@@ -76,14 +95,7 @@ fn note_sent(records: &mut Vec<Record>, packet: &Packet, history: &History, at: 
         _ => false,
     };
     if is_new {
-        records.push(Record {
-            id: records.len(),
-            ballot,
-            value: None,
-            promises: Map::default(),
-            reports: Map::default(),
-            follows_adoption_rule: true,
-        });
+        records.push(Record::new(records.len(), ballot, None));
     }
     let record = record_of(records, packet)?;
     if kind == MessageKind::Promise {

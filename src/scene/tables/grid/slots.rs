@@ -7,7 +7,7 @@ use crate::check::first_violation;
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
-use crate::scene::{Dots, ValuePill, View, command_slot};
+use crate::scene::{Dots, ValuePill, View, command_slot, has_instances};
 use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::say;
@@ -71,6 +71,7 @@ pub(super) fn log_grid(
         earlier: (first > start).then(|| first.saturating_sub(length)),
         later: (first + length < end).then_some(first + length),
         is_by_term: false,
+        instances: if has_instances(setup) && !view.is_secret { slots } else { Vec::new() },
         is_one_line: window.is_one_line,
     })
 }

@@ -29,7 +29,9 @@ const LIKENESSES: [fn(&Packet, &Packet) -> bool; 3] = [
 ];
 
 pub(super) fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
-    purpose(a.message.kind()) == purpose(b.message.kind()) && a.message.slot() == b.message.slot()
+    // A leader's check for a read is no first phase.
+    let subject = |packet: &Packet| (packet.message.slot(), packet.message.read_round().is_some());
+    purpose(a.message.kind()) == purpose(b.message.kind()) && subject(a) == subject(b)
 }
 
 /// Protocols have different names for their first phase.

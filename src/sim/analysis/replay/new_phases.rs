@@ -9,8 +9,11 @@ use crate::sim::{Event, Step};
 
 /// The kinds of message that play no part in the original protocol.
 pub(super) fn new_kinds(original: &Setup, replayed: &Setup) -> Vec<MessageKind> {
-    let known: Vec<MessageKind> = original.cluster().kinds().into_iter().map(purpose).collect();
-    replayed.cluster().kinds().into_iter().filter(|&kind| !known.contains(&purpose(kind))).collect()
+    // A kind cannot stand in for another one that the protocol also has.
+    let part = |setup: &Setup, kind| if setup.cluster().sends(purpose(kind)) { kind } else { purpose(kind) };
+    let known: Vec<MessageKind> =
+        original.cluster().kinds().into_iter().map(|kind| part(original, kind)).collect();
+    replayed.cluster().kinds().into_iter().filter(|&kind| !known.contains(&part(replayed, kind))).collect()
 }
 
 impl Replayer<'_> {

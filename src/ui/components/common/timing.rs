@@ -118,7 +118,10 @@ fn ExactSettings(props: &TimingProps) -> Html {
     let line = |key: TimingKey| format!("{}: {}", key.name(), props.timing.get(&props.setup, key));
     let (text, error) = match &*refused {
         Some(refused) if refused.timing == props.timing => (refused.text.clone(), refused.message.clone()),
-        _ => (TimingKey::all().map(line).collect::<Vec<_>>().join("\n"), String::new()),
+        _ => {
+            let keys = TimingKey::all().filter(|key| key.applies_to(&props.setup));
+            (keys.map(line).collect::<Vec<_>>().join("\n"), String::new())
+        }
     };
     let field = use_node_ref();
     let apply = {

@@ -1,12 +1,13 @@
 //! The running algorithm and the proof, on a slide or beside the stage.
 
 use super::grid::static_grid;
-use crate::app::AppState;
+use crate::app::{AppState, LayoutChange};
 use crate::article::sheet::sheet;
 use crate::scene::{self, ProofStep};
+use crate::text::say;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, localized_attr};
-use crate::ui::store::OpenRun;
+use crate::ui::store::{Dispatch, OpenRun, send};
 use yew::prelude::*;
 
 pub fn algorithm(state: &AppState) -> Html {
@@ -22,20 +23,51 @@ fn table(run: &OpenRun, step: &ProofStep) -> Option<Html> {
 }
 
 /// The slide's text has the step's sentence.
-pub fn proof_slide(run: &OpenRun, step: &ProofStep) -> Html {
-    html! { <div class="proof">{ table(run, step) }{ prose::node(sheet(&step.outline()).into(), None) }</div> }
+pub fn proof_slide(dispatch: &Dispatch, run: &OpenRun, step: &ProofStep) -> Html {
+    html! {
+        <div class="proof">
+            { table(run, step) }
+            <div class="proof-outline">
+                { prose::node(sheet(&step.outline()).into(), None) }
+                { for step.slot.map(|slot| slot_buttons(dispatch, run, slot)) }
+            </div>
+        </div>
+    }
+}
+
+/// Offers the chosen slots around the one that is shown.
+fn slot_buttons(dispatch: &Dispatch, run: &OpenRun, shown: u32) -> Html {
+    const BUTTONS_MAX: usize = 5;
+    let mut slots = scene::chosen_slots(&run.session().history);
+    slots.sort_by_key(|slot| slot.abs_diff(shown));
+    slots.truncate(BUTTONS_MAX);
+    slots.sort_unstable();
+    let button = |&slot: &u32| {
+        let onclick = send(dispatch, LayoutChange::OpenSlot(Some(slot)));
+        let name = say("instance-corner", &[("slot", slot.to_string().into())]);
+        html! { <button type="button" class="line" aria-label={name} aria-pressed={flag(slot == shown)} {onclick}>{ slot }</button> }
+    };
+    html! {
+        if slots.iter().any(|&slot| slot != shown) {
+            <p class="proof-slots" role="group" aria-label={localized_attr("instance-slots")}>
+                <span aria-hidden="true">{ say("instance-corner", &[("slot", "".into())]) }</span>
+                { for slots.iter().map(button) }
+            </p>
+        }
+    }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct ProofProps {
     pub run: OpenRun,
+    pub slot: Option<u32>,
 }
 
 /// A reader gets all steps at once, and selects one to see its evidence.
 #[component]
-pub fn ProofList(ProofProps { run }: &ProofProps) -> Html {
+pub fn ProofList(ProofProps { run, slot }: &ProofProps) -> Html {
     let selected = use_state(|| 0);
-    let steps = scene::proof(&run.session().history, &run.view());
+    let steps = scene::proof_of_slot(&run.session().history, &run.view(), *slot);
     let entry = |(index, step): (usize, &ProofStep)| {
         let select = selected.setter();
         html! {

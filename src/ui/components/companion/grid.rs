@@ -1,13 +1,14 @@
 //! The log grid and the ballot table.
 
-use crate::app::Playback;
+use super::exhibits::ProofList;
+use crate::app::{LayoutChange, Playback};
 use crate::picture::decimal;
 use crate::scene::{self, CellState, Emphasis, GridCell, GridFormat, GridKind, GridRow, GridWindow};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::words::{flag, localized, nothing};
+use crate::ui::components::common::words::{button, flag, localized, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
-use crate::ui::store::{OpenRun, send, slot_attribute, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, OpenRun, send, slot_attribute, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,20 +23,26 @@ pub struct GridProps {
     /// The format on a slide.
     #[prop_or_default]
     pub format: Option<GridFormat>,
+    /// The slot whose ballot table takes the place of the log grid.
+    #[prop_or_default]
+    pub slot: Option<u32>,
 }
 
 #[component]
-pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
+pub fn GridView(GridProps { run, format, slot }: &GridProps) -> Html {
+    let dispatch = use_dispatch();
     // A selection lasts as long as the run, and a page until the next step.
     let selected = use_state(|| None);
     let page = use_state(|| None);
     let session = run.session();
     let view = run.view();
-    let run = Rc::as_ptr(view.world.setup());
+    let proof = slot.map(|slot| html! { <ProofList key={slot} run={run.clone()} slot={Some(slot)} /> });
+    let run = (Rc::as_ptr(view.world.setup()), *slot);
     let cursor = session.history.cursor();
     let window = GridWindow {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
+        slot: *slot,
         ..format.map(|fixed| fixed.window()).unwrap_or_default()
     };
     let build = if format.is_some() { scene::grid } else { scene::grid_beside_stage };
@@ -64,7 +71,7 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.kind == GridKind::Log)} data-by-term={grid.is_by_term.then_some("true")}
             data-one-line={grid.is_one_line.then_some("true")} data-dense={flag(grid.rows.len() > ROOMY_ROWS_MAX)} data-second-line={format.map(|fixed| flag(fixed.has_second_line))} {style}>
-            { table(&grid, window.selected, &select) }
+            { table(&grid, window.selected, &select, Some(&dispatch)) }
             if format.is_none_or(|fixed| fixed.has_legend) { { legend(&grid) } }
             if grid.earlier.or(grid.later).is_some() {
                 <p class="grid-pages">{ turn("grid-earlier", grid.earlier) }{ turn("grid-later", grid.later) }</p>
@@ -72,6 +79,12 @@ pub fn GridView(GridProps { run, format }: &GridProps) -> Html {
             <p class="grid-notes" aria-live={window.selected.map(|_| "polite")}>{ grid.notes.join(" ") }</p>
             if can_select {
                 <p class="quiet">{ localized("grid-explain") }</p>
+            }
+            if let Some(proof) = proof {
+                <div class="instance">
+                    { button("line small", localized("instance-close"), send(&dispatch, LayoutChange::OpenSlot(None))) }
+                    <details><summary>{ localized("lecture-view-proof") }</summary>{ proof }</details>
+                </div>
             }
         </div>
     }
@@ -86,7 +99,7 @@ pub fn static_grid(mut grid: scene::Grid) -> Html {
     html! {
         <div class="grid" tabindex="0" role="group" aria-label={grid.kind.title()} data-log={flag(grid.is_by_term)} data-by-term={grid.is_by_term.then_some("true")}
             data-crowded={flag(grid.columns.len() > ROOMY_COLUMNS_MAX)} style={format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len())}>
-            { table(&grid, None, &Callback::noop()) }
+            { table(&grid, None, &Callback::noop(), None) }
             { legend(&grid) }
         </div>
     }
@@ -105,11 +118,26 @@ fn legend(grid: &scene::Grid) -> Html {
     }
 }
 
-fn table(grid: &scene::Grid, selected: Option<usize>, select: &Callback<usize>) -> Html {
+/// With a dispatcher, a slot's header opens that slot.
+fn table(
+    grid: &scene::Grid,
+    selected: Option<usize>,
+    select: &Callback<usize>,
+    dispatch: Option<&Dispatch>,
+) -> Html {
+    let header = |(column, name): (usize, &String)| {
+        let slot = column.checked_sub(1).and_then(|index| grid.instances.get(index));
+        let Some((&slot, dispatch)) = slot.zip(dispatch) else {
+            return html! { <th scope="col">{ name }</th> };
+        };
+        let title = say("instance-open", &[("slot", slot.to_string().into())]);
+        let onclick = send(dispatch, LayoutChange::OpenSlot(Some(slot)));
+        html! { <th scope="col"><button type="button" class="open-slot" {title} {onclick}>{ name }</button></th> }
+    };
     html! {
         <table aria-label={grid.kind.title()}>
             <thead>
-                <tr>for header in &grid.columns { <th scope="col">{ header }</th> }</tr>
+                <tr>{ for grid.columns.iter().enumerate().map(header) }</tr>
             </thead>
             <tbody>
                 for row in &grid.rows {

@@ -58,7 +58,7 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
                 </button>
             </header>
             if let Some(run) = OpenRun::of(state).filter(|_| time.is_open && state.shows_grid()) {
-                <GridView {run} />
+                <GridView {run} slot={state.open_slot()} />
             } else if time.is_open {
                 { page(dispatch, session, &time, state) }
                 if state.board_place() == BoardPlace::Alone { <BoardBar /> }

@@ -4,6 +4,7 @@ use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of
 use crate::check::{QuorumPair, quorum_pairs};
 use crate::protocol::Setup;
 use crate::protocol::synod::{Config, Setting, SettingKind};
+use crate::scene::rule_name;
 use crate::text::{Arg, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::platform::dom;
@@ -184,8 +185,11 @@ fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
             </>
         }
     };
-    // The termination protocol is an addition, and not a rule to switch off.
-    let is_rule = |key: &str| key != "termination" && form.rules().any(|rule| rule == key);
+    // The termination protocol and the ways to read are additions, and not rules to switch off.
+    let is_rule = |key: &str| {
+        let is_choice = key == "termination" || key == "reads" && rule_name(form.setup(), key).is_none();
+        !is_choice && form.rules().any(|rule| rule == key)
+    };
     let one = |(key, value, options): (&'static str, &str, &'static [&'static str])| {
         let set = change(draft, form, move |form, value| Draft::Words(form.with(key, &value)));
         rule(|text| form.setup().say(text, &[]), key, value, options, set)

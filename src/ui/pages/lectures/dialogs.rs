@@ -53,7 +53,9 @@ pub fn Dialog(StateProps { state }: &StateProps) -> Html {
             ("lecture-describe", describe(dispatch, lecture, &undescribed))
         }
         (Some(LectureDialog::Overview), Some(lecture)) => {
-            ("lecture-overview", overview(dispatch, state, lecture))
+            // The short route has fewer items.
+            let shown = state.player().map_or(lecture, |player| &player.lecture);
+            ("lecture-overview", overview(dispatch, state, shown))
         }
         _ => return nothing(),
     };

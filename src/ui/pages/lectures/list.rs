@@ -5,9 +5,9 @@ use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, Lec
 use crate::lesson::lecture::Lecture;
 use crate::lesson::{Catalogue, decks};
 use crate::text::say;
-use crate::ui::components::common::words::{leaf, localized};
+use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::components::shell::share::open_file;
-use crate::ui::store::Dispatch;
+use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
 pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> Html {
@@ -44,6 +44,16 @@ pub fn title(lecture: &Lecture) -> String {
     if lecture.title.is_empty() { say("lecture-untitled", &[]) } else { lecture.title.clone() }
 }
 
+/// Renders the button that presents a lecture without its optional items, if it has any.
+pub fn short_route(dispatch: &Dispatch, key: &LectureKey, lecture: &Lecture) -> Html {
+    let label = match lecture.short_minutes() {
+        Some(minutes) => say("lecture-present-in", &[("minutes", minutes.into())]),
+        None => say("lecture-present-short", &[]),
+    };
+    let present = LectureAction::Present(LectureRoute::Slide(key.clone(), Bookmark::short()));
+    html! { if lecture.has_short_route() { { button("line", label, send(dispatch, present)) } } }
+}
+
 fn tile(dispatch: &Dispatch, key: &LectureKey, source: &str) -> Html {
     let lecture = Lecture::parse(source).unwrap_or_default();
     let start = LectureRoute::Slide(key.clone(), Bookmark::default());
@@ -54,6 +64,7 @@ fn tile(dispatch: &Dispatch, key: &LectureKey, source: &str) -> Html {
             { leaf("span", "", &lecture.summary) }
             <p class="actions" role="group" aria-label={title(&lecture)}>
                 { action(dispatch, "solid", "nav-present", LectureAction::Present(start).into()) }
+                { short_route(dispatch, key, &lecture) }
                 { link("button line", &LectureRoute::Outline(key.clone()), outline) }
             </p>
         </li>

@@ -99,6 +99,7 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
                 { first }
                 { dialog("nav-share", LectureDialog::Share) }
                 { dialog("lecture-pdf", LectureDialog::Print) }
+                { super::list::short_route(dispatch, lecture.shown_key(), &lecture.file) }
                 { action(dispatch, "solid", "nav-present", LectureAction::Present(lecture.route(0)).into()) }
             </p>
         </header>

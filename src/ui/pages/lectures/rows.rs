@@ -95,10 +95,10 @@ pub fn content(lecture: &PlayedLecture, index: usize) -> Html {
         (Material::Question, Some(question), None) => question.text.replace(['*', '`'], ""),
         _ => item.description(),
     };
-    let minutes = lecture
-        .written(index)
-        .is_some()
-        .then(|| say("lecture-minutes", &[("count", lecture.minutes(index).into())]));
+    let minutes = lecture.written(index).map(|written| {
+        let key = if written.is_optional { "lecture-optional-minutes" } else { "lecture-minutes" };
+        say(key, &[("count", lecture.minutes(index).into())])
+    });
     html! {
         <>
             if let Some(picture) = super::pictures::thumbnail(lecture, index) { { picture } } else { <Thumbnail item={Rc::clone(item)} /> }

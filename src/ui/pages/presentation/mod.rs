@@ -50,7 +50,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
                 { skip_links() }
                 { head(dispatch, state, &report, &layout, slide.backdrop) }
                 if state.lab_stage().is_some() { <LabPane shown={state.clone()} /> }
-                { picture(state, deferred, &layout, &slide) }
+                { picture(dispatch, state, deferred, &layout, &slide) }
                 { band::band(dispatch, state, &slide) }
                 { pointer_overlay(state) }
             </main>
@@ -110,9 +110,15 @@ fn has_stage(state: &AppState, layout: &SlideLayout, backdrop: Backdrop) -> bool
     backdrop == Backdrop::Picture && state.slide_has_stage() && (!is_grid_alone || figure(state).is_some())
 }
 
-fn picture(state: &Store, deferred: &Store, layout: &SlideLayout, slide: &Slide) -> Html {
+fn picture(
+    dispatch: &Dispatch,
+    state: &Store,
+    deferred: &Store,
+    layout: &SlideLayout,
+    slide: &Slide,
+) -> Html {
     if let Some((run, step)) = OpenRun::of(state).zip(slide.proof.as_ref()) {
-        return exhibits::proof_slide(&run, step);
+        return exhibits::proof_slide(dispatch, &run, step);
     }
     let backdrop = slide.backdrop;
     let has_algorithm = state.exhibit() == Some(Exhibit::Algorithm) && backdrop == Backdrop::Picture;

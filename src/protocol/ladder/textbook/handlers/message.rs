@@ -1,10 +1,10 @@
 //! The messages that textbook Multi-Paxos adds to those of the ladder.
 
 use crate::protocol::ladder::Request;
-use crate::protocol::{Ballot, Content, MessageKind, ProtocolMessage};
+use crate::protocol::{Ballot, Content, Detail, Fact, MessageKind, ProtocolMessage};
 
-/// A message that carries the leader's commit index, or asks for chosen commands. The commit index is the highest slot
-/// up to which the leader knows every command to be chosen.
+/// A message that carries the leader's commit index, asks for chosen commands, or confirms a leader. The commit index is the
+/// highest slot up to which the leader knows every command to be chosen.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the field names are self-explanatory")]
@@ -15,6 +15,11 @@ pub enum Message {
     Heartbeat { ballot: Ballot, commit: u32 },
     /// Asks for the chosen commands of these slots, in ascending order. Each is answered with a commit.
     Inquire(Vec<u32>),
+    /// Asks whether the receiver has promised no higher ballot. With leases, it also asks for a grant. The leader numbers
+    /// these rounds from 1 in each ballot.
+    Confirm { ballot: Ballot, round: u32 },
+    /// The sender has promised no higher ballot. With leases, this is its grant.
+    Confirmed { ballot: Ballot, round: u32 },
 }
 
 impl ProtocolMessage for Message {
@@ -23,6 +28,8 @@ impl ProtocolMessage for Message {
             Message::Accept { .. } => MessageKind::Accept,
             Message::Heartbeat { .. } => MessageKind::Heartbeat,
             Message::Inquire(_) => MessageKind::Inquire,
+            Message::Confirm { .. } => MessageKind::Check,
+            Message::Confirmed { .. } => MessageKind::Ack,
         }
     }
 
@@ -31,7 +38,9 @@ impl ProtocolMessage for Message {
             Message::Accept { ballot, request, slot, .. } => {
                 Content::Order(*ballot, &request.value, Some(*slot))
             }
-            Message::Heartbeat { ballot, .. } => Content::Number(*ballot),
+            Message::Heartbeat { ballot, .. }
+            | Message::Confirm { ballot, .. }
+            | Message::Confirmed { ballot, .. } => Content::Number(*ballot),
             Message::Inquire(slots) => slots.first().copied().map_or(Content::Nothing, Content::Slot),
         }
     }
@@ -39,8 +48,25 @@ impl ProtocolMessage for Message {
     fn commit_index(&self) -> Option<u32> {
         match self {
             Message::Accept { commit, .. } | Message::Heartbeat { commit, .. } => Some(*commit),
-            Message::Inquire(_) => None,
+            _ => None,
         }
+    }
+
+    fn read_round(&self) -> Option<u32> {
+        match self {
+            Message::Confirm { round, .. } | Message::Confirmed { round, .. } => Some(*round),
+            _ => None,
+        }
+    }
+
+    fn details(&self) -> Vec<Detail> {
+        let (Message::Confirm { ballot, round } | Message::Confirmed { ballot, round }) = *self else {
+            return Vec::new();
+        };
+        vec![
+            Detail { key: "ballot", facts: vec![("ballot", Fact::Ballot(ballot))] },
+            Detail { key: "read-round", facts: vec![("round", Fact::Count(round))] },
+        ]
     }
 
     fn wanted_slots(&self) -> &[u32] {

@@ -112,6 +112,8 @@ impl Server {
                 (*ballot, *commit)
             }
             Message::Inquire(slots) => return self.on_inquiry(from, slots, out),
+            // `Reader` handles these.
+            Message::Confirm { .. } | Message::Confirmed { .. } => return,
         };
         if ballot == self.round {
             self.on_commit_index(ctx, from, commit, out);
@@ -121,15 +123,15 @@ impl Server {
 
     /// Queues a command for the log (*Paxos Made Simple* §3).
     fn on_command(&mut self, ctx: Context<'_>, request: Request, out: &mut Out) {
-        match request.client.filter(|_| ctx.config.is_local_read(&request.value)) {
+        match request.client {
             // Deliberate bug: a read from the local state may be stale (*Paxos Made Live* §5.2).
-            Some(client) => {
+            Some(client) if ctx.config.reads_locally() && ctx.config.is_read(&request.value) => {
                 let state = self.executed.then(request.value.clone());
                 out.bug(Bug::ReadsLocally);
                 out.rule(Rule::ReadOwnState { value: request.value, result: ctx.config.result(&state) });
                 out.send(client, ladder::Message::Reply(state, ctx.me).into());
             }
-            None => self.on_rung(out, |server, out| server.on_request(ctx, request, out)),
+            _ => self.on_rung(out, |server, out| server.on_request(ctx, request, out)),
         }
     }
 
@@ -206,7 +208,7 @@ impl Server {
 
     /// Gives a leader a heartbeat timer and, while it waits for votes, a retransmission timer. Every other server has a
     /// failure detector.
-    fn keep_timers(&mut self, ctx: Context<'_>, was_leader: bool, out: &mut Out) {
+    pub(super) fn keep_timers(&mut self, ctx: Context<'_>, was_leader: bool, out: &mut Out) {
         if self.leads() != was_leader {
             out.set_timer(if was_leader { Timer::Detector } else { Timer::Heartbeat });
             out.cancel_timer(if was_leader { Timer::Heartbeat } else { Timer::Detector });
