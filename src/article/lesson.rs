@@ -232,6 +232,9 @@ pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {
     match figure {
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
+        Figure::Roles if page.course.lesson.setup.first_slot().is_some() => {
+            scene::state_machines(&page.session.view())
+        }
         Figure::Roles => {
             scene::roles(&Notation { setup: &page.course.lesson.setup, terms: page.session.terms })
         }

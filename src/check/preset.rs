@@ -35,7 +35,9 @@ impl Preset {
         let sampled = adjusted(&self.sampled);
         let by_ballot = adjusted(&self.by_ballot);
         let variants = adjusted(&self.variants);
-        Ok(Preset { bounds: self.bounds.exercising(&setup), setup, sampled, by_ballot, variants, ..self })
+        let opening = checks(&setup).preset.opening().unwrap_or(self.opening);
+        let bounds = self.bounds.exercising(&setup);
+        Ok(Preset { setup, opening, bounds, goal: self.goal, sampled, by_ballot, variants })
     }
 
     /// Creates all parts of the standard check, with the default seed and number of runs.

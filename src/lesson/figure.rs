@@ -10,7 +10,7 @@ pub enum Figure {
     Majorities(u32),
     /// This many nodes, half of which fail after a majority has accepted a value.
     Failures(u32),
-    /// The lesson's cluster and the messages between its roles.
+    /// The lesson's cluster and the messages between its roles. With a log, its clients, logs and state machines.
     Roles,
     /// A chart of the ballots needed to reach a decision, with and without waiting before a retry.
     Office,

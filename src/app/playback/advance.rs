@@ -130,11 +130,15 @@ impl AppState {
             .unwrap_or_default()
     }
 
-    /// Returns the state to show on the way from `earlier` to this one, after the steps between two positions. The lesson's
-    /// text and questions are still those of `earlier`.
+    /// Returns the state to show on the way from `earlier` to this one, after the steps between two positions. A slide
+    /// already has its new text, because the old one would no longer describe the picture. Around a question, and in a
+    /// lesson's own page, the text is still that of `earlier`.
     #[must_use]
     pub fn on_the_way_from(&self, earlier: &AppState, start: usize, end: usize) -> AppState {
-        let mut state = earlier.clone();
+        let has_question =
+            [self, earlier].iter().any(|state| state.current_question().is_some() || state.guess.is_some());
+        let is_told_ahead = self.presentation().is_on && self.page.shown_lesson().is_some() && !has_question;
+        let mut state = if is_told_ahead { self } else { earlier }.clone();
         if let Some((shown, actual)) = state.session_mut().zip(self.session()) {
             shown.history = actual.history.clone();
             shown.seek(start);

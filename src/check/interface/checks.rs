@@ -9,7 +9,7 @@ use super::workload::Workload;
 use crate::check::definitions::experiment::Experiments;
 use crate::check::{Bounds, Goal, Preset, Property};
 use crate::protocol::{Node, Setup};
-use crate::sim::{Packet, World};
+use crate::sim::{Event, Packet, World};
 use serde::{Deserialize, Serialize};
 
 /// The checker's configuration for one cluster. There are no defaults, so every protocol sets every field.
@@ -74,6 +74,11 @@ pub(crate) enum Milestone {
 pub(crate) trait HasPreset {
     /// The preset with this cluster's rules.
     fn preset(&self) -> Preset;
+
+    /// Returns the preset's opening for this very cluster, if the opening depends on its size.
+    fn opening(&self) -> Option<Vec<Event>> {
+        None
+    }
 
     /// Removes the options under which an exhaustive search of this cluster would never end.
     fn bounded(&self, setup: Setup) -> Setup {

@@ -64,6 +64,7 @@ impl Lecture {
     }
 
     /// The time without the optional items, if there are any and every other item states its time.
+    #[cfg(feature = "ui")]
     pub fn short_minutes(&self) -> Option<u32> {
         let required = self.items.iter().filter(|item| !item.is_optional);
         required.map(|item| item.minutes).sum::<Option<u32>>().filter(|_| self.has_short_route())

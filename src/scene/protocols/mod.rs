@@ -17,6 +17,7 @@ use super::stage::card_size::{Samples, Template};
 use super::stage::refusals::Refusal;
 use crate::protocol::{Ballot, MessageKind, NodeId, Role, Rule, Setup, Value};
 use crate::sim::{Step, World};
+use std::ops::RangeInclusive;
 
 /// The display of a protocol.
 pub(crate) trait Depiction {
@@ -66,6 +67,11 @@ pub(crate) trait Depiction {
     /// Whether a rule ends a node's leadership before the node goes on to handle the message.
     fn is_step_down(&self, _rule: &Rule) -> bool {
         false
+    }
+
+    /// The leader's window and the first slot of the new members, if the cluster can be reconfigured.
+    fn change_of_members(&self, _world: &World) -> Option<ChangeOfMembers> {
+        None
     }
 
     /// Whether a leader's card offers to give it a command without a client.
@@ -179,6 +185,20 @@ pub(crate) enum LogStyle {
     Requests,
     /// Entries are labelled and coloured by their term, and a log has no gaps.
     Terms,
+}
+
+pub(crate) struct ChangeOfMembers {
+    /// The slots for which the leader may propose. There are none without a leader.
+    pub window: Option<RangeInclusive<u32>>,
+    /// It is known once a server has executed the change.
+    pub first_new_slot: Option<u32>,
+}
+
+impl ChangeOfMembers {
+    /// The last slot whose members are known.
+    pub fn last_known_slot(&self) -> Option<u32> {
+        self.window.as_ref().map(|window| *window.end()).max(self.first_new_slot)
+    }
 }
 
 /// The sections of `static/rules.txt` to show.

@@ -25,14 +25,14 @@ lecture-plan = Geplant: Minute { $start } bis { $end } von { $total }
 lecture-length = { $minutes } Min. · { $slides ->
     [one] { $slides } Folie
    *[other] { $slides } Folien
-lecture-number-twice = Ein früherer Eintrag hat die Nummer { $stated }, also bekommt dieser { $number }
-lecture-bad-slot = „slot“ braucht eine Zahl ab 1 und „view: proof“, hier steht aber „{ $text }“
-lecture-field-optional = Optional: Die kurze Fassung lässt ihn aus
-lecture-present-short = Ohne optionale Einträge präsentieren
-lecture-present-in = In { $minutes } min präsentieren
-lecture-optional-minutes = optional, { $count } min
-lecture-lengths = { $length } · { $minutes } min ohne die optionalen Einträge
 }
+lecture-lengths = { $length } · { $minutes } Min. ohne die optionalen Einträge
+lecture-optional-minutes = optional, { $count } Min.
+lecture-present-in = In { $minutes } Min. präsentieren
+lecture-present-short = Ohne optionale Einträge präsentieren
+lecture-field-optional = Optional: Die kurze Fassung lässt ihn aus
+lecture-bad-slot = „slot“ braucht eine Zahl ab 1 und „view: proof“, hier steht aber „{ $text }“
+lecture-number-twice = Ein früherer Eintrag hat die Nummer { $stated }, also bekommt dieser { $number }
 lecture-minutes = { $count } Min.
 lecture-saved = in diesem Browser gespeichert
 lecture-copy = Kopie anlegen

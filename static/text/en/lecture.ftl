@@ -25,14 +25,14 @@ lecture-plan = Planned: minute { $start } to { $end } of { $total }
 lecture-length = { $minutes } min · { $slides ->
     [one] { $slides } slide
    *[other] { $slides } slides
-lecture-number-twice = An earlier item has the number { $stated }, so this one gets { $number }
-lecture-bad-slot = “slot” takes a number from 1 and needs “view: proof”, but this is “{ $text }”
-lecture-field-optional = Optional: the short route skips it
-lecture-present-short = Present without optional items
-lecture-present-in = Present in { $minutes } min
-lecture-optional-minutes = optional, { $count } min
-lecture-lengths = { $length } · { $minutes } min without the optional items
 }
+lecture-lengths = { $length } · { $minutes } min without the optional items
+lecture-optional-minutes = optional, { $count } min
+lecture-present-in = Present in { $minutes } min
+lecture-present-short = Present without optional items
+lecture-field-optional = Optional: the short route skips it
+lecture-bad-slot = “slot” takes a number from 1 and needs “view: proof”, but this is “{ $text }”
+lecture-number-twice = An earlier item has the number { $stated }, so this one gets { $number }
 lecture-minutes = { $count } min
 lecture-saved = saved in this browser
 lecture-copy = Make a copy

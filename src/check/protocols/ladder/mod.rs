@@ -63,6 +63,11 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
 }
 
 impl HasPreset for Config {
+    #[cfg(feature = "full")]
+    fn opening(&self) -> Option<Vec<Event>> {
+        reads::Risk::of(self).map(|risk| risk.opening(self))
+    }
+
     fn preset(&self) -> Preset {
         #[cfg(feature = "full")]
         if self.is_textbook() {

@@ -1,12 +1,13 @@
 //! The standard check's exhaustive part for reads without the log.
 //!
 //! A stale read needs a write, a change of leader and a later read. From the very start, that takes too many states. So
-//! each search begins with the clients' requests where one kind of mistake needs them.
+//! each search begins with the write on its way and a rival's prepares in flight.
 
-use crate::check::{Bounds, Preset};
+use crate::check::Bounds;
 use crate::protocol::ladder::Config;
-use crate::protocol::{MessageKind, NodeId, Timer, Value};
-use crate::sim::{Event, History};
+use crate::protocol::{Act, Cluster, MessageKind, NodeId, Setup, Timer, Value};
+use crate::sim::{Event, World};
+use std::rc::Rc;
 
 const OLD_LEADER: NodeId = NodeId(0);
 const NEW_LEADER: NodeId = NodeId(1);
@@ -17,64 +18,71 @@ pub(super) enum Risk {
     /// The new leader answers a read, after the old one has completed a write.
     Recovery,
     /// The old leader answers a read, after the new one has completed a write.
-    Deposal { has_old_round: bool },
+    Deposal,
 }
 
 impl Risk {
     /// Returns `None` if reads go through the log, or if a rule of the log itself is off.
     pub(super) fn of(config: &Config) -> Option<Self> {
-        let is_log_sound =
-            config.promise_carries && config.fills_gaps() && !config.is_set("commit", "any-ballot");
+        let is_log_sound = config.runs_paxos_in_each_slot()
+            && config.fills_gaps()
+            && !config.is_set("duplicates", "executed");
         if !config.has_leader_reads() || !is_log_sound {
             None
         } else if config.is_set("read-recovery", "skipped") {
             Some(Risk::Recovery)
         } else {
-            Some(Risk::Deposal { has_old_round: config.is_set("read-replies", "any") })
+            Some(Risk::Deposal)
         }
     }
 
-    /// `cluster` returns a small cluster with some settings changed.
-    pub(super) fn preset(self, cluster: &dyn Fn(&[(&str, &str)]) -> Preset) -> Preset {
-        let preset = cluster(&[("begins", "first"), ("clients", "2"), ("operations", "Get k")]);
-        let mut opening =
-            Opening { history: preset.start().expect("nothing has happened yet"), events: Vec::new() };
-        let servers = u8::try_from(preset.setup.splittable().count()).expect("at most 9");
-        let [reader, writer] = [NodeId(servers), NodeId(servers + 1)];
-        let has_leases = preset.setup.cluster().has_leases();
-        opening.apply(Event::Request(writer, Value::new("Put k new")));
+    /// The settings of the small cluster.
+    pub(super) const SETTINGS: [(&str, &str); 3] =
+        [("begins", "first"), ("clients", "2"), ("operations", "Get k; Put k new")];
+
+    pub(super) fn bounds(self, config: &Config) -> Bounds {
         let timers = match self {
-            // The new leader's timeout, and the reader's retry, which reaches it.
-            Risk::Recovery => 2,
-            Risk::Deposal { has_old_round } => {
-                opening.apply(Event::Fire(writer, Timer::Retry));
-                opening.deliver_only_to(NEW_LEADER);
-                if has_old_round {
-                    opening.ask_first_round(reader, has_leases);
-                }
-                // The new leader's timeout, and with leases the end of a lease and of a grant.
-                if has_leases { 3 } else { 1 }
-            }
+            // The reader's retry, which reaches the new leader.
+            Risk::Recovery => 1,
+            // With leases, the end of a lease and of a grant.
+            Risk::Deposal => 1 + u8::from(config.has_leases()),
         };
-        Preset { opening: opening.events, ..preset }.within(Bounds { timers, ..Bounds::default() })
+        Bounds { timers, ..Bounds::default() }
+    }
+
+    pub(super) fn opening(self, config: &Config) -> Vec<Event> {
+        let [reader, writer] = [NodeId(config.servers), NodeId(config.servers + 1)];
+        let world = World::new(Rc::new(Setup::Ladder(config.clone())));
+        let mut opening = Opening { world, events: Vec::new() };
+        opening.apply(Event::Act(writer, Act::Ask));
+        if let Risk::Deposal = self {
+            opening.apply(Event::Fire(writer, Timer::Retry));
+            opening.deliver_only_to(NEW_LEADER);
+            opening.ask_first_round(reader, config.has_leases());
+        }
+        // The search may delay these prepares for as long as it likes.
+        opening.apply(Event::Fire(NEW_LEADER, Timer::Detector));
+        opening.events
     }
 }
 
 /// The events before the search.
 struct Opening {
-    history: History,
+    world: World,
     events: Vec<Event>,
 }
 
 impl Opening {
+    /// Skips an event that the user's own settings rule out, such as a request of a missing client.
     fn apply(&mut self, event: Event) {
-        self.history.act(&event).expect("the opening is enabled");
-        self.events.push(event);
+        if self.world.apply(&event).is_ok() {
+            self.events.push(event);
+        }
     }
 
     /// Delivers the requests in flight to one server, and drops the others.
     fn deliver_only_to(&mut self, server: NodeId) {
-        let mut packets = self.history.world().in_flight().to_vec();
+        let mut packets = self.world.in_flight().to_vec();
         packets.retain(|packet| packet.message.kind() == MessageKind::Request);
         for packet in packets {
             self.apply(if packet.to == server { Event::Deliver(packet.id) } else { Event::Drop(packet.id) });

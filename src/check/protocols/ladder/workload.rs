@@ -2,10 +2,10 @@
 
 use crate::check::Invariant;
 use crate::check::interface::workload::{Reconfiguration, VALUES, Workload, variants_of};
-use crate::protocol::ladder::textbook::RECONFIGURE;
+use crate::protocol::ladder::textbook::{RECONFIGURE, ReadState};
 use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
 use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
-use crate::sim::{Event, Packet, Step, World};
+use crate::sim::{Event, Packet, Step, World, fingerprint_of};
 use std::rc::Rc;
 
 impl Config {
@@ -25,6 +25,22 @@ impl Config {
             && self.executes == Executes::OnAccept
             && self.takeover != Takeover::Never;
         (trusts_accepts || self.rung == Rung::SingleServer).then(|| Config::of_rung(self.rung).servers)
+    }
+}
+
+impl Config {
+    /// Sums up how close a leader is to a stale read, so that the search returns to such states.
+    fn exposure(&self, world: &World, me: NodeId, state: &ReadState) -> u64 {
+        let Some(server) = world.node(me).server().filter(|_| world.node(me).leads()) else {
+            return state.grant.is_some().into();
+        };
+        let mut answered = world.ledger().calls.iter().filter(|call| call.answer.is_some());
+        let misses_write =
+            answered.any(|call| !self.is_read(&call.command) && !server.executed.contains(&call.command));
+        let is_reply = |packet: &Rc<Packet>| (packet.to, packet.message.kind()) == (me, MessageKind::Ack);
+        let has_support =
+            state.holds_lease(Context { config: self, me }) || world.in_flight().iter().any(is_reply);
+        fingerprint_of(&(has_support, world.is_deposed(me), misses_write))
     }
 }
 
@@ -56,6 +72,9 @@ impl Workload for Config {
         const CALLS_MAX: usize = 6;
         let mut commands = match self.has_operations() {
             false => VALUES.to_vec(),
+            true if world.ledger().calls.len() < CALLS_MAX && self.has_leader_reads() => {
+                vec!["Get k", "Append k x"]
+            }
             true if world.ledger().calls.len() < CALLS_MAX => vec!["Get k", "Append k x", NO_OP],
             true => Vec::new(),
         };
@@ -98,6 +117,9 @@ impl Workload for Config {
 
     /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.
     fn detail(&self, world: &World, node: NodeId) -> u64 {
+        if let Some(state) = world.node(node).read_state() {
+            return self.exposure(world, node, state);
+        }
         let Some(server) = world.node(node).server().filter(|server| server.is_candidate()) else { return 0 };
         // The server's own log cannot tell: a command that it learns replaces its vote.
         let mut issued = world.ledger().slots.pages().flat_map(|page| &page.issued);

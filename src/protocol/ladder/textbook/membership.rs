@@ -6,6 +6,7 @@
 use super::RECONFIGURE;
 use crate::protocol::ladder::{Config, Context, Server};
 use crate::protocol::{NodeId, NodeSet};
+use std::ops::RangeInclusive;
 
 impl Config {
     /// The number of servers that join with the reconfiguration, and of those that leave.
@@ -69,6 +70,13 @@ impl Server {
             Some(first) if self.done + 1 < first => slot < first,
             _ => slot <= self.done + ctx.config.textbook().window,
         }
+    }
+
+    /// The unexecuted slots for which this server could propose, if the members can change.
+    pub(crate) fn window(&self, ctx: Context<'_>) -> Option<RangeInclusive<u32>> {
+        let slots = self.done + 1..=self.done + ctx.config.textbook().window;
+        let last = slots.take_while(|&slot| self.may_propose(ctx, slot)).last()?;
+        (ctx.config.new_servers() > 0).then_some(self.done + 1..=last)
     }
 
     /// Bug: whether this old server has switched itself off, without waiting for the new ones to catch up.

@@ -190,7 +190,7 @@ impl Config {
         commands.into_iter().fold(ok, |_, command| store.apply(&self.operation(command)))
     }
 
-    pub(super) fn is_read(&self, command: &Value) -> bool {
+    pub(crate) fn is_read(&self, command: &Value) -> bool {
         matches!(self.operation(command), Operation::Get(_))
     }
 

@@ -5,7 +5,9 @@ pub(crate) mod neighbour;
 pub(crate) mod reach;
 pub(crate) mod rungs;
 
-use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{
+    Achievement, ChangeOfMembers, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template,
+};
 use crate::protocol::ladder::textbook::{RECONFIGURE, Reads};
 use crate::protocol::ladder::{Config, Rule};
 use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
@@ -161,9 +163,20 @@ impl Depiction for Config {
         (view.world.node(node).leads() && is_new).then_some(command)
     }
 
+    fn change_of_members(&self, world: &World) -> Option<ChangeOfMembers> {
+        let server = |me| Some((world.node(me).server()?, Context { config: self, me }));
+        let leader = || world.leaders().iter().find(|&leader| !world.is_deposed(leader));
+        (self.new_servers() > 0).then(|| ChangeOfMembers {
+            window: leader().and_then(server).and_then(|(leader, ctx)| leader.window(ctx)),
+            first_new_slot: self
+                .server_ids()
+                .filter_map(server)
+                .find_map(|(server, ctx)| server.first_new_slot(ctx)),
+        })
+    }
+
     fn configuration_note(&self, view: &View<'_>) -> Option<String> {
-        let first_new_slot = |me| view.world.node(me).server()?.first_new_slot(Context { config: self, me });
-        let slot = self.server_ids().find_map(first_new_slot)?;
+        let slot = self.change_of_members(view.world)?.first_new_slot?;
         let nodes = view.notation().nodes(self.second_members().iter());
         Some(say("grid-members", &[("slot", slot.to_string().into()), ("nodes", nodes.into())]))
     }

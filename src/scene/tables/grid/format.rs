@@ -2,6 +2,7 @@
 
 use super::one_line::SLOTS_WANTED;
 use super::{CellState, Grid, GridCell, GridKind, GridWindow, grid, terms};
+use crate::scene::protocols::depiction;
 use crate::scene::typesetting::{Font, count, distinct_abbreviation};
 use crate::scene::{Size, ValuePill, View};
 use crate::sim::{History, World};
@@ -52,6 +53,9 @@ pub(crate) fn slots_used(world: &World) -> usize {
     let last = nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
     let is_used =
         last > first || nodes().any(|node| world.node(node).log_entry(world.setup(), node, first).is_some());
+    // A reconfiguration is about slots that are still empty.
+    let change = depiction(world.setup()).change_of_members(world);
+    let last = last.max(change.and_then(|change| change.last_known_slot()).unwrap_or(0));
     let most = if terms::applies(world.setup()) { terms::INDICES_MAX } else { SLOTS_WANTED };
     if is_used { ((last.saturating_sub(first) + 1) as usize).min(most) } else { 0 }
 }

@@ -12,6 +12,7 @@ pub(crate) mod sketch;
 mod slots;
 mod takeover;
 pub(crate) mod terms;
+mod window;
 
 use crate::protocol::{Numbering, Setup, Value};
 use crate::scene::{Dots, ValuePill, View, value_slot};

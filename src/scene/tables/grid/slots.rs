@@ -6,7 +6,7 @@ use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, 
 use crate::check::first_violation;
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
-use crate::scene::protocols::{LogStyle, depiction};
+use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
 use crate::scene::{Dots, ValuePill, View, command_slot, has_instances};
 use crate::sim::{History, World};
 use crate::text::Label as _;
@@ -27,6 +27,9 @@ pub(super) fn log_grid(
     let spare = usize::from(!window.is_tight);
     let end =
         nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 1 + spare).max().unwrap_or(0);
+    let change = depiction(setup).change_of_members(view.world);
+    let end = end
+        .max(change.as_ref().and_then(ChangeOfMembers::last_known_slot).map_or(0, |slot| slot as usize + 1));
     let focus = takeover.as_ref().map(|latest| latest.first_open as usize).or_else(|| active_slot(view));
     let first = window.first.or(focus).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
@@ -38,6 +41,11 @@ pub(super) fn log_grid(
         ..GridRow::default()
     };
     let mut rows: Vec<GridRow> = nodes.iter().map(row).collect();
+    if let Some(change) = change.as_ref().filter(|_| !view.is_secret) {
+        for (row, &node) in rows.iter_mut().zip(&nodes) {
+            change.close_cells(view, node, &slots, row);
+        }
+    }
     let mut plan = None;
     if let Some(takeover) = &takeover {
         for (row, &node) in rows.iter_mut().zip(&nodes) {
@@ -47,6 +55,11 @@ pub(super) fn log_grid(
     }
     // A slide has no room for both rows.
     let shows_chosen = plan.is_none() || !window.is_tight;
+    rows.extend(change.map(|change| {
+        // An open question may ask where the new members start.
+        let first_new_slot = change.first_new_slot.filter(|_| !view.is_secret);
+        ChangeOfMembers { first_new_slot, ..change }.window_row(&slots)
+    }));
     rows.extend(plan);
     if setup.quorums().is_some() && !view.is_secret && shows_chosen {
         let cells = slots.iter().map(|&slot| cells.outcome(slot).unwrap_or_default()).collect();

@@ -6,9 +6,10 @@ use super::{CellState, Emphasis, GridCell, GridRow};
 use crate::protocol::ladder::{NO_OP, Server};
 use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Value};
 use crate::scene::View;
-use crate::sim::{History, Moment, World};
+use crate::sim::{History, Moment, Packet, World};
 use crate::text::Label as _;
 use crate::text::say;
+use std::rc::Rc;
 
 /// The number of steps searched for the start of a ballot.
 const STEPS_MAX: usize = 500;
@@ -105,9 +106,20 @@ impl Takeover {
     /// Turns a server's row into its report, or marks it as not heard.
     pub fn annotate(&self, cells: &Cells<'_>, node: NodeId, slots: &[u32], row: &mut GridRow) {
         let report = self.reports.get(&node);
-        row.is_counted = Some(report.is_some());
+        // A promise that is on its way may yet be counted, so its votes must stay legible.
+        let is_arriving = |packet: &Rc<Packet>| {
+            (packet.from, packet.message.kind(), packet.message.ballot())
+                == (node, MessageKind::Promise, Some(self.ballot))
+        };
+        let is_awaited = self.plan.is_none() && cells.view.world.in_flight().iter().any(is_arriving);
+        let (is_counted, status) = match report {
+            Some(_) => (Some(true), "takeover-promised"),
+            None if is_awaited => (None, "takeover-awaited"),
+            None => (Some(false), "takeover-unheard"),
+        };
+        row.is_counted = is_counted;
         if row.status.is_empty() {
-            row.status = say(if report.is_some() { "takeover-promised" } else { "takeover-unheard" }, &[]);
+            row.status = say(status, &[]);
         }
         let Some(votes) = report else { return };
         for (cell, &slot) in row.cells.iter_mut().zip(slots).filter(|(_, slot)| **slot >= self.first_open) {
