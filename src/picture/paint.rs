@@ -147,6 +147,9 @@ fn board_paint(ink: BoardInk) -> Paint {
         BoardInk::Band => Paint { opacity: 0.16, ..filled("warn") },
         BoardInk::Lease(tone) => Paint { opacity: 0.45, ..filled(colour(tone)) },
         BoardInk::Grant(tone) => Paint { opacity: 0.18, ..filled(colour(tone)) },
+        BoardInk::Ungranted(tone) => {
+            Paint { dash: vec![2.0, 2.5], opacity: 0.7, ..stroked(colour(tone), 0.8) }
+        }
         BoardInk::Request(tone) => stroked(colour(tone), 1.5),
         BoardInk::Reply(tone) => Paint { opacity: 0.65, ..stroked(colour(tone), 0.9) },
         BoardInk::InFlight(tone) => Paint { dash: vec![2.5, 3.0], ..stroked(colour(tone), 1.3) },

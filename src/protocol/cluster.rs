@@ -157,6 +157,11 @@ pub trait Cluster {
     fn optional_settings(&self) -> Vec<(&'static str, String)> {
         Vec::new()
     }
+    /// The keys of rules that exist only with certain settings.
+    #[doc(hidden)]
+    fn conditional_rules(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
     /// Changes a setting without validating the resulting cluster.
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError>;
     /// The allowed values of an enumerated setting; empty for other settings.

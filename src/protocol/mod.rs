@@ -70,3 +70,4 @@ pub use vocabulary::{Act, Fact, MessageKind, Phase, Timer};
 pub use crate::compat::sort_by;
 
 pub use crate::compat::renamed::{Letter, Replica};
+pub(crate) use vocabulary::Grant;

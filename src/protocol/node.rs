@@ -1,6 +1,5 @@
 //! Protocol-independent queries and input handling for a node.
 
-use super::ladder::textbook::{Grant, ReadState};
 use super::{
     Act, Actor, Ballot, Bug, Cited, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase,
     Proposal, Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
@@ -175,43 +174,6 @@ impl Node {
         self.ladder()?.server()
     }
 
-    /// The node as one of the ladder or of textbook Multi-Paxos, if it is one.
-    pub(crate) fn ladder(&self) -> Option<&ladder::Node> {
-        match self {
-            Node::Ladder(node) => Some(node),
-            #[cfg(feature = "full")]
-            Node::Textbook(node, _) => Some(node),
-            _ => None,
-        }
-    }
-
-    /// The server's state for reads, if the leader answers them without the log.
-    pub(crate) fn read_state(&self) -> Option<&ReadState> {
-        match self {
-            #[cfg(feature = "full")]
-            Node::Textbook(_, state) => Some(state),
-            _ => None,
-        }
-    }
-
-    /// The grant or lease for which the server's lease timer runs.
-    pub(crate) fn grant(&self) -> Option<Grant> {
-        self.read_state()?.grant
-    }
-
-    /// Adds the state for reads to a new server, if its cluster needs that.
-    pub(super) fn with_read_state(self, setup: &Setup) -> Node {
-        match (self, setup) {
-            #[cfg(feature = "full")]
-            (Node::Ladder(server @ ladder::Node::Server(_)), Setup::Ladder(config))
-                if config.has_leader_reads() =>
-            {
-                Node::Textbook(server, ReadState::default())
-            }
-            (node, _) => node,
-        }
-    }
-
     /// The node's options for reaching a commit decision; `None` if it has decided or the protocol has no commit.
     pub fn standing(&self, setup: &Setup, me: NodeId) -> Option<Standing> {
         with_context!(self, setup, me, |node, context| node.standing(context))
@@ -254,13 +216,7 @@ impl Node {
         if let Setup::Ladder(config) = setup
             && config.has_extended_messages()
         {
-            let (node, reads) = match self {
-                Node::Ladder(node) => (node, None),
-                // `World::under` may have put the node into a cluster with other reads.
-                Node::Textbook(node, state) => (node, config.has_leader_reads().then_some(state)),
-                _ => unreachable!("a node runs in a cluster of its own protocol"),
-            };
-            return effects(me, node.handle_extended(Context { config, me }, reads, input), trace);
+            return effects(me, self.handle_extended(Context { config, me }, input), trace);
         }
         with_context!(self, setup, me, |node, context| drive(node, context, input, trace))
     }

@@ -194,6 +194,15 @@ impl Timer {
     }
 }
 
+/// A server's commitment to promise no rival of the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Grant {
+    /// A leader's grant to itself lasts as long as its lease.
+    To(NodeId),
+    /// The server has crashed, and may have granted a lease to anyone just before.
+    Forgotten,
+}
+
 /// The phase of a proposer's current proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
 #[cfg_attr(test, derive(strum::VariantNames))]

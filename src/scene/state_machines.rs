@@ -6,7 +6,7 @@ use super::illustration::{Illustration, Pen};
 use super::stage::place::{Point, Rect};
 use super::typesetting::{Font, count};
 use super::{View, node_slot, value_slot};
-use crate::protocol::{MessageKind, NodeId, Role, Setup};
+use crate::protocol::{MessageKind, NodeId, Role};
 use crate::text::say;
 
 const SLOTS_SHOWN: u32 = 4;
@@ -84,14 +84,9 @@ fn state(view: &View<'_>, server: NodeId) -> String {
     let Some(executed) = view.world.node(server).executed().filter(|executed| !executed.is_empty()) else {
         return "–".to_owned();
     };
-    match view.setup() {
-        Setup::Ladder(config)
-            if executed.latest_first().next().is_some_and(|last| config.has_result(last)) =>
-        {
-            config.result(executed).to_string()
-        }
-        _ => executed.values().iter().map(|command| command.as_str()).collect::<Vec<_>>().join(", "),
-    }
+    let result = view.setup().cluster().answered_request(executed).and_then(|(_, result)| result);
+    let commands = || executed.values().iter().map(|command| command.as_str()).collect::<Vec<_>>().join(", ");
+    result.map_or_else(commands, |result| result.to_string())
 }
 
 fn label(pen: &mut Pen, centre: Point, text: String, ink: Ink) {
@@ -100,7 +95,8 @@ fn label(pen: &mut Pen, centre: Point, text: String, ink: Ink) {
 
 fn arrow(pen: &mut Pen, from: Point, tip: Point) {
     const HEAD: f32 = 7.0;
-    let length = (tip.x - from.x).hypot(tip.y - from.y);
+    let (run, rise) = (tip.x - from.x, tip.y - from.y);
+    let length = (run * run + rise * rise).sqrt();
     let base = tip.towards(from, HEAD / length);
     let (dx, dy) = ((tip.y - base.y) / 2.0, (base.x - tip.x) / 2.0);
     let head = vec![tip, Point { x: base.x + dx, y: base.y + dy }, Point { x: base.x - dx, y: base.y - dy }];

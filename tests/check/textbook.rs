@@ -2,7 +2,7 @@
 
 use crate::common::cases::{case, setup};
 use crate::common::seeds;
-use paxoscope::check::{Bounds, Goal, Outcome, Preset, Property, RandomSearch, Search, Violation};
+use paxoscope::check::{Bounds, Finder, Goal, Outcome, Preset, Property, RandomSearch, Search, Violation};
 use paxoscope::lesson::{parse, run};
 use paxoscope::protocol::{NodeId, Value};
 use paxoscope::sim::{Event, RandomSchedule, World};
@@ -28,6 +28,82 @@ fn standard_check_finds_each_bug_exhaustively() {
             matches!(check.exhaustive().outcome(), Some(Outcome::Found(found, _)) if *found == goal),
             "{setting}"
         );
+    }
+}
+
+const READ_BUGS: [(&str, &str); 6] = [
+    ("confirmed", "read-recovery=skipped"),
+    ("confirmed", "read-replies=any"),
+    ("lease", "read-recovery=skipped"),
+    ("lease", "read-replies=any"),
+    ("lease", "grants=ignored"),
+    ("lease", "lease-start=replies"),
+];
+
+/// The same opening and bounds are searched with the correct rules too, so that the finding is due to the bug.
+#[test]
+fn standard_check_finds_each_bug_of_reads_and_passes_the_correct_rules() {
+    let mut passed = Vec::new();
+    for (reads, bug) in READ_BUGS {
+        let preset = Preset::of(&cluster(&format!("reads={reads}&{bug}")));
+        let search = |preset: &Preset| {
+            Finder::new(World::clone(preset.start().unwrap().world()), preset.bounds, preset.goals()).run().0
+        };
+        let Outcome::Found(Goal::Breaks(Property::Linearizable), events) = search(&preset) else {
+            panic!("{reads} {bug}")
+        };
+        let mut world = World::clone(preset.start().unwrap().world());
+        for event in &events {
+            assert!(world.keeps_lease_order(event), "{reads} {bug}");
+            world.apply(event).unwrap();
+        }
+        let mut correct = preset.clone();
+        let key = bug.split_once('=').unwrap().0;
+        correct.setup.cluster_mut().set(key, preset.setup.cluster().options(key)[0]).unwrap();
+        if !passed.contains(&(correct.setup.clone(), correct.opening.clone())) {
+            assert_eq!(search(&correct), Outcome::Complete, "{reads} without {bug}");
+            passed.push((correct.setup, correct.opening));
+        }
+    }
+}
+
+#[test]
+fn random_search_finds_the_bugs_of_reads() {
+    let search = |settings: &str| {
+        let roots = RandomSearch::roots(&Preset::of(&cluster(settings)).sampled);
+        RandomSearch::new(roots, &[], 1, 50_000).with_progress_checks().run().0.map(|found| found.violation)
+    };
+    for (reads, bug) in READ_BUGS {
+        let stale_read = Violation::Goal(Goal::Breaks(Property::Linearizable));
+        assert_eq!(search(&format!("reads={reads}&{bug}")), Some(stale_read), "{reads} {bug}");
+    }
+    for settings in ["reads=confirmed", "reads=lease", "reads=lease&promise-quorum=1&accept-quorum=3"] {
+        assert_eq!(search(settings), None, "{settings}");
+    }
+}
+
+/// The unreduced search finds a run of the same length, so the reduction respects the order of the lease timers.
+#[test]
+fn reduction_finds_the_shortest_stale_read_under_a_lease() {
+    let preset = Preset::of(&cluster("reads=lease&lease-start=replies"));
+    let root = World::clone(preset.start().unwrap().world());
+    let goals = vec![Goal::Breaks(Property::Linearizable)];
+    let bounds = Bounds { timers: 1, ..preset.bounds };
+    let length = |outcome| if let Outcome::Found(_, events) = outcome { Some(events.len()) } else { None };
+    let reduced = length(Finder::new(root.clone(), bounds, goals.clone()).run().0);
+    assert!(reduced.is_some());
+    assert_eq!(length(Search::new(root, bounds, goals).run().0), reduced);
+}
+
+#[test]
+fn leader_without_a_quorum_is_stuck_with_its_read() {
+    for reads in ["confirmed", "lease"] {
+        let mut world = World::new(Rc::new(cluster(&format!("reads={reads}&clients=1&operations=Get k"))));
+        world.apply(&Event::Act(NodeId(3), paxoscope::protocol::Act::Ask)).unwrap();
+        world.apply(&Event::Crash(NodeId(1))).unwrap();
+        assert!(!Goal::Stuck.is_reached(&world), "{reads}");
+        world.apply(&Event::Crash(NodeId(2))).unwrap();
+        assert!(Goal::Stuck.is_reached(&world), "{reads}");
     }
 }
 

@@ -93,7 +93,7 @@ fn trial_address_opens_its_run() {
             }
         }
     }
-    assert_eq!(trials, 65);
+    assert_eq!(trials, 67);
 }
 
 /// Plays a lesson in which A proposes foo, with `consequence` after the wrong answer.

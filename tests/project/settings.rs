@@ -66,8 +66,7 @@ impl<'a> Setting<'a> {
     }
 
     fn is_switch(&self) -> bool {
-        let is_rule = self.setup.cluster().rules().iter().any(|(rule, _)| *rule == self.key);
-        is_rule && has(&format!("cluster-switch-{}", self.key))
+        paxoscope::scene::rule_name(self.setup, &self.key).is_some()
     }
 
     fn label(&self) -> String {
@@ -133,6 +132,14 @@ fn reference_lists_every_setting() {
         let _ =
             writeln!(body, "\n## {heading}\n\n| Key | Meaning | Values for `{protocol}` |\n|---|---|---|");
         for setting in Setting::all(&setup) {
+            let _ = writeln!(body, "| `{}` | {} | {} |", setting.key, setting.label(), setting.values());
+        }
+        let conditional = setup.cluster().conditional_rules();
+        let mut with_leases = setup.clone();
+        with_leases.cluster_mut().set("reads", "lease").ok();
+        for setting in
+            Setting::all(&with_leases).iter().filter(|setting| conditional.contains(&&*setting.key))
+        {
             let _ = writeln!(body, "| `{}` | {} | {} |", setting.key, setting.label(), setting.values());
         }
     }

@@ -22,3 +22,4 @@ mod tokens;
 mod unscripted;
 mod geometry;
 mod grid;
+mod instances;

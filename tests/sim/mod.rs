@@ -5,6 +5,7 @@ mod clock;
 mod measurement;
 mod network;
 mod refusals;
+mod reads;
 mod replay;
 mod schedules;
 pub(crate) mod timed;

@@ -6,7 +6,7 @@
 
 use super::code::EncodedState;
 use super::coverage::{self, Coverage};
-use super::leases::{LeaseChange, LeaseOrder};
+use super::leases::{LeaseChange, LeaseOrders};
 use super::memo::Memo;
 use super::moves::{BallotToBeat, splits};
 use crate::check::{Bounds, Goal, Spent};
@@ -128,7 +128,7 @@ pub(super) struct Interner {
     pub(super) messages: Vec<InternedPacket>,
     pub(super) ledgers: Vec<InternedLedger>,
     pub(super) cuts: Vec<Cuts>,
-    pub(super) lease_orders: Vec<LeaseOrder>,
+    pub(super) lease_orders: LeaseOrders,
     pub(super) spent: Vec<InternedBudget>,
     pub(super) events: Vec<InternedEvent>,
     pub(super) reactions: Vec<Reaction>,
@@ -172,7 +172,7 @@ impl Interner {
             messages: Vec::new(),
             ledgers: Vec::new(),
             cuts: Vec::new(),
-            lease_orders: Vec::new(),
+            lease_orders: LeaseOrders::default(),
             spent: Vec::new(),
             events: Vec::new(),
             reactions: Vec::new(),
@@ -192,7 +192,7 @@ impl Interner {
             messages: root.in_flight().iter().map(|packet| interner.message(packet)).collect(),
             ledger: interner.ledger(root, &parts.ledger),
             cuts: interner.cuts(root),
-            leases: interner.lease_order(root.lease_order()),
+            leases: interner.lease_orders.intern(root.lease_order()),
             spent: interner.spent(spent),
             leaders: coverage::leaders(root),
             ..EncodedState::default()
@@ -203,7 +203,7 @@ impl Interner {
         let rest = [
             interner.ledgers[0].fingerprint,
             interner.cuts[0].fingerprint,
-            interner.lease_orders[0].fingerprint,
+            interner.lease_orders.fingerprint(0),
             interner.spent[0].fingerprint,
         ];
         let fingerprint = fingerprint.chain(rest).fold(0, u64::wrapping_add);
@@ -224,7 +224,7 @@ impl Interner {
     }
 
     /// Returns the id of the part with this fingerprint, and whether it is new.
-    pub(super) fn intern(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
+    fn intern(&mut self, fingerprint: u64, next: usize) -> (u32, bool) {
         if let Some(known) = self.ids.get(fingerprint) {
             return (known, false);
         }
@@ -324,7 +324,7 @@ impl Interner {
             state.timers.iter().map(|&timer| PendingTimer { node: state.id, timer, set_at: 0 })
         });
         let mut timers: Vec<PendingTimer> = timers.collect();
-        let lease_order = &self.lease_orders[code.leases as usize].servers;
+        let lease_order = self.lease_orders.servers(code.leases);
         timers.sort_by_key(|pending| {
             lease_order.iter().position(|&server| (server, Timer::LEASE) == (pending.node, pending.timer))
         });

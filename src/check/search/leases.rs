@@ -1,14 +1,11 @@
 //! The order of the lease timers. It spans several nodes, so it is a part of the state of its own.
 
-use super::interner::Interner;
-use crate::protocol::{NodeId, Timer};
+use crate::protocol::{NodeId, Timer, saturating_u32};
 use crate::sim::{World, lease_order_fingerprint};
 
-/// An interned order of lease timers, oldest first.
-pub(super) struct LeaseOrder {
-    pub(super) servers: Vec<NodeId>,
-    pub(super) fingerprint: u64,
-}
+/// The orders that a search has met, each with its servers oldest first, and its fingerprint. There are few.
+#[derive(Default)]
+pub(super) struct LeaseOrders(Vec<(Vec<NodeId>, u64)>);
 
 /// What a step does to its node's lease timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -22,39 +19,41 @@ pub(super) struct LeaseChange {
 impl LeaseChange {
     /// Returns `None` if the step leaves the timer alone.
     pub(super) fn between(before: &World, after: &World, node: NodeId, fired: Option<Timer>) -> Option<Self> {
-        let started_at = |world: &World| {
-            let mut own = world.timers().iter().filter(|pending| pending.node == node);
-            own.find(|pending| world.is_lease_timer(pending.timer)).map(|pending| pending.set_at)
-        };
-        (started_at(before) != started_at(after)).then(|| LeaseChange {
-            expires: fired == Some(Timer::LEASE),
-            starts: started_at(after).is_some(),
-        })
+        let [old, new] = [before, after].map(|world| world.start_of_lease_timer(node));
+        (old != new).then(|| LeaseChange { expires: fired == Some(Timer::LEASE), starts: new.is_some() })
     }
 }
 
-impl Interner {
-    pub(super) fn lease_order(&mut self, servers: Vec<NodeId>) -> u32 {
-        let fingerprint = lease_order_fingerprint(&servers);
-        let (number, is_new) = self.intern(fingerprint, self.lease_orders.len());
-        if is_new {
-            self.lease_orders.push(LeaseOrder { servers, fingerprint });
-        }
-        number
+impl LeaseOrders {
+    pub(super) fn intern(&mut self, servers: Vec<NodeId>) -> u32 {
+        let known = self.0.iter().position(|(other, _)| *other == servers);
+        saturating_u32(known.unwrap_or_else(|| {
+            let fingerprint = lease_order_fingerprint(&servers);
+            self.0.push((servers, fingerprint));
+            self.0.len() - 1
+        }))
     }
 
-    pub(super) fn has_oldest_lease(&self, order: u32, node: NodeId) -> bool {
-        self.lease_orders[order as usize].servers.first() == Some(&node)
+    pub(super) fn servers(&self, order: u32) -> &[NodeId] {
+        &self.0[order as usize].0
+    }
+
+    pub(super) fn fingerprint(&self, order: u32) -> u64 {
+        self.0[order as usize].1
+    }
+
+    pub(super) fn may_expire(&self, order: u32, node: NodeId) -> bool {
+        self.servers(order).first() == Some(&node)
     }
 
     /// Returns the order after a change, or `None` if a timer would expire out of turn.
-    pub(super) fn lease_order_after(&mut self, order: u32, node: NodeId, change: LeaseChange) -> Option<u32> {
-        if change.expires && !self.has_oldest_lease(order, node) {
+    pub(super) fn after(&mut self, order: u32, node: NodeId, change: LeaseChange) -> Option<u32> {
+        if change.expires && !self.may_expire(order, node) {
             return None;
         }
-        let mut servers = self.lease_orders[order as usize].servers.clone();
+        let mut servers = self.servers(order).to_vec();
         servers.retain(|&server| server != node);
         servers.extend(change.starts.then_some(node));
-        Some(self.lease_order(servers))
+        Some(self.intern(servers))
     }
 }

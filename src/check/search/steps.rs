@@ -84,8 +84,8 @@ impl Interner {
         let (updates_ledger, lease) = (reaction.updates_ledger, reaction.lease);
         let mut leases = code.leases;
         if let Some(change) = lease {
-            leases = self.lease_order_after(code.leases, node, change)?;
-            let [old, new] = [code.leases, leases].map(|order| self.lease_orders[order as usize].fingerprint);
+            leases = self.lease_orders.after(code.leases, node, change)?;
+            let [old, new] = [code.leases, leases].map(|order| self.lease_orders.fingerprint(order));
             fingerprint = fingerprint.wrapping_sub(old).wrapping_add(new);
         }
         let mut ledger = code.ledger;

@@ -17,7 +17,6 @@ use super::visited::VisitedSet;
 use crate::check::interface::backlog::has_laggard;
 use crate::check::properties::standstill::reached_voters;
 use crate::check::{Bounds, Goal, Spent, checks};
-use crate::protocol::ladder::textbook::ReadState;
 use crate::protocol::{Act, MessageKind, saturating_u32};
 use crate::sim::{Event, SeededRng, World};
 
@@ -281,6 +280,5 @@ fn round_max(world: &World) -> u32 {
 /// more shows what they can do. A second lets a lease end once more, so that a leader can make way.
 fn read_round_max(world: &World) -> u32 {
     const FURTHER_ROUNDS: u32 = 2;
-    let states = world.setup().nodes().filter_map(|id| world.node(id).read_state());
-    states.map(ReadState::latest_round).max().unwrap_or(0) + FURTHER_ROUNDS
+    world.setup().nodes().map(|id| world.node(id).read_round()).max().unwrap_or(0) + FURTHER_ROUNDS
 }

@@ -293,6 +293,7 @@ impl<'a> Entries<'a> {
         match setup {
             Some(setup) => {
                 known.extend(setup.all_settings().into_iter().map(|(key, _)| key).chain(setup.errata_keys()));
+                known.extend(setup.cluster().conditional_rules());
             }
             None => known.extend(SYNOD_KEYS.into_iter().chain(Setting::all().map(Setting::key))),
         }

@@ -44,7 +44,9 @@ pub struct Tried {
 pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Trial, LessonError> {
     let mut setup = notation.setup.clone();
     let cluster = setup.cluster();
-    let keys: Vec<&str> = cluster.rules().into_iter().chain(cluster.settings()).map(|(key, _)| key).collect();
+    let mut keys: Vec<&str> =
+        cluster.rules().into_iter().chain(cluster.settings()).map(|(key, _)| key).collect();
+    keys.extend(cluster.conditional_rules());
     let mut facts = Vec::new();
     let mut changes = Vec::new();
     for piece in text.split(';') {

@@ -273,6 +273,10 @@ impl Cluster for Config {
         is_offered.then(|| ("no-ops", "no".to_owned())).into_iter().collect()
     }
 
+    fn conditional_rules(&self) -> Vec<&'static str> {
+        if self.is_textbook() { Config::read_rules() } else { Vec::new() }
+    }
+
     fn options(&self, key: &str) -> &'static [&'static str] {
         if self.is_textbook() && key != "begins" {
             return Config::textbook_options(key);

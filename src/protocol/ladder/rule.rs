@@ -173,7 +173,7 @@ rules! {
     /// The leader answers a read while it holds a lease.
     AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease" if "full";
     /// The leader starts its lease timer, and asks for grants.
-    AskForLease { ballot: Ballot(Ballot) } = "ask-for-lease" if "full";
+    AskForLease {} = "ask-for-lease" if "full";
     /// A server grants the leader a lease.
     GrantLease { leader: Node(NodeId) } = "grant-lease" if "full";
     /// The leader counts a grant.

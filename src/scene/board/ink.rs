@@ -34,6 +34,8 @@ pub(crate) enum BoardInk {
     /// The stripe along a leader's lane while it holds a lease, and the fainter one of a grant.
     Lease(Tone),
     Grant(Tone),
+    /// The outline of a leader's lease timer while it has no quorum's grants.
+    Ungranted(Tone),
     Request(Tone),
     Reply(Tone),
     InFlight(Tone),

@@ -42,8 +42,12 @@ impl TimeAxis {
     pub fn window(history: &History, first: Option<usize>, zoom: f32) -> Option<Self> {
         let anchor = first.unwrap_or(history.position());
         let timing = history.at(anchor).world.timing()?;
-        let usual =
-            timing.shortest_timeout().times(5).max(timing.default_delay().max.times(24)).ticks() / 2.0;
+        let mut period = timing.shortest_timeout();
+        if history.world().setup().cluster().has_leases() {
+            // A lease is usually shorter than a timeout, and its band must not become a sliver.
+            period = period.min(timing.shortest_lease().times(2));
+        }
+        let usual = period.times(5).max(timing.default_delay().max.times(24)).ticks() / 2.0;
         let span = Time::from_ticks(uncrowded(history, usual) / f64::from(zoom)).max(Time::ms(1));
         // The window moves on by a quarter of its width when the cursor reaches its end.
         let stride = span.0 / 4;

@@ -3,7 +3,7 @@
 use super::Tracer;
 use super::record::value_of;
 use crate::protocol::{Bug, NodeSet};
-use crate::scene::panels::caveats::early_expiry_words;
+use crate::scene::panels::caveats::{blamed_expiry, early_expiry_words};
 use crate::sim::{Event, Notice};
 use std::collections::BTreeSet;
 
@@ -21,7 +21,8 @@ impl Tracer<'_> {
         let is_involved = |&step: &usize| record.node(step).is_some_and(|node| involved.contains(node));
         let is_wipe = |step| record.step(step).is_some_and(|step| step.event.wiped_node().is_some());
         let is_bug = |&step: &usize| is_wipe(step) || !record.report(step).bugs.is_empty();
-        if let Some(expiry) = record.history.world().early_expiry() {
+        let early_expiry = blamed_expiry(&record.history.at(end).world);
+        if let Some(expiry) = early_expiry {
             self.add(expiry.step as usize);
             self.say_with(|notation| early_expiry_words(notation, expiry));
         }
@@ -38,7 +39,7 @@ impl Tracer<'_> {
         faults.sort_by_key(relevance);
         let is_direct = faults.last().is_some_and(|last| relevance(last).0);
         faults.retain(|step| relevance(step).0 == is_direct);
-        if faults.is_empty() && record.history.world().early_expiry().is_none() {
+        if faults.is_empty() && early_expiry.is_none() {
             faults.extend((start..=end).filter(|&step| self.is_mishap(step, involved, &steps)));
         }
         for (index, &step) in faults.iter().rev().take(FAULTS_MAX).enumerate() {

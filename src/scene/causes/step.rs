@@ -105,7 +105,9 @@ impl<'a> Tracer<'a> {
             Ground::Promise => record.latest_at(node, step - 1, |earlier| record.promised(earlier).is_some()),
             Ground::Vote => record.latest_vote(node, slot, step - 1).map(|(vote, _)| vote),
             Ground::Log => record.latest_at(node, step - 1, |earlier| record.votes_anew(earlier)),
-            Ground::Grant => self.start_of_grant(node, step),
+            Ground::Grant => {
+                record.history.at(step).world.start_of_lease_timer(node).map(|start| start as usize)
+            }
             Ground::Other => None,
         };
         self.causes.is_surprising = true;
@@ -125,13 +127,6 @@ impl<'a> Tracer<'a> {
         if let Some(earlier) = earlier {
             self.add_wait(earlier, step);
         }
-    }
-
-    /// The step that started the lease timer which runs at a node after this one.
-    fn start_of_grant(&self, node: NodeId, step: usize) -> Option<usize> {
-        let world = &self.record.history.at(step).world;
-        let mut own = world.timers().iter().filter(|pending| pending.node == node);
-        own.find(|pending| world.is_lease_timer(pending.timer)).map(|pending| pending.set_at as usize)
     }
 
     /// The step in which a node promised a ballot, or else the one in which it first heard of it.

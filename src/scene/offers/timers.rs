@@ -1,8 +1,7 @@
 //! Names a timer's button after what firing the timer would do.
 
 use crate::protocol::ladder::Server;
-use crate::protocol::ladder::textbook::Grant;
-use crate::protocol::{FieldKey, FieldValue, MessageKind, NodeId, NodeState, Outcome, Timer};
+use crate::protocol::{FieldKey, FieldValue, Grant, MessageKind, NodeId, NodeState, Outcome, Timer};
 use crate::scene::View;
 use crate::sim::{Event, World};
 use crate::text::say;

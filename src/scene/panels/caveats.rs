@@ -1,9 +1,9 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
-use crate::check::{Bounds, Coverage, Milestone, checks, judge, judged_properties};
+use crate::check::{Bounds, Coverage, Milestone, Property, checks, judge, judged_properties};
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{View, rule_name};
-use crate::sim::{BallotLog, EarlyExpiry, History};
+use crate::sim::{BallotLog, EarlyExpiry, History, World};
 use crate::text::Label as _;
 use crate::text::{Notation, has, say};
 
@@ -161,7 +161,7 @@ pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
         && view.world.ledger().issued.twins.is_some();
     let cause = if view.world.has_lost_disk() {
         format!("{rules} {}", say("unsafe-disk", &[])).trim().to_owned()
-    } else if let Some(expiry) = view.world.early_expiry() {
+    } else if let Some(expiry) = blamed_expiry(view.world) {
         format!("{rules} {}.", early_expiry_words(&view.notation(), expiry)).trim().to_owned()
     } else if rules.is_empty() && shares_ballot {
         say("unsafe-ballot", &[])
@@ -170,6 +170,11 @@ pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
     };
     let is_violated = |property| judge(property, view.world).is_violated();
     (!cause.is_empty() && !view.is_secret && judged_properties(view.world).any(is_violated)).then_some(cause)
+}
+
+/// A grant that has ended early can explain only a stale read.
+pub(crate) fn blamed_expiry(world: &World) -> Option<EarlyExpiry> {
+    world.early_expiry().filter(|_| judge(Property::Linearizable, world).is_violated())
 }
 
 pub(crate) fn early_expiry_words(notation: &Notation<'_>, expiry: EarlyExpiry) -> String {

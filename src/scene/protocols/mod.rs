@@ -69,6 +69,11 @@ pub(crate) trait Depiction {
         false
     }
 
+    /// Whether the settings leave every rule in force that keeps a slot from choosing two commands.
+    fn runs_paxos_in_each_slot(&self) -> bool {
+        false
+    }
+
     /// The leader's window and the first slot of the new members, if the cluster can be reconfigured.
     fn change_of_members(&self, _world: &World) -> Option<ChangeOfMembers> {
         None

@@ -123,9 +123,8 @@ fn read_settings(json: &Json, mut setup: Setup) -> Result<Setup, BadMember> {
         let value = optional(json, key, Json::as_str)?.unwrap_or(&default);
         setup.cluster_mut().set(key, value).map_err(|_| BadMember::of(json, key))?;
     }
-    // The settings so far may have added rules, as `reads: lease` does.
-    let further = [setup.cluster().optional_settings(), setup.cluster().rules()].concat();
-    let optional_keys = further.into_iter().map(|(key, _)| key);
+    let optional_keys = setup.cluster().optional_settings().into_iter().map(|(key, _)| key);
+    let optional_keys = optional_keys.chain(setup.cluster().conditional_rules());
     for key in optional_keys.chain(setup.errata_keys()).collect::<Vec<_>>() {
         optional(json, key, |value| setup.cluster_mut().set(key, value.as_str()?).ok())?;
     }

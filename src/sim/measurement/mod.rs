@@ -204,7 +204,7 @@ impl Measurement {
             let leaders: NodeSet = run.world.leaders();
             let step = run.step_by(origin + limit)?;
             let is_finished = match finish {
-                Finish::Decision => step.chosen > 0,
+                Finish::Decision => step.chosen > 0 || has_answered_reads_only(&run.world),
                 Finish::Election => !run.world.leaders().is_subset(leaders),
             };
             if is_finished {
@@ -239,4 +239,12 @@ impl Finish {
             }
         }
     }
+}
+
+/// Reads that skip the log choose nothing. So a run also ends when every request so far has had its answer without a choice.
+fn has_answered_reads_only(world: &World) -> bool {
+    let ledger = world.ledger();
+    ledger.chosen.is_empty()
+        && !ledger.calls.is_empty()
+        && ledger.calls.iter().all(|call| call.answer.is_some())
 }

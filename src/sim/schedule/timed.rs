@@ -61,6 +61,7 @@ impl World {
         let timeouts = timetable
             .deadlines
             .iter()
+            .filter(|deadline| !timetable.follows_older_lease(**deadline))
             .map(|deadline| (deadline.due, Event::Fire(deadline.pending.node, deadline.pending.timer)));
         // Anything overdue, such as a message that was held, is due now. Of equal times, the first wins.
         let not_before_now = |(time, event): (Time, Event)| (time.max(timetable.now), event);

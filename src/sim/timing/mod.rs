@@ -192,6 +192,10 @@ impl Timing {
         self.timeouts.ranges().map(|range| range.min).min().unwrap_or(USUAL_TIMEOUT.min)
     }
 
+    pub(crate) fn shortest_lease(&self) -> Time {
+        self.leases.ranges().map(|range| range.min).min().unwrap_or(USUAL_LEASE.min)
+    }
+
     pub(crate) fn longest_timeout(&self) -> Time {
         self.timeouts.ranges().map(|range| range.max).max().unwrap_or(USUAL_TIMEOUT.max)
     }

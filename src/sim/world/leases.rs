@@ -2,7 +2,7 @@
 //!
 //! Searches and schedulers keep to it. A move by hand, or a timed run with unequal durations, can break it.
 
-use crate::protocol::{NodeId, Timer};
+use crate::protocol::{Grant, NodeId, Timer};
 use crate::sim::{Event, World};
 
 /// A grant that has ended while a leader's earlier lease still ran.
@@ -24,6 +24,12 @@ impl World {
         timer == Timer::LEASE && self.setup.cluster().has_leases()
     }
 
+    /// The step that started a server's lease timer, if that is running.
+    pub(crate) fn start_of_lease_timer(&self, server: NodeId) -> Option<u32> {
+        let mut own = self.timers.iter().filter(|pending| pending.node == server);
+        own.find(|pending| self.is_lease_timer(pending.timer)).map(|pending| pending.set_at)
+    }
+
     /// Whether an event keeps to the assumption. Only the expiry of a lease timer can break it.
     #[doc(hidden)]
     pub fn keeps_lease_order(&self, event: &Event) -> bool {
@@ -38,7 +44,9 @@ impl World {
     /// Returns the leader whose lease would outlast this server's grant, if that ended now.
     pub(crate) fn outlasting_leader(&self, server: NodeId) -> Option<NodeId> {
         let mut earlier = self.lease_order().into_iter().take_while(|&node| node != server);
-        earlier.find(|&node| self.node(node).leads())
+        let grant = self.node(server).grant()?;
+        let may_be_granted_to = |leader| [Grant::To(leader), Grant::Forgotten].contains(&grant);
+        earlier.find(|&node| self.node(node).leads() && may_be_granted_to(node))
     }
 
     /// The latest grant that has ended too early.

@@ -90,6 +90,13 @@ impl Timetable {
             .find(|deadline| deadline.pending.node == node && deadline.pending.timer == timer)
     }
 
+    /// Whether this is a lease timer, and one that was started earlier is due no later. That one then expires first.
+    pub fn follows_older_lease(&self, deadline: Deadline) -> bool {
+        let older = self.deadlines.iter().take_while(|other| other.pending != deadline.pending);
+        let mut leases = older.filter(|other| other.pending.timer == Timer::LEASE);
+        deadline.pending.timer == Timer::LEASE && leases.any(|other| other.due <= deadline.due.max(self.now))
+    }
+
     /// Returns the draw whose random numbers this one takes.
     pub fn source(&self, draw: Draw) -> Draw {
         self.draws.source(draw)

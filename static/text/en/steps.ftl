@@ -258,6 +258,7 @@ board-healed = healed
 board-cut-off = cut off
 board-link-cut = link cut
 board-several = { $count } { $kind ->
+    [grant] grants
     [promise] promises
     [vote] votes
     [reject] rejects

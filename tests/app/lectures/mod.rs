@@ -6,6 +6,7 @@ mod own_material;
 mod presenting;
 mod views;
 mod ready;
+mod routes;
 mod storage;
 
 use crate::common::source::repository;

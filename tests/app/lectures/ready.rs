@@ -18,12 +18,15 @@ fn opened(name: &str, language: &str) -> AppState {
 }
 
 #[test]
-fn each_takes_fifty_minutes_and_at_most_150_presses_in_both_languages() {
+fn each_has_a_fifty_minute_route_and_at_most_150_presses_in_both_languages() {
     for name in READY_LECTURES {
         let [german, english] = ["de", "en"].map(|language| {
             let mut state = opened(name, language);
             let length = LectureChecker::new(None).check(&source(&state)).expect(name);
-            assert!(length.starts_with("50 "), "{name}: {length}");
+            assert!(
+                length.split(" · ").nth(2).is_some_and(|short| short.starts_with("50 ")),
+                "{name}: {length}"
+            );
             let slides = walk(&mut state, "PageDown");
             assert!(slides.len() <= 151, "{name}.{language}: {} presses", slides.len() - 1);
             assert!(
@@ -37,6 +40,53 @@ fn each_takes_fifty_minutes_and_at_most_150_presses_in_both_languages() {
         });
         assert_eq!(german, english, "{name}");
     }
+}
+
+#[test]
+fn stated_times_allow_three_minutes_for_each_vote() {
+    for name in READY_LECTURES {
+        let mut state = opened(name, "en");
+        let text = source(&state);
+        let mut questions: Vec<(String, String)> = walk(&mut state, "PageDown")
+            .iter()
+            .map(report)
+            .filter_map(|slide| Some((slide.trail.get(1)?.clone(), slide.question?.text)))
+            .collect();
+        questions.dedup();
+        assert!(questions.len() >= 8, "{name}");
+        for heading in text.lines().filter_map(|line| line.strip_prefix("## ")) {
+            let (title, remarks) = heading.rsplit_once(" (").expect("a time");
+            let minutes: usize =
+                remarks.split(' ').next().and_then(|time| time.parse().ok()).expect("minutes");
+            let votes = questions.iter().filter(|(item, _)| item == title).count();
+            assert!(minutes >= 3 * votes, "{name}: {heading} has {votes} votes");
+        }
+    }
+}
+
+#[test]
+fn released_item_numbers_keep_their_topics() {
+    for (address, title) in [
+        ("multi-paxos/8", "A takeover with gaps"),
+        ("multi-paxos/19", "Clients expect linearizability"),
+        ("multi-paxos/22", "Reconfiguration"),
+        ("multi-paxos/25", "The same two crashes in Raft"),
+        ("multi-paxos/28", "Homework"),
+        ("paxos/29", "Live duel: P₁ against P₂"),
+        ("paxos/36", "Homework"),
+    ] {
+        assert_eq!(report(&opened(address, "en")).trail[1], title, "{address}");
+    }
+}
+
+#[test]
+fn caption_follows_the_picture_through_a_long_press() {
+    let before = opened("multi-paxos/25/0", "en");
+    let mut after = before.clone();
+    press(&mut after, "PageDown");
+    let halfway = after.on_the_way_from(&before, 0, 2);
+    assert_eq!(report(&halfway).story, report(&after).story);
+    assert_ne!(report(&halfway).story, report(&before).story);
 }
 
 #[test]

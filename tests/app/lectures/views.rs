@@ -19,6 +19,21 @@ fn view_ends_with_its_item() {
 }
 
 #[test]
+fn proof_of_multi_paxos_takes_a_slot_and_lets_the_lecturer_choose_another() {
+    let mut state = shown(&["lesson: multi-paxos-recovery\nview: proof\nslot: 3"]);
+    assert!(report(&state).story.starts_with("Slot 3 is one instance"), "{}", report(&state).story);
+    press(&mut state, "PageDown");
+    state.handle(paxoscope::app::LayoutChange::OpenSlot(Some(1)));
+    assert!(report(&state).story.starts_with("Slot 1 is one instance"), "{}", report(&state).story);
+    let wrong = lecture("## A\n```show\nlesson: multi-paxos-recovery\nslot: 2\n```\n");
+    assert!(
+        LectureChecker::new(None)
+            .check(&wrong)
+            .is_err_and(|errors| errors[0].message.contains("view: proof"))
+    );
+}
+
+#[test]
 fn proof_is_about_the_run_that_the_class_has_made_and_survives_what_if() {
     let mut state =
         shown(&["sandbox: #/sandbox?proposers=tea:1,milk:2&numbers=plain&learners=0", "view: proof"]);

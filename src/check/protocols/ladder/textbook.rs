@@ -4,7 +4,7 @@ use super::reads;
 use crate::check::definitions::experiment::Experiments;
 use crate::check::interface::checks::Checks;
 use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Bounds, Goal, Preset, Property, Verdict, checks as all_checks};
+use crate::check::{Bounds, Goal, Preset, Property, Verdict};
 use crate::protocol::ladder::Config;
 use crate::protocol::ladder::textbook::RECONFIGURE;
 use crate::protocol::{Cluster, NodeId, NodeSet, Set, Setup, Timer};
@@ -80,8 +80,8 @@ pub(super) fn preset(config: &Config) -> Preset {
         cluster(small, &settings).within(timers(1))
     } else if let Some(risk) = reads::Risk::of(config) {
         let preset = cluster(small, &reads::Risk::SETTINGS).within(risk.bounds(config));
-        let opening = all_checks(&preset.setup).preset.opening().unwrap_or_default();
-        Preset { opening, ..preset }
+        let Setup::Ladder(resized) = &preset.setup else { unreachable!("it is made from this cluster") };
+        Preset { opening: risk.opening(resized), ..preset }
     } else if config.is_set("no-ops", "no") {
         let mut preset =
             cluster(small, &[led]).requesting(&[(0, "x"), (0, "y"), (1, "y")]).seeking(Goal::Stuck);

@@ -39,6 +39,7 @@ pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
     };
     let settings = [
         ("new-servers", config.new_servers() > 0),
+        ("reads", config.has_leases()),
         ("takeover", config.quorums().is_none()),
         ("leaders", !config.has_rising_ballots()),
         ("promises", !config.promise_carries),

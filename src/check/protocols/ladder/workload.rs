@@ -63,8 +63,16 @@ impl Workload for Config {
     }
 
     fn variants(&self) -> Vec<Setup> {
-        let change = if self.is_textbook() { "begins=nobody" } else { "begins=nobody&one-at-a-time=no" };
-        variants_of(self.larger_clusters().first(), &[change])
+        let changes: &[&str] = if self.is_textbook() {
+            &[
+                "begins=nobody",
+                "reads=confirmed&clients=2&operations=Put k new; Get k",
+                "reads=lease&clients=2&operations=Put k new; Get k",
+            ]
+        } else {
+            &["begins=nobody&one-at-a-time=no"]
+        };
+        variants_of(self.larger_clusters().first(), changes)
     }
 
     fn commands(&self, world: &World) -> Vec<&'static str> {

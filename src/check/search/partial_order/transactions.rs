@@ -52,7 +52,7 @@ impl Transactions {
         for (&state, inbox) in code.nodes.iter().zip(inboxes) {
             let state = &interner.states[state as usize];
             let node = state.id;
-            let may_expire = interner.has_oldest_lease(code.leases, node);
+            let may_expire = interner.lease_orders.may_expire(code.leases, node);
             let key = inbox.wrapping_add(state.fingerprint).wrapping_add(may_expire.into());
             ids.extend(self.group(key, || Local { interner, node }.transactions(code)));
         }

@@ -12,6 +12,7 @@
 //! | `handlers/client.rs` | clients that retry, and the results of their operations |
 //! | `membership.rs`, `handlers/handover.rs` | reconfiguration |
 //! | `reads.rs`, `handlers/reads.rs` | reads without the log |
+//! | `node.rs` | attaching the state for reads to a node |
 //! | `handlers/lease.rs` | leases and grants |
 //! | `options.rs` | settings and deliberate bugs |
 //!
@@ -22,6 +23,7 @@ mod differences;
 #[cfg(feature = "full")]
 mod handlers;
 mod membership;
+mod node;
 mod options;
 mod reads;
 
@@ -29,7 +31,6 @@ mod reads;
 pub use handlers::Message;
 pub(super) use options::Options;
 pub(crate) use options::Reads;
-pub(crate) use reads::Grant;
 pub use reads::ReadState;
 
 /// The protocol's key.

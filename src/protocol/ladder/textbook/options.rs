@@ -66,7 +66,7 @@ static DEFAULTS: Options = Options {
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Hash, strum::EnumString, strum::IntoStaticStr, strum::VariantNames,
 )]
-#[strum(serialize_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case", ascii_case_insensitive)]
 pub(crate) enum Reads {
     /// The read gets a slot, like any other command.
     Log,
@@ -226,6 +226,11 @@ impl Config {
             Erratum::LoggedReads.rule(self.textbook().logs_unlisted_reads),
         ];
         switches.map(rule).chain(reads).chain(errata.into_iter().flatten()).collect()
+    }
+
+    /// The keys of the rules that only reads without the log have.
+    pub(in crate::protocol::ladder) fn read_rules() -> Vec<&'static str> {
+        Switch::VARIANTS.iter().filter(|switch| !switch.applies_to(Reads::Log)).map(Into::into).collect()
     }
 
     fn reads_setting(&self) -> (&'static str, String) {

@@ -2,7 +2,7 @@
 
 use super::Reads;
 use crate::protocol::ladder::{Context, Request};
-use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet};
+use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue, Grant, Map, NodeId, NodeSet};
 
 /// A server's state for `reads: confirmed` and `reads: lease`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -36,15 +36,6 @@ pub(super) struct Read {
     pub first_round: u32,
 }
 
-/// A server's commitment to promise no rival of the leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Grant {
-    /// A leader's grant to itself lasts as long as its lease.
-    To(NodeId),
-    /// The server has crashed, and may have granted a lease to anyone just before.
-    Forgotten,
-}
-
 impl ReadState {
     /// The leader, and the servers that have replied to this round or a later one.
     pub(super) fn supporters(&self, leader: NodeId, round: u32) -> NodeSet {
@@ -65,10 +56,6 @@ impl ReadState {
     pub(crate) fn holds_lease(&self, ctx: Context<'_>) -> bool {
         self.grant == Some(Grant::To(ctx.me))
             && self.support(ctx).is_some_and(|count| count.have >= count.need)
-    }
-
-    pub(crate) fn latest_round(&self) -> u32 {
-        self.leader.round
     }
 
     pub(crate) fn fields(&self, ctx: Context<'_>) -> Vec<Field> {

@@ -2,8 +2,7 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::ladder::textbook::Grant;
-use crate::protocol::{Context, NodeId, Setup};
+use crate::protocol::{Grant, NodeId};
 use crate::scene::board::plot::Stop;
 use crate::scene::board::{BoardInk, Tone};
 use crate::scene::typesetting::{Font, count};
@@ -28,17 +27,9 @@ struct Period {
 
 impl Period {
     fn of(world: &World, node: NodeId) -> Option<Self> {
-        let Setup::Ladder(config) = &**world.setup() else { return None };
-        let timer = world
-            .timers()
-            .iter()
-            .find(|pending| pending.node == node && world.is_lease_timer(pending.timer))?;
-        let state = world.node(node).read_state()?;
-        Some(Period {
-            grant: state.grant?,
-            is_lease: state.holds_lease(Context { config, me: node }),
-            started: timer.set_at,
-        })
+        let started = world.start_of_lease_timer(node)?;
+        let state = world.node(node);
+        Some(Period { grant: state.grant()?, is_lease: state.holds_lease(world.setup(), node), started })
     }
 }
 
@@ -87,13 +78,15 @@ impl Pen<'_> {
         };
         let tone = holder.and_then(|holder| node_slot(view.setup(), holder)).map_or(Tone::Muted, Tone::Owner);
         let name = say(key, &[]);
-        self.canvas.rect(
-            rect,
-            3.0,
-            if period.is_lease { BoardInk::Lease(tone) } else { BoardInk::Grant(tone) },
-        );
+        let is_ungranted = holder == Some(node) && !period.is_lease;
+        let ink = match (period.is_lease, is_ungranted) {
+            (true, _) => BoardInk::Lease(tone),
+            (false, true) => BoardInk::Ungranted(tone),
+            (false, false) => BoardInk::Grant(tone),
+        };
+        self.canvas.rect(rect, 3.0, ink);
         self.canvas.title(&name);
-        (period.is_lease || holder != Some(node)).then_some(Band { rect, name, tone })
+        (!is_ungranted).then_some(Band { rect, name, tone })
     }
 
     /// Names each band at its edge, wherever that covers nothing.

@@ -1,8 +1,7 @@
 //! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
 
-use crate::protocol::ladder::textbook::Grant;
 use crate::protocol::ladder::{Config, Server, Takeover};
-use crate::protocol::{Context, FieldKey, FieldValue, NodeId, Sequence, Setup};
+use crate::protocol::{Context, FieldKey, FieldValue, Grant, NodeId, Sequence, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::scene::stage::card_size::{Samples, Template};
 use crate::text::{Terms, say};

@@ -163,6 +163,10 @@ impl Depiction for Config {
         (view.world.node(node).leads() && is_new).then_some(command)
     }
 
+    fn runs_paxos_in_each_slot(&self) -> bool {
+        Config::runs_paxos_in_each_slot(self)
+    }
+
     fn change_of_members(&self, world: &World) -> Option<ChangeOfMembers> {
         let server = |me| Some((world.node(me).server()?, Context { config: self, me }));
         let leader = || world.leaders().iter().find(|&leader| !world.is_deposed(leader));

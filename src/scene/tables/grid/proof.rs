@@ -8,8 +8,9 @@ use super::ballots::{ballot_table, quorums};
 use super::instance::most_contested_slot;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridWindow, step_that_made};
-use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Premise, Setup, Value};
+use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Premise, Value};
 use crate::scene::panels::departures::is_within_model;
+use crate::scene::protocols::depiction;
 use crate::scene::{LineMark, SheetLine, View};
 use crate::sim::History;
 use crate::text::{Arg, say};
@@ -295,9 +296,11 @@ impl Prover<'_> {
     fn conclusion(&self, has_higher_ballot: bool) -> ProofStep {
         let raises_promise = self.view.setup().cluster().accepting_promises();
         // A rule for reads or retries is no premise of the argument.
-        let has_premises = match &**self.view.world.setup() {
-            Setup::Ladder(config) => config.runs_paxos_in_each_slot() && !self.view.world.has_lost_disk(),
-            _ => is_within_model(self.history),
+        let has_premises = match self.chosen.slot {
+            Some(_) => {
+                depiction(self.view.setup()).runs_paxos_in_each_slot() && !self.view.world.has_lost_disk()
+            }
+            None => is_within_model(self.history),
         };
         let key = if !has_premises {
             "proof-lucky"

@@ -27,11 +27,13 @@ impl Record {
 
     /// Returns the acceptors that have ever voted for this ballot and value.
     pub fn voters(&self, world: &World) -> NodeSet {
-        let ballot = world.setup().numbering().canonical(self.ballot);
         let Some(value) = self.value.clone() else { return NodeSet::default() };
-        let proposal = Proposal { ballot, value };
+        let proposal = Proposal { ballot: self.ballot, value };
         let votes = match self.slot {
-            None => world.ledger().acceptances.get(&proposal),
+            None => {
+                let ballot = world.setup().numbering().canonical(self.ballot);
+                world.ledger().acceptances.get(&Proposal { ballot, ..proposal })
+            }
             Some(slot) => {
                 let mut tallies = world.ledger().slots.page(slot).into_iter().flat_map(|page| &page.votes);
                 tallies.find(|(other, _)| *other == proposal).map(|(_, voters)| voters)

@@ -67,6 +67,7 @@ impl Slow {
 
 fn next_event(world: &World, slow: &Slow, rng: &mut SeededRng) -> Option<Event> {
     let mut events = world.progress();
+    events.retain(|event| world.keeps_lease_order(event));
     events.extend(world.down().iter().map(Event::Restart));
     events.extend((!world.cuts().is_empty()).then_some(Event::Heal));
     let (rare, usual): (Vec<_>, Vec<_>) = events.into_iter().partition(|event| slow.delays(world, event));

@@ -6,15 +6,14 @@
 use super::reads::Reader;
 use crate::protocol::ladder::Rule;
 use crate::protocol::ladder::textbook::ReadState;
-use crate::protocol::ladder::textbook::reads::Grant;
-use crate::protocol::{Ballot, Bug, Input, NodeId, Timer};
+use crate::protocol::{Ballot, Bug, Grant, Input, NodeId, Timer};
 
 impl Reader<'_> {
     /// A leader asks for a lease whenever its timer is not running. The new round makes all earlier grants count for
     /// nothing, because they may end long before the new timer does.
     pub(super) fn keep_lease(&mut self) {
         if self.has_leases() && self.server.leads() && self.state.grant.is_none() {
-            self.out.rule(Rule::AskForLease { ballot: self.server.round });
+            self.out.rule(Rule::AskForLease {});
             self.start_timer(Grant::To(self.ctx.me));
             self.begin_round();
         }

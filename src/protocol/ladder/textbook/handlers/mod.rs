@@ -12,7 +12,6 @@ mod server;
 
 pub use message::Message;
 
-use super::ReadState;
 use crate::protocol::ladder::{Context, Node, Rule};
 use crate::protocol::{self, Input};
 use reads::Reader;
@@ -20,19 +19,20 @@ use reads::Reader;
 /// The handlers send both the rung's messages and their own.
 type Out = protocol::Out<protocol::Message, Rule>;
 
-impl Node {
-    /// Handles one input in textbook Multi-Paxos. A server has a [`ReadState`] if the leader answers reads without the log.
-    pub(crate) fn handle_extended(
-        &mut self,
-        ctx: Context<'_>,
-        reads: Option<&mut ReadState>,
-        input: Input<'_>,
-    ) -> Out {
+impl protocol::Node {
+    /// Handles one input in textbook Multi-Paxos.
+    pub(in crate::protocol) fn handle_extended(&mut self, ctx: Context<'_>, input: Input<'_>) -> Out {
         let mut out = Out::default();
-        match (self, reads) {
-            (Node::Server(server), Some(state)) => Reader { server, state, ctx, out: &mut out }.handle(input),
-            (Node::Server(server), None) => server.handle(ctx, input, &mut out),
-            (Node::Client(client), _) => client.handle(ctx, input, &mut out),
+        match self {
+            // `World::under` may have put the server into a cluster with other reads.
+            Self::Textbook(Node::Server(server), state) if ctx.config.has_leader_reads() => {
+                Reader { server, state, ctx, out: &mut out }.handle(input);
+            }
+            Self::Ladder(Node::Server(server)) | Self::Textbook(Node::Server(server), _) => {
+                server.handle(ctx, input, &mut out);
+            }
+            Self::Ladder(Node::Client(client)) => client.handle(ctx, input, &mut out),
+            _ => unreachable!("a node runs in a cluster of its own protocol"),
         }
         out
     }

@@ -1,0 +1,55 @@
+//! A node of any protocol, as one of textbook Multi-Paxos. If the leader answers reads without the log, a server is a
+//! variant of its own, which holds the state for reads too.
+
+use super::ReadState;
+use crate::protocol::{Context, Grant, Node, NodeId, Setup, ladder};
+
+impl Node {
+    /// The node as one of the ladder or of textbook Multi-Paxos, if it is one.
+    pub(crate) fn ladder(&self) -> Option<&ladder::Node> {
+        match self {
+            Node::Ladder(node) => Some(node),
+            #[cfg(feature = "full")]
+            Node::Textbook(node, _) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// The server's state for reads, if the leader answers them without the log.
+    pub(crate) fn read_state(&self) -> Option<&ReadState> {
+        match self {
+            #[cfg(feature = "full")]
+            Node::Textbook(_, state) => Some(state),
+            _ => None,
+        }
+    }
+
+    /// The grant or lease for which the server's lease timer runs.
+    pub(crate) fn grant(&self) -> Option<Grant> {
+        self.read_state()?.grant
+    }
+
+    /// Adds the state for reads to a new server, if its cluster needs that.
+    pub(in crate::protocol) fn with_read_state(self, setup: &Setup) -> Node {
+        match (self, setup) {
+            #[cfg(feature = "full")]
+            (Node::Ladder(server @ ladder::Node::Server(_)), Setup::Ladder(config))
+                if config.has_leader_reads() =>
+            {
+                Node::Textbook(server, ReadState::default())
+            }
+            (node, _) => node,
+        }
+    }
+
+    /// Whether the node leads, and holds a quorum's grants.
+    pub(crate) fn holds_lease(&self, setup: &Setup, me: NodeId) -> bool {
+        let Setup::Ladder(config) = setup else { return false };
+        self.read_state().is_some_and(|state| state.holds_lease(Context { config, me }))
+    }
+
+    /// The latest round in which the node has asked for confirmations or grants; 0 if there is none.
+    pub(crate) fn read_round(&self) -> u32 {
+        self.read_state().map_or(0, |state| state.leader.round)
+    }
+}

@@ -1,0 +1,188 @@
+//! Confirmed reads and leases, by hand and under the clock.
+
+use super::timed::play;
+use crate::common::cases::{case, setup};
+use crate::common::source::files;
+use paxoscope::check::{Property, judge};
+use paxoscope::lesson::{parse, run};
+use paxoscope::protocol::{ConfigError, Setup};
+use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::causes::Why;
+use paxoscope::scene::{Lanes, Stretch};
+use paxoscope::share::{Run, parse_file, parse_link, write_file, write_link};
+use paxoscope::sim::{History, RandomSchedule, Schedule, World};
+use paxoscope::text::Terms;
+use std::rc::Rc;
+
+const CLUSTER: &str = "protocol: textbook-multi-paxos\noperations: Get k; Put k new";
+/// Only the script starts a ballot or repeats a request.
+const PATIENT: &str = "delays: 10\ntimeouts: 1000\nheartbeat: 500";
+
+/// S1 asks at 0 and gets its grants at 80. S2 prepares at 112, and a read reaches S1 at 175.
+const LATE_GRANTS: &str = "fire heartbeat S1
+    C2 asks
+    fire retry C2
+    deliver request C2 -> S2
+    drop every request
+    at 80 ms deliver every grant
+    at 80 ms partition S1 | S2 S3
+    at 112 ms S2 prepares
+    wait until C2: results = {B: ok}
+    expect time = 162 ms
+    at 165 ms C1 asks
+    wait until time = 400 ms";
+
+#[track_caller]
+fn played(settings: &str, script: &str) -> History {
+    play(CLUSTER, settings, script).unwrap_or_else(|error| panic!("{settings}: {error}"))
+}
+
+fn is_stale(history: &History) -> bool {
+    judge(Property::Linearizable, history.world()).is_violated()
+}
+
+#[test]
+fn lease_counts_from_before_the_request() {
+    played(&format!("reads: lease\n{PATIENT}"), &format!("{LATE_GRANTS}\nexpect C1: results = {{}}"));
+    for fault in ["lease-start: replies", "lease: 100; S1 200"] {
+        let script = format!("{LATE_GRANTS}\nexpect C1: results = {{A: none}}");
+        assert!(is_stale(&played(&format!("reads: lease\n{fault}\n{PATIENT}"), &script)), "{fault}");
+    }
+}
+
+#[test]
+fn asking_again_does_not_extend_earlier_grants() {
+    let script = "fire heartbeat S1; deliver every lease; deliver grant S2 -> S1
+        C1 asks; deliver request C1 -> S1; deliver reply S1 -> C1
+        fire lease S1; deliver grant S3 -> S1; expect rule ignore-old-round at S1
+        C1 wants Get k; deliver request C1 -> S1; expect no reply S1 -> C1
+        deliver lease S1 -> S3; deliver grant S3 -> S1; expect rule answer-under-lease at S1";
+    played("reads: lease", &script.replace("; ", "\n"));
+}
+
+#[test]
+fn server_with_a_grant_neither_promises_nor_stands() {
+    let script = "fire heartbeat S1; deliver lease S1 -> S3
+        expect cannot: S3 prepares; fire detector S3; expect rule wait-for-grant at S3
+        S2 prepares; duplicate prepare S2 -> S3; deliver prepare S2 -> S3; expect S3: promised = 1
+        fire lease S1; fire lease S3; deliver copy prepare S2 -> S3; expect S3: promised = 2";
+    played("reads: lease", &script.replace("; ", "\n"));
+}
+
+#[test]
+fn confirmation_counts_only_for_reads_that_arrived_before_its_round() {
+    let script = "C1 asks; deliver request C1 -> S1; deliver every confirm
+        C2 wants Get k; deliver request C2 -> S1
+        deliver confirmed S2 -> S1; expect in flight: reply S1 -> C1; expect no reply S1 -> C2
+        deliver confirmed S3 -> S1; expect rule ignore-old-round at S1; expect no reply S1 -> C2
+        deliver confirm S1 -> S2; deliver confirmed S2 -> S1; expect in flight: reply S1 -> C2";
+    played("reads: confirmed", &script.replace("; ", "\n"));
+}
+
+#[test]
+fn quorum_for_a_read_is_an_accept_quorum() {
+    let script = "C1 asks; deliver request C1 -> S1; deliver every confirm
+        deliver confirmed S2 -> S1; expect no reply S1 -> C1
+        deliver confirmed S3 -> S1; expect in flight: reply S1 -> C1";
+    played("reads: confirmed\npromise-quorum: 1\naccept-quorum: 3", &script.replace("; ", "\n"));
+}
+
+#[test]
+fn scripts_about_reads_hold() {
+    let cases = files(&["tests/cases/reads"], &[".md"]);
+    assert!(cases.len() >= 6);
+    for file in cases {
+        assert_eq!(parse("case", &file.text).and_then(|lesson| run(&lesson)).err(), None, "{}", file.path);
+    }
+}
+
+#[test]
+fn lease_timers_that_are_due_together_expire_in_order() {
+    let script = "fire detector S3; deliver every prepare; deliver every promise; deliver every lease
+        deliver every grant; set time: on; wait until S1: holder = none; expect S3: grants = 1/3";
+    played("reads: lease\nbegins: nobody", &script.replace("; ", "\n"));
+}
+
+fn story_of<T>(history: &History, why: Option<Why>, look: impl Fn(&Story<'_>) -> T) -> T {
+    look(&Story { why, ..Story::new(history, Terms::Standard, &Lanes::default()) })
+}
+
+#[test]
+fn stale_read_is_blamed_on_the_grant_that_ended_early() {
+    for (name, server) in [("slow-leader-clock", "S₃"), ("grant-ends-early", "S₂")] {
+        let lesson = parse(name, &case(&format!("reads/{name}.md"))).unwrap();
+        let mut history = History::new(Rc::clone(&lesson.setup));
+        for event in run(&lesson).unwrap().events {
+            history.act(&event).unwrap();
+        }
+        let window = paxoscope::scene::board::Window::new(
+            paxoscope::scene::Size { width: 1200.0, height: 500.0 },
+            paxoscope::scene::board::Form::Full,
+        );
+        let answer = story_of(&history, Some(Why::Violation), |story| Board::new(story, window).explanation);
+        let blame = format!("The grant of {server} ended before the lease of S₁");
+        assert!(answer.as_ref().is_some_and(|answer| answer.contains(&blame)), "{name}: {answer:?}");
+    }
+}
+
+#[test]
+fn diagram_names_the_lease_and_its_grants() {
+    let script = "fire heartbeat S1\nwait 90 ms";
+    let history = played(&format!("reads: lease\n{PATIENT}"), script);
+    let board = story_of(&history, None, |story| Board::figure(story, Stretch { from: 0, to: usize::MAX }));
+    let count = |name: &str| board.texts.iter().filter(|(text, _)| text == name).count();
+    assert_eq!(count("grant"), 2);
+    assert!(count("lease") >= 1);
+}
+
+#[test]
+fn schedulers_keep_the_order_of_lease_timers_and_serve_every_client() {
+    let cluster = Rc::new(setup("textbook-multi-paxos&reads=lease&operations=Put k x;Get k;Get k"));
+    for seed in 0..20 {
+        let mut world = World::new(Rc::clone(&cluster));
+        let stormy = Schedule::Random(RandomSchedule::stormy(seed));
+        for _ in 0..300 {
+            let event = stormy.next(&world).expect("a timer is always set");
+            assert!(world.keeps_lease_order(&event), "seed {seed}");
+            world.apply(&event).unwrap();
+        }
+        for node in world.down().iter() {
+            world.apply(&paxoscope::sim::Event::Restart(node)).unwrap();
+        }
+        let mut steps = 0;
+        while let Some(event) = Schedule::InOrder.next(&world) {
+            assert!(world.keeps_lease_order(&event) && steps < 2_000, "seed {seed}");
+            world.apply(&event).unwrap();
+            steps += 1;
+        }
+        assert!(world.ledger().calls.iter().all(|call| call.answer.is_some()), "seed {seed}");
+        assert!(judge(Property::Linearizable, &world).holds(), "seed {seed}");
+    }
+}
+
+#[test]
+fn links_and_files_keep_the_reads_their_bugs_and_the_lease() {
+    let history =
+        played(&format!("reads: lease\nlease-start: replies\nlease: 90; S1 200\n{PATIENT}"), "wait 600");
+    let stored = Run::of_line(&history, Terms::Standard, None);
+    assert_eq!(parse_link(&write_link(&stored).expect("a link")).as_ref(), Ok(&stored));
+    assert_eq!(parse_file(&write_file(&stored)), Ok(stored));
+}
+
+#[test]
+fn reconfiguration_and_idle_bugs_are_refused() {
+    for (settings, key) in [
+        ([("reads", "lease"), ("new-servers", "1")], "reads"),
+        ([("reads", "confirmed"), ("new-servers", "1")], "reads"),
+        ([("reads", "confirmed"), ("grants", "ignored")], "grants"),
+        ([("reads", "log"), ("read-recovery", "skipped")], "read-recovery"),
+    ] {
+        let mut cluster = Setup::usual("textbook-multi-paxos").unwrap();
+        for (key, value) in settings {
+            cluster.cluster_mut().set(key, value).unwrap();
+        }
+        assert_eq!(cluster.cluster().validate(), Err(ConfigError::Switches(key)));
+    }
+    let error = play(CLUSTER, "reads: lease\nservers: 4\nnew-servers: 1", "").unwrap_err();
+    assert!(error.contains("cannot be combined with a reconfiguration"), "{error}");
+}
