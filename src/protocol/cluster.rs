@@ -138,6 +138,11 @@ pub trait Cluster {
     fn answered_request<'a>(&self, _state: &'a Sequence) -> Option<(&'a Value, Option<Value>)> {
         None
     }
+    /// Describes the state machine after these commands, if they are operations on a store or an account.
+    #[doc(hidden)]
+    fn application_state(&self, _executed: &Sequence) -> Option<String> {
+        None
+    }
     /// The values that nodes are configured to propose, in palette order.
     fn values(&self) -> Vec<&Value> {
         Vec::new()

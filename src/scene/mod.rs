@@ -98,7 +98,8 @@ pub use stage::route::Route;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};
-pub(crate) use state_machines::state_machines;
+#[doc(hidden)]
+pub use state_machines::state_machines;
 pub use summary::summary;
 pub(crate) use summary::{SENTENCES_MAX, caption};
 pub(crate) use tables::grid::format::{GridFormat, slots_used};

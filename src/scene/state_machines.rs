@@ -1,7 +1,7 @@
 //! The figure of a replicated state machine: clients, and servers that each feed a log into a state machine. It shows the
 //! logs and states of a run.
 
-use super::drawing::{Anchor, Delivery, Ink, Shape};
+use super::drawing::{Anchor, Ink, Shape};
 use super::illustration::{Illustration, Pen};
 use super::stage::place::{Point, Rect};
 use super::typesetting::{Font, count};
@@ -21,6 +21,7 @@ const SLOT: (f32, f32) = (84.0, 28.0);
 const MACHINE: (f32, f32) = (220.0, 74.0);
 const CELL_HEIGHT: f32 = 22.0;
 
+/// Draws the clients, logs and state machines as they are in a view.
 pub fn state_machines(view: &View<'_>) -> Illustration {
     let setup = view.setup();
     let is_client = |node: &NodeId| setup.role(*node) == Role::Client;
@@ -79,14 +80,12 @@ fn draw_server(pen: &mut Pen, view: &View<'_>, server: NodeId, y: f32) {
     label(pen, machine, Font::STAGE_BOLD.truncated(&state(view, server), MACHINE.1 - 8.0), Ink::CardName);
 }
 
-/// The result of a server's last operation, such as a balance, or else the commands that it has executed.
+/// A server's state, such as a balance, or else the commands that it has executed.
 fn state(view: &View<'_>, server: NodeId) -> String {
-    let Some(executed) = view.world.node(server).executed().filter(|executed| !executed.is_empty()) else {
-        return "–".to_owned();
-    };
-    let result = view.setup().cluster().answered_request(executed).and_then(|(_, result)| result);
+    let Some(executed) = view.world.node(server).executed() else { return String::new() };
     let commands = || executed.values().iter().map(|command| command.as_str()).collect::<Vec<_>>().join(", ");
-    result.map_or_else(commands, |result| result.to_string())
+    let state = view.setup().cluster().application_state(executed).unwrap_or_else(commands);
+    if state.is_empty() { "–".to_owned() } else { state }
 }
 
 fn label(pen: &mut Pen, centre: Point, text: String, ink: Ink) {
@@ -100,6 +99,6 @@ fn arrow(pen: &mut Pen, from: Point, tip: Point) {
     let base = tip.towards(from, HEAD / length);
     let (dx, dy) = ((tip.y - base.y) / 2.0, (base.x - tip.x) / 2.0);
     let head = vec![tip, Point { x: base.x + dx, y: base.y + dy }, Point { x: base.x - dx, y: base.y - dy }];
-    pen.add(Shape::Line(from, base), Ink::Flight(MessageKind::Request, Delivery::Done));
+    pen.add(Shape::Line(from, base), Ink::Lane);
     pen.add(Shape::Polygon(head), Ink::Head(MessageKind::Request));
 }

@@ -6,7 +6,7 @@ use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use paxoscope::app::{Playback, Simulation};
-use paxoscope::protocol::{NodeId, Timer};
+use paxoscope::protocol::{Ballot, NodeId, Timer};
 use paxoscope::scene::board::{Board, Form, Handle, Page, Story, Subject, Window};
 use paxoscope::scene::{Lanes, Rect, Size, Stretch};
 use paxoscope::sim::{Event, History};
@@ -250,6 +250,29 @@ fn tips_stay_put_on_a_full_board() {
         });
     }
     assert_eq!(moved, []);
+}
+
+#[test]
+fn every_accept_of_a_takeover_can_be_delivered_by_hand() {
+    const TAKEOVER: &str = "S1 wants a; S1 proposes a; S1 wants b; S1 proposes b; S1 wants c; S1 proposes c;
+        deliver accept a S1 -> S2; deliver accept c S1 -> S3; crash S1; fire detector S2; deliver every prepare;
+        deliver every promise; S2 proposes a; S2 proposes no-op; S2 proposes c";
+    for (width, height) in [(1280.0, 340.0), (1366.0, 520.0), (1920.0, 520.0)] {
+        let mut history = played("protocol: textbook-multi-paxos\nclients: 0", TAKEOVER);
+        let open = |history: &History| -> Vec<_> {
+            let in_flight = history.world().in_flight().iter();
+            let is_new = |ballot: Ballot| ballot.round == 2;
+            in_flight.filter(|packet| packet.message.ballot().is_some_and(is_new)).map(|it| it.id).collect()
+        };
+        assert_eq!(open(&history).len(), 6);
+        while let Some(&next) = open(&history).first() {
+            let handles = drawn(&history, window(width, height, Form::WithButtons)).handles;
+            for id in open(&history) {
+                assert!(handles.iter().any(|handle| handle.subject == Subject::Tip(id)), "{width}: {id:?}");
+            }
+            history.act(&Event::Deliver(next)).expect("it is in flight");
+        }
+    }
 }
 
 fn for_each_delivery_of_a_long_duel(mut visit: impl FnMut(&History, &History)) {

@@ -45,6 +45,10 @@ const SUFFICIENT_GAP: f32 = 60.0;
 
 /// A log grid with more full-sized slots leaves no room for legible cards.
 const SLOTS_BESIDE_STAGE_MAX: usize = 6;
+/// With more servers, even a long log of one-line cells is illegible beside their cards.
+const SERVERS_BESIDE_STAGE_MAX: usize = 4;
+/// The largest share of the height that logs take from the diagram above them.
+const LOGS_SHARE_MAX: f32 = 0.4;
 
 /// The place of the ballot table or log grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
@@ -79,6 +83,8 @@ struct Inputs {
     font_size: f32,
     view: PresentationView,
     wants_grid: bool,
+    /// Whether a log grid goes below the diagram, as in a sandbox.
+    has_logs_below: bool,
     terms: Terms,
     hidden: NodeSet,
     language: String,
@@ -139,6 +145,9 @@ impl Slides {
             font_size: self.font_size(presentation),
             view: presentation.view,
             wants_grid: presentation.view == PresentationView::Stage && wants_grid.unwrap_or(is_log),
+            has_logs_below: presentation.view == PresentationView::Diagram
+                && is_log
+                && matches!(page, Page::Sandbox(_)),
             terms: session.terms,
             hidden: session.lanes.hidden(),
             language: crate::text::spoken().to_string(),
@@ -297,6 +306,14 @@ impl Inputs {
         view: &View<'_>,
         lesson: Option<&LessonPage>,
     ) -> Vec<Option<PlacedGrid>> {
+        if self.has_logs_below {
+            let body = self.body();
+            let fits = |format: &GridFormat| {
+                format.size.width <= body.width && format.size.height <= LOGS_SHARE_MAX * body.height
+            };
+            let format = GridFormat::all(history, view, true).into_iter().find(fits);
+            return vec![format.map(|format| (GridPlace::Below, format))];
+        }
         if !self.wants_grid {
             return vec![None];
         }
@@ -304,9 +321,9 @@ impl Inputs {
         let mut grids = Vec::new();
         if let Some(page) = lesson {
             for format in formats {
-                let is_wide = view.setup().first_slot().is_some()
-                    && !format.is_one_line
-                    && format.length > SLOTS_BESIDE_STAGE_MAX;
+                let is_long = view.setup().first_slot().is_some() && format.length > SLOTS_BESIDE_STAGE_MAX;
+                let has_many_rows = view.setup().with_role(Role::Server).count() > SERVERS_BESIDE_STAGE_MAX;
+                let is_wide = is_long && (!format.is_one_line || has_many_rows);
                 let places = grid_places(is_wide, page.part_has_task());
                 grids.extend(places.iter().map(|&place| Some((place, format))));
             }

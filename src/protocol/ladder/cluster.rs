@@ -344,6 +344,10 @@ impl Cluster for Config {
         self.is_textbook()
     }
 
+    fn application_state(&self, executed: &Sequence) -> Option<String> {
+        self.has_operations().then(|| self.store_contents(executed))
+    }
+
     fn answered_request<'a>(&self, state: &'a Sequence) -> Option<(&'a Value, Option<Value>)> {
         let request = state.latest_first().next().filter(|_| self.replies_with_results())?;
         Some((request, self.has_result(request).then(|| self.result(state))))

@@ -22,7 +22,9 @@ const LOG_WIDTH_MAX: f32 = 124.0;
 const ENTRIES_MAX: u32 = 8;
 /// The distance between lanes at which a state gets a second line.
 const PITCH_FOR_TWO_LINES: f32 = 37.0;
-pub(super) const BUTTON_WIDTH: f32 = 100.0;
+const BUTTON_WIDTH: f32 = 100.0;
+/// A server's buttons have longer names, such as "Send heartbeat".
+const SERVER_BUTTON_WIDTH: f32 = 124.0;
 pub(super) const NARROW: f32 = 520.0;
 
 pub(super) struct LaneText {
@@ -36,6 +38,7 @@ pub(super) struct Ends {
     pub states_width: f32,
     /// Without room for buttons, a node's menu has its moves.
     pub buttons_width: f32,
+    pub button_width: f32,
 }
 
 impl Ends {
@@ -62,7 +65,8 @@ impl Ends {
         let widest_name = lanes.iter().map(|lane| Font::STAGE_BOLD.width(&lane.name)).fold(16.0, f32::max);
         let widest_state =
             lanes.iter().flat_map(|lane| &lane.state).map(|line| Font::STAGE.width(line)).reduce(f32::max);
-        let usual = if wording.view.setup().first_slot().is_some() {
+        let is_log = wording.view.setup().first_slot().is_some();
+        let usual = if is_log {
             LOG_WIDTH_MAX.min(room)
         } else if wording.view.setup().numbering() == Numbering::Pairs {
             PAIRED_STATE_WIDTH.min(room)
@@ -71,13 +75,15 @@ impl Ends {
         };
         let card_width =
             widest_state.map_or(0.0, |widest| bounded(widest, usual, room) + 2.0 * STATE_PADDING);
+        let button_width = if is_log { SERVER_BUTTON_WIDTH } else { BUTTON_WIDTH };
         let buttons_width = match line_count {
             _ if form != Form::WithButtons || width < NARROW => 0.0,
             // Close lanes have their two buttons side by side.
-            1 => 2.0 * BUTTON_WIDTH,
-            _ => BUTTON_WIDTH,
+            1 => 2.0 * button_width,
+            _ => button_width,
         };
-        Ends { lanes, buttons_width, names_width: widest_name + 2.0 * EDGE, states_width: card_width + EDGE }
+        let names_width = widest_name + 2.0 * EDGE;
+        Ends { lanes, names_width, states_width: card_width + EDGE, buttons_width, button_width }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::{Monkey, key_press};
 use crate::common::source::repository;
 use crate::common::student::{Student, act};
+use paxoscope::app::LayoutChange;
 use paxoscope::app::lecture::{Clip, LectureAction, LectureDialog, LectureEdit, NewItem};
 use paxoscope::app::{
     AuthorAction, CheckAction, ClassAction, ClassVisit, ClockAction, CourseAction, EditorAction,
@@ -110,7 +111,8 @@ impl Monkey {
         if self.state.address().starts_with("#/lectures") {
             use LectureAction::{Copy, Create, Delete, Download, Edit, Select};
             let insert = Edit(LectureEdit::Insert(self.pick([NewItem::Sandbox, NewItem::Question])?));
-            let actions = [Create, Copy, Delete, Download, Select(1), insert, Edit(LectureEdit::Remove)];
+            let change = Edit(self.pick([LectureEdit::Remove, LectureEdit::ToggleOptional])?);
+            let actions = [Create, Copy, Delete, Download, Select(1), insert, change];
             return self.pick(actions.map(Request::from).into_iter().chain([Playback::Undo.into()]));
         }
         let cursor = self.state.session()?.history.cursor();
@@ -129,6 +131,7 @@ impl Monkey {
             Quiz::Hands { item: self.state.current_question(), choice: 0, by: 1 }.into(),
             LectureAction::Toggle(LectureDialog::Overview).into(),
             RunsAction::Name(cursor, "here".to_owned()).into(),
+            LayoutChange::OpenSlot(self.pick([None, Some(1), Some(3)])?).into(),
             EditorAction::AddText.into(),
             CourseAction::Review.into(),
             MeasurementAction::Open.into(),

@@ -190,6 +190,19 @@ impl Config {
         commands.into_iter().fold(ok, |_, command| store.apply(&self.operation(command)))
     }
 
+    /// Lists what the store holds after some commands: the balance, if the clients use the account, and the keys.
+    pub(crate) fn store_contents(&self, executed: &Sequence) -> String {
+        let mut store = Store::default();
+        for command in executed.values() {
+            store.apply(&self.operation(command));
+        }
+        let is_banking = |text| matches!(Operation::parse(text), Operation::Bank(_));
+        let has_account = self.textbook().operations.split(';').any(is_banking);
+        let balance = has_account.then(|| format!("${}", store.balance));
+        let pairs = store.pairs().into_iter().map(|(key, value)| format!("{key} = {value}"));
+        balance.into_iter().chain(pairs).collect::<Vec<_>>().join(", ")
+    }
+
     pub(crate) fn is_read(&self, command: &Value) -> bool {
         matches!(self.operation(command), Operation::Get(_))
     }

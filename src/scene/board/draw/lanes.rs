@@ -4,7 +4,7 @@ use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
 use crate::protocol::NodeId;
 use crate::scene::board::deeds::Deed;
-use crate::scene::board::ends::{BUTTON_WIDTH, EDGE, LaneText, STATE_PADDING};
+use crate::scene::board::ends::{EDGE, LaneText, STATE_PADDING};
 use crate::scene::board::lanes::separation;
 use crate::scene::board::plot::{Stop, Topic};
 use crate::scene::board::ruler::ELLIPSIS_WIDTH;
@@ -165,18 +165,19 @@ impl Pen<'_> {
         let view = &layout.wording.view;
         let name = view.notation().node(node);
         let room = layout.ends.buttons_width;
+        let width = layout.ends.button_width;
         let end = layout.ruler.width - EDGE + STATE_PADDING;
         for button in card_buttons(view, node).into_iter().filter(|button| button.is_natural) {
-            let rise = if room > BUTTON_WIDTH { 0.0 } else { BUTTON_HEIGHT / 2.0 + 0.5 };
+            let rise = if room > width { 0.0 } else { BUTTON_HEIGHT / 2.0 + 0.5 };
             let (x, middle) = if button.turn == Turn::FollowUp {
                 (end - room + STATE_PADDING / 2.0, y - rise)
             } else {
-                (end - BUTTON_WIDTH + STATE_PADDING / 2.0, y + rise)
+                (end - width + STATE_PADDING / 2.0, y + rise)
             };
             let rect = Rect {
                 x,
                 y: middle - BUTTON_HEIGHT / 2.0,
-                width: BUTTON_WIDTH - STATE_PADDING,
+                width: width - STATE_PADDING,
                 height: BUTTON_HEIGHT,
             };
             let label = format!("{name}: {}", button.offer.label);

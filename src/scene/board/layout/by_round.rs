@@ -2,6 +2,7 @@
 
 use super::planned::simplify;
 use super::{Layout, STEPS_MAX, rooms};
+use crate::protocol::MessageKind;
 use crate::scene::Stretch;
 use crate::scene::board::columns::Measured;
 use crate::scene::board::fit::Fit;
@@ -77,6 +78,9 @@ impl<'a> Layout<'a> {
         let fitter = self.fitter(window);
         let rooms = rooms(measured);
         let mut priorities = priorities(&self.plot, measured, &focus.required, focus);
+        if let Some(fit) = self.fit_open_rounds(window, measured, focus, &priorities) {
+            return fit;
+        }
         let still_holds = |fit: &Fit| {
             let shows_focus = priorities.required.iter().all(|&column| fit.details[column] >= Detail::Arrows);
             shows_focus && fitter.ruler(fit.frame).holds(&rooms, &fit.details)
@@ -93,6 +97,33 @@ impl<'a> Layout<'a> {
             .or_else(|| fitter.folded(&rooms, &priorities, 0.0))
             .or_else(|| fitter.shrunk(&rooms, &priorities))
             .unwrap_or_else(|| fitter.partial(&rooms, &priorities))
+    }
+
+    /// A leader has a round open for each slot. On a board that is driven by hand, these matter more than any cause,
+    /// because only their arrows deliver their messages. Returns `None` unless the board must choose between the two.
+    fn fit_open_rounds(
+        &self,
+        window: Window,
+        measured: &[Measured],
+        focus: &Focus,
+        usual: &Priorities,
+    ) -> Option<Fit> {
+        let has_other_focus = focus.centre.is_some() || !focus.violation.steps.is_empty();
+        let is_log = self.wording.view.setup().first_slot().is_some();
+        if window.form != Form::WithButtons || !is_log || has_other_focus {
+            return None;
+        }
+        let fitter = self.fitter(window);
+        let rooms = rooms(measured);
+        let open = columns_among(&self.plot, measured, &open_rounds(self.story)?);
+        let is_complete = rooms.iter().all(|room| !room.follows_omission);
+        if open.len() < 2 || is_complete && fitter.whole(&rooms, 0.0).is_some() {
+            return None;
+        }
+        let latest = Causes::only(self.story.history, self.story.history.position());
+        let required = [open, columns_among(&self.plot, measured, &latest)].concat();
+        let wanted = [usual.required.clone()].into_iter().chain(usual.wanted.iter().cloned()).collect();
+        fitter.folded(&rooms, &Priorities { required, wanted, ..usual.clone() }, 0.0)
     }
 
     /// Plans for the columns up to the latest round, in a way that no delivery changes. Later ones get the rest.
@@ -132,6 +163,18 @@ fn round_start(story: &Story<'_>) -> Option<usize> {
     let now = story.history.position();
     let starts_round = |&step: &usize| record.sent(step).any(Plot::starts_round);
     (now.saturating_sub(STEPS_MAX)..=now).rfind(starts_round)
+}
+
+/// The messages of the latest round's ballot that were in flight when that round began. They stay the same while they
+/// arrive, and so does the board.
+fn open_rounds(story: &Story<'_>) -> Option<Causes> {
+    let start = round_start(story)?;
+    let ballot = Record::new(story.history).sent(start).find_map(|packet| packet.message.ballot())?;
+    let in_flight = story.at(start).world.in_flight().iter();
+    let open = in_flight.filter(|packet| {
+        packet.message.ballot() == Some(ballot) && packet.message.kind() != MessageKind::Heartbeat
+    });
+    Some(Causes { messages: open.map(|packet| packet.id).collect(), ..Causes::default() })
 }
 
 pub(super) fn priorities(

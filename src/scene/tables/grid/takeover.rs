@@ -112,14 +112,12 @@ impl Takeover {
                 == (node, MessageKind::Promise, Some(self.ballot))
         };
         let is_awaited = self.plan.is_none() && cells.view.world.in_flight().iter().any(is_arriving);
-        let (is_counted, status) = match report {
-            Some(_) => (Some(true), "takeover-promised"),
-            None if is_awaited => (None, "takeover-awaited"),
-            None => (Some(false), "takeover-unheard"),
-        };
-        row.is_counted = is_counted;
+        if is_awaited && report.is_none() {
+            return;
+        }
+        row.is_counted = Some(report.is_some());
         if row.status.is_empty() {
-            row.status = say(status, &[]);
+            row.status = say(if report.is_some() { "takeover-promised" } else { "takeover-unheard" }, &[]);
         }
         let Some(votes) = report else { return };
         for (cell, &slot) in row.cells.iter_mut().zip(slots).filter(|(_, slot)| **slot >= self.first_open) {

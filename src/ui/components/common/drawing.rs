@@ -90,14 +90,15 @@ fn outline(shape: &Shape) -> String {
             add("M", &numbers(points));
             add("z", &[]);
         }
-        // The ends are either rounded or straight.
         Shape::Rect(rect, round) => {
-            let end = round.min(rect.width / 2.0);
-            let side = rect.width - 2.0 * end;
-            add("M", &[rect.x + end, rect.y]);
+            let radius = round.min(rect.width / 2.0).min(rect.height / 2.0);
+            let corner = |dx: f32, dy: f32| [radius, radius, 0.0, 0.0, 1.0, dx * radius, dy * radius];
+            add("M", &[rect.x + radius, rect.y]);
             for way in [1.0, -1.0] {
-                add("h", &[way * side]);
-                add("a", &[end, rect.height / 2.0, 0.0, 0.0, 1.0, 0.0, way * rect.height]);
+                add("h", &[way * (rect.width - 2.0 * radius)]);
+                add("a", &corner(way, way));
+                add("v", &[way * (rect.height - 2.0 * radius)]);
+                add("a", &corner(-way, way));
             }
         }
         Shape::Circle(at, radius) => {

@@ -127,7 +127,8 @@ fn picture(
     }
     let presentation = state.presentation();
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
-    let grid = layout.grid.filter(|_| figure.is_none() && backdrop != Backdrop::Nothing);
+    let has_other_neighbour = figure.is_some() || has_algorithm && presentation.has_diagram();
+    let grid = layout.grid.filter(|_| !has_other_neighbour && backdrop != Backdrop::Nothing);
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
     let format = grid.and(layout.grid_format(slide));
     // A figure or a picture replaces whichever view is chosen.
@@ -137,10 +138,11 @@ fn picture(
             if has_stage(state, layout, backdrop) || figure.is_some() {
                 { figure.unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
             }
+            if has_board && !(has_algorithm && state.slide_has_stage()) {
+                <Companion state={deferred.clone()} />
+            }
             if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {
                 <GridView {run} {format} />
-            } else if has_board && !(has_algorithm && state.slide_has_stage()) {
-                <Companion state={deferred.clone()} />
             }
             if has_algorithm { { exhibits::algorithm(deferred) } }
         </div>

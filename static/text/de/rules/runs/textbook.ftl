@@ -66,7 +66,6 @@ offer-reconfigure = Rekonfigurieren
 takeover-plan = Vorschlag
 takeover-promised = meldete
 takeover-unheard = nicht gehört
-takeover-awaited = unterwegs
 takeover-no-vote = nichts
 takeover-no-report = ungemeldet
 takeover-free = frei

@@ -67,7 +67,6 @@ offer-reconfigure = Reconfigure
 takeover-plan = proposes
 takeover-promised = reported
 takeover-unheard = not heard
-takeover-awaited = on its way
 takeover-no-vote = nothing
 takeover-no-report = no report
 takeover-free = free
