@@ -275,6 +275,16 @@ fn every_accept_of_a_takeover_can_be_delivered_by_hand() {
     }
 }
 
+#[test]
+fn lease_and_grants_are_named_bands_with_and_without_time() {
+    const CLUSTER: &str = "protocol: textbook-multi-paxos\noperations: Put k x\nreads: lease";
+    let by_hand = "C1 asks; deliver request C1 -> S1; deliver every lease; deliver every grant";
+    for (timing, script) in [("", by_hand), ("\ndelays: 10\ntimeouts: 2000", "C1 asks; wait 90 ms")] {
+        let board = drawn(&played(&format!("{CLUSTER}{timing}"), script), SLIDE);
+        assert_eq!((places(&board, "lease").len(), places(&board, "grant").len()), (1, 2), "{script}");
+    }
+}
+
 fn for_each_delivery_of_a_long_duel(mut visit: impl FnMut(&History, &History)) {
     const MOVES: &str =
         "A prepares 1; B prepares 2; A sends accept; A prepares 3; B sends accept; B prepares 4;

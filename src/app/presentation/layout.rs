@@ -311,7 +311,9 @@ impl Inputs {
             let fits = |format: &GridFormat| {
                 format.size.width <= body.width && format.size.height <= LOGS_SHARE_MAX * body.height
             };
-            let format = GridFormat::all(history, view, true).into_iter().find(fits);
+            let formats = GridFormat::all(history, view, true);
+            let roomy = formats.first().map(|format| format.roomy());
+            let format = roomy.into_iter().chain(formats).find(fits);
             return vec![format.map(|format| (GridPlace::Below, format))];
         }
         if !self.wants_grid {

@@ -198,12 +198,13 @@ impl AppState {
         let has_opening = self.layout().item_view == Some(ItemView::Proof) && !opening.is_empty();
         let before_proof = ProofStep::before(&steps);
         let texts = steps.into_iter().map(|step| (vec![paragraph(&step.text)], step));
-        let slides =
-            has_opening.then(|| (opening, before_proof)).into_iter().chain(texts).flat_map(|(text, step)| {
+        let slides = has_opening.then_some((opening, before_proof)).into_iter().chain(texts).flat_map(
+            |(text, step)| {
                 text_slides(text, layout.band, Backdrop::Picture)
                     .into_iter()
                     .map(move |slide| Slide { proof: Some(step.clone()), ..slide })
-            });
+            },
+        );
         Some(slides.collect())
     }
 

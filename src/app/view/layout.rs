@@ -187,7 +187,8 @@ impl AppState {
     pub fn shows_grid(&self) -> bool {
         let layout = self.layout();
         if self.presentation().is_seen() {
-            !self.presentation().has_diagram() && self.slide_layout().is_some_and(|slides| slides.grid.is_some())
+            !self.presentation().has_diagram()
+                && self.slide_layout().is_some_and(|slides| slides.grid.is_some())
         } else {
             self.grid_kind().is_some()
                 && layout.wants_grid.unwrap_or(!layout.preferences.details && !self.is_duel_sandbox())

@@ -12,7 +12,7 @@ impl LectureItem {
         let heading = heading_text(block);
         let (rest, number) = split_number(&heading).unzip();
         self.number = number;
-        self.title = rest.unwrap_or(&heading).to_owned();
+        rest.unwrap_or(&heading).clone_into(&mut self.title);
         if let Some((title, minutes, is_optional)) = split_remarks(&self.title) {
             (self.title, self.minutes, self.is_optional) = (title.to_owned(), minutes, is_optional);
         }
@@ -61,6 +61,12 @@ impl Lecture {
         let stated: Vec<Option<usize>> = self.items.iter().map(&mut claim).collect();
         let mut free = (1..).filter(|number| !taken.contains(number));
         stated.into_iter().filter_map(|number| number.or_else(|| free.next())).collect()
+    }
+
+    /// The whole time, if every item states its own.
+    #[cfg(feature = "ui")]
+    pub fn stated_minutes(&self) -> Option<u32> {
+        self.items.iter().map(|item| item.minutes).sum::<Option<u32>>().filter(|&minutes| minutes > 0)
     }
 
     /// The time without the optional items, if there are any and every other item states its time.

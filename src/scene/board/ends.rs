@@ -38,7 +38,7 @@ pub(super) struct Ends {
     pub states_width: f32,
     /// Without room for buttons, a node's menu has its moves.
     pub buttons_width: f32,
-    pub button_width: f32,
+    pub width_per_button: f32,
 }
 
 impl Ends {
@@ -75,15 +75,15 @@ impl Ends {
         };
         let card_width =
             widest_state.map_or(0.0, |widest| bounded(widest, usual, room) + 2.0 * STATE_PADDING);
-        let button_width = if is_log { SERVER_BUTTON_WIDTH } else { BUTTON_WIDTH };
+        let width_per_button = if is_log { SERVER_BUTTON_WIDTH } else { BUTTON_WIDTH };
         let buttons_width = match line_count {
             _ if form != Form::WithButtons || width < NARROW => 0.0,
             // Close lanes have their two buttons side by side.
-            1 => 2.0 * button_width,
-            _ => button_width,
+            1 => 2.0 * width_per_button,
+            _ => width_per_button,
         };
         let names_width = widest_name + 2.0 * EDGE;
-        Ends { lanes, names_width, states_width: card_width + EDGE, buttons_width, button_width }
+        Ends { lanes, names_width, states_width: card_width + EDGE, buttons_width, width_per_button }
     }
 }
 

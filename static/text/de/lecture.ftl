@@ -29,6 +29,7 @@ lecture-length = { $minutes } Min. · { $slides ->
 lecture-lengths = { $length } · { $minutes } Min. ohne die optionalen Einträge
 lecture-optional-minutes = optional, { $count } Min.
 lecture-present-in = In { $minutes } Min. präsentieren
+lecture-takes = Die ganze Vorlesung dauert { $minutes } Minuten.
 lecture-present-short = Ohne optionale Einträge präsentieren
 lecture-field-optional = Optional: Die kurze Fassung lässt ihn aus
 lecture-bad-slot = „slot“ braucht eine Zahl ab 1 und „view: proof“, hier steht aber „{ $text }“

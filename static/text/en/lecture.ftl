@@ -29,6 +29,7 @@ lecture-length = { $minutes } min · { $slides ->
 lecture-lengths = { $length } · { $minutes } min without the optional items
 lecture-optional-minutes = optional, { $count } min
 lecture-present-in = Present in { $minutes } min
+lecture-takes = It takes { $minutes } minutes in full.
 lecture-present-short = Present without optional items
 lecture-field-optional = Optional: the short route skips it
 lecture-bad-slot = “slot” takes a number from 1 and needs “view: proof”, but this is “{ $text }”

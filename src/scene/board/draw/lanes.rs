@@ -165,7 +165,7 @@ impl Pen<'_> {
         let view = &layout.wording.view;
         let name = view.notation().node(node);
         let room = layout.ends.buttons_width;
-        let width = layout.ends.button_width;
+        let width = layout.ends.width_per_button;
         let end = layout.ruler.width - EDGE + STATE_PADDING;
         for button in card_buttons(view, node).into_iter().filter(|button| button.is_natural) {
             let rise = if room > width { 0.0 } else { BUTTON_HEIGHT / 2.0 + 0.5 };

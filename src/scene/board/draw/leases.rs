@@ -13,6 +13,8 @@ use crate::text::say;
 const HEIGHT: f32 = 14.0;
 /// The gap that shows where a timer starts again.
 const GAP: f32 = 1.5;
+/// How far a running band reaches beyond the present, so that one that has just begun is visible.
+const LEAD: f32 = 12.0;
 /// The distance between the places that a band's name tries.
 const SLIDE: f32 = 8.0;
 
@@ -46,6 +48,9 @@ impl Pen<'_> {
         if !layout.wording.view.setup().cluster().has_leases() {
             return Vec::new();
         }
+        // On a time axis, a band that still runs must not seem to last until the axis ends.
+        let now = layout.story.history.position();
+        let end = layout.x_of_step(now).map_or(layout.ruler.right, |x| x + LEAD);
         let mut bands = Vec::new();
         for (node, y) in layout.rows.iter() {
             let mut open = Period::of(layout.story.at(layout.plot.start).world, node);
@@ -53,7 +58,7 @@ impl Pen<'_> {
             let changes = self.changes_on_lane(node, Stop::is_step);
             let periods =
                 changes.into_iter().map(|(step, x)| (Period::of(layout.story.at(step).world, node), x));
-            for (period, x) in periods.chain([(None, layout.ruler.right)]) {
+            for (period, x) in periods.chain([(None, end)]) {
                 if period == open {
                     continue;
                 }
@@ -96,7 +101,7 @@ impl Pen<'_> {
             let offsets =
                 (0..).map(|index| count(index) * SLIDE).take_while(|offset| offset + width <= rect.width);
             let spots = offsets.flat_map(|offset| {
-                let rise = (HEIGHT + LINE_HEIGHT) / 2.0;
+                let rise = f32::midpoint(HEIGHT, LINE_HEIGHT);
                 [-rise, rise].map(|dy| {
                     Rect::around(
                         point(rect.x + offset + width / 2.0, rect.centre().y + dy),

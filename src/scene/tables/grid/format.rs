@@ -17,6 +17,7 @@ const SCALE_MAX: f32 = 1.6;
 /// The width of a slot whose command is not yet known. It has room for "m10", and in Raft for a term too.
 const OPEN_SLOT_WIDTH: f32 = 3.0;
 const OPEN_INDEX_WIDTH: f32 = 3.5;
+const NO_OP_SLOT_WIDTH: f32 = 4.6;
 const BALLOTS_MAX: usize = 10;
 /// A longer value is abbreviated, as on the cards.
 const VALUE_CHARS_MAX: usize = 9;
@@ -179,6 +180,13 @@ impl GridFormat {
     fn with_legend(self) -> Self {
         let size = Size { height: self.size.height + self.scale * LEGEND, ..self.size };
         GridFormat { has_legend: true, size, ..self }
+    }
+
+    /// Returns a format of one-line cells with room for a no-op and its ballot, at the size of the slide's text.
+    pub fn roomy(self) -> Self {
+        let extra = self.scale * count(self.length) * (NO_OP_SLOT_WIDTH - self.columns[1]);
+        let size = Size { width: self.size.width + extra, ..self.size };
+        GridFormat { columns: [self.columns[0], NO_OP_SLOT_WIDTH], size, ..self }.enlarged()
     }
 
     /// Returns the format at the size of the slide's text.

@@ -58,10 +58,11 @@ fn tile(dispatch: &Dispatch, key: &LectureKey, source: &str) -> Html {
     let lecture = Lecture::parse(source).unwrap_or_default();
     let start = LectureRoute::Slide(key.clone(), Bookmark::default());
     let outline = if let LectureKey::Saved(_) = key { "lecture-edit" } else { "lecture-outline" };
+    let time = lecture.stated_minutes().map(|minutes| say("lecture-takes", &[("minutes", minutes.into())]));
     html! {
         <li class="tile lecture-tile">
             <a href={start.to_string()}>{ leaf("b", "", title(&lecture)) }</a>
-            { leaf("span", "", &lecture.summary) }
+            { leaf("span", "", format!("{} {}", lecture.summary, time.unwrap_or_default())) }
             <p class="actions" role="group" aria-label={title(&lecture)}>
                 { action(dispatch, "solid", "nav-present", LectureAction::Present(start).into()) }
                 { short_route(dispatch, key, &lecture) }
