@@ -83,7 +83,7 @@ fn algorithm_marks_an_election_together_with_its_proposals() {
         .filter(|line| line.mark == Some(LineMark::Current))
         .map(|line| line.remark.as_str())
         .collect();
-    assert_eq!(marked, ["S₃: a quorum, so lead ballot 3", "S₃: slot 2 gets y"]);
+    assert_eq!(marked, ["S₃: a quorum, so lead ballot 3", "S₃: slot 1 gets x; slot 2 gets y"]);
 }
 
 #[test]

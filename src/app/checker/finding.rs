@@ -3,7 +3,8 @@
 use super::random::{ballot_failure_words, random_failure_words};
 use crate::app::{Checker, Finding, Session};
 use crate::check::{
-    Bounds, Contention, Goal, Limit, NoLivelock, Shortage, StandardCheck, Violation, checks, properties,
+    Bounds, Contention, Goal, Limit, NoLivelock, Property, Shortage, StandardCheck, Violation, checks,
+    properties,
 };
 use crate::protocol::{Numbering, Setup};
 use crate::scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
@@ -219,7 +220,7 @@ impl Finding {
             SearchState::Searching => (plain("verdict-searching"), String::new()),
             SearchState::Found(goal) => {
                 let note = match goal {
-                    Goal::Breaks(property) => property.label(),
+                    Goal::Breaks(property) => self.violation_note(*property),
                     Goal::Livelock(_) => self.livelock_note(),
                     _ => String::new(),
                 };
@@ -247,6 +248,13 @@ impl Finding {
                 (plain("verdict-stopped-memory"), plain("verdict-stopped-note"))
             }
         }
+    }
+
+    fn violation_note(&self, property: Property) -> String {
+        let violation =
+            say("random-property", &[("property", property.label().trim_end_matches('.').into())]);
+        let start = (self.from.index() > 0).then(|| say("verdict-after-opening", &[]));
+        [violation].into_iter().chain(start).collect::<Vec<_>>().join(" ")
     }
 
     /// Explains a livelock. If the search was incomplete, a shorter one may exist.

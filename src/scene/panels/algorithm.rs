@@ -34,6 +34,7 @@ struct Application {
     /// The key by which a line cites it.
     key: String,
     is_bug: bool,
+    slot: Option<Fact>,
     remark: Option<String>,
 }
 
@@ -86,12 +87,13 @@ fn applications(view: &View<'_>, history: &History, position: usize) -> Vec<Appl
     let of_rule = |(_, rule): &(NodeId, Rule)| {
         let key = line_key(rule, before);
         let remark = remark(view, before, &key, rule.facts());
-        Application { node, key, is_bug: false, remark }
+        let slot = rule.facts().into_iter().find(|(name, _)| *name == "slot").map(|(_, slot)| slot);
+        Application { node, key, is_bug: false, slot, remark }
     };
     let of_bug = |bug: &Bug| {
         let key = bug.key().to_owned();
         let remark = remark(view, before, &key, bug.facts());
-        Application { node, key, is_bug: true, remark }
+        Application { node, key, is_bug: true, slot: None, remark }
     };
     let bugs = history.report_at(position).bugs.iter().map(of_bug);
     step.rules.iter().map(of_rule).chain(bugs).collect()
@@ -116,13 +118,27 @@ fn remark(view: &View<'_>, before: &Node, key: &str, mut facts: Vec<(&str, Fact)
     Some(view.notation().with_facts(&key, &facts))
 }
 
-/// Names all the nodes for which the remark is true.
+/// Names all the nodes for which the remark is true. If a node ran the line for several slots, lists as many as fit.
 fn latest_remark(view: &View<'_>, applied: &[&Application]) -> Option<String> {
+    const LENGTH_MAX: usize = 52;
     // A later step that follows the rule must not hide the one that broke it.
-    let remarks =
-        applied.iter().filter_map(|application| Some((application.is_bug, application.remark.as_ref()?)));
-    let (_, remark) = remarks.max_by_key(|(is_bug, _)| *is_bug)?;
+    let remarks = applied.iter().filter_map(|application| Some((application, application.remark.as_ref()?)));
+    let (latest, remark) = remarks.clone().max_by_key(|(application, _)| application.is_bug)?;
     let alike = applied.iter().filter(|application| application.remark.as_ref() == Some(remark));
     let nodes: NodeSet = alike.map(|application| application.node).collect();
-    Some(format!("{}: {remark}", view.notation().nodes(nodes.iter())))
+    let mut slots = vec![&latest.slot];
+    let mut text = remark.clone();
+    for (earlier, remark) in remarks.rev().filter(|_| nodes.len() == 1 && latest.slot.is_some()) {
+        if earlier.node != latest.node || earlier.slot.is_none() || slots.contains(&&earlier.slot) {
+            continue;
+        }
+        let longer = format!("{remark}; {text}");
+        if longer.chars().count() > LENGTH_MAX {
+            text.insert_str(0, "…; ");
+            break;
+        }
+        slots.push(&earlier.slot);
+        text = longer;
+    }
+    Some(format!("{}: {text}", view.notation().nodes(nodes.iter())))
 }

@@ -19,7 +19,7 @@ pub(super) enum Weight {
     Reaction,
     /// A promise from an acceptor that has voted. Unlike the other promises, it can determine the proposer's value.
     Report,
-    /// A node learns a value, executes a command or decides a transaction.
+    /// A node learns a value, executes a command, obtains a lease or decides a transaction.
     Outcome,
     /// A node becomes leader or steps down.
     Leadership,
@@ -62,7 +62,9 @@ fn milestone(before: &World, step: &Step, after: &World) -> Option<Weight> {
     let known = |world: &World| world.ledger().learned.len() + world.ledger().decisions.len();
     let has_won = |world: &World| world.node(node).phase() == Phase::Chosen;
     let learns = known(after) > known(before) || has_won(after) && !has_won(before);
-    (learns || executed(after) > executed(before)).then_some(Weight::Outcome)
+    let has_lease = |world: &World| world.node(node).holds_lease(world.setup(), node);
+    let gains_lease = has_lease(after) && !has_lease(before);
+    (learns || gains_lease || executed(after) > executed(before)).then_some(Weight::Outcome)
 }
 
 fn reports_a_vote(before: &World, step: &Step) -> bool {

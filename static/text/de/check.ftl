@@ -22,6 +22,7 @@ verdict-found = { $what } in { $steps ->
    *[other] { $steps } Schritten
   } (kürzester Lauf)
 verdict-found-now = { $what }, schon jetzt
+verdict-after-opening = Die Schritte vor dem Beginn der Suche sind nicht mitgezählt.
 verdict-broken = Verletzt
 verdict-chosen = Gewählt
 verdict-stuck = Stillstand

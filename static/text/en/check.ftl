@@ -22,6 +22,7 @@ verdict-found = { $what } in { $steps ->
    *[other] { $steps } steps
   } (shortest run)
 verdict-found-now = { $what } already
+verdict-after-opening = The count leaves out the steps before the search began.
 verdict-broken = Violated
 verdict-chosen = Chosen
 verdict-stuck = Deadlocked
