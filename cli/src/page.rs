@@ -68,6 +68,7 @@ fn checked(folder: &Path, options: &Dist) -> Result<CourseFolder> {
             eprintln!("{diagnostic}");
         }
     }
+    course.public_notes().for_each(|note| eprintln!("{note}"));
     if options.dry_run {
         println!("{}", course.inventory(folder));
         if out.exists() {

@@ -102,7 +102,11 @@ pub use sandbox::prediction::Guess;
 pub(crate) use screen::Screen;
 pub use state::{AppState, Kept, first_sandbox};
 pub use storage::backup::Backup;
+#[doc(hidden)]
+pub use storage::bundle::{UnpackError, Unpacker, picture_places};
 pub use storage::drafts::merge_drafts;
+#[doc(hidden)]
+pub use storage::foreign::foreign_format;
 pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
 pub use storage::runs::{Saved, eviction_notice, merge_changed, merge_runs};

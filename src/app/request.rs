@@ -305,6 +305,9 @@ pub enum Transfer {
     /// The same for the answer to a question.
     #[doc(hidden)]
     ExportExplanation(ExportFormat, Rc<str>, crate::scene::causes::Why),
+    /// The browser's storage is full or disabled.
+    #[doc(hidden)]
+    StorageRefused,
 }
 
 impl Request {
@@ -326,10 +329,13 @@ impl Request {
             Request::Lab(action) => {
                 !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
             }
-            Request::Lecture(action) => {
-                !matches!(action, LectureAction::Fetched(..) | LectureAction::Stored(..))
+            Request::Lecture(action) => !matches!(
+                action,
+                LectureAction::Fetched(..) | LectureAction::Stored(..) | LectureAction::Adopt(_)
+            ),
+            Request::Transfer(transfer) => {
+                !matches!(transfer, Transfer::ContinueImport | Transfer::StorageRefused)
             }
-            Request::Transfer(transfer) => *transfer != Transfer::ContinueImport,
             Request::View(change) => !matches!(
                 change,
                 ViewChange::ShowError(_)

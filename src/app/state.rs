@@ -99,6 +99,8 @@ pub(super) struct Extension {
     pub lectures: Lectures,
     /// See [`AppState::notice`].
     pub notice: Option<String>,
+    /// The notice that the latest import of a backup has given.
+    pub import_notice: Option<String>,
     pub key_hint: Option<super::KeyHint>,
     pub key_hint_count: u32,
     /// The steps that the last gesture took.

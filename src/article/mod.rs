@@ -7,6 +7,8 @@
 pub(crate) mod beat;
 mod contents;
 mod edition;
+#[cfg(feature = "ui")]
+mod handout;
 pub(crate) mod html;
 pub(crate) mod lesson;
 mod math;

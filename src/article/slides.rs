@@ -1,6 +1,7 @@
 //! A lecture's slides for the printer, with vector pictures and plain text. They are divided as in the presentation.
 
 use super::beat::{protocol, recap, repairs};
+use super::handout::{Answers, handout};
 use super::html::{Element, element};
 use super::lesson::illustration;
 use super::prose::Prose;
@@ -25,39 +26,31 @@ const TABLE_GROWTH: f32 = 1.3;
 const RUN_SHARE: f32 = 0.56;
 /// The share of the width that a beat's picture has beside the protocol.
 const BEAT_SHARE: f32 = 0.72;
+const CHART: Size = Size { width: 960.0, height: 400.0 };
 const THUMBNAIL: Size = Size { width: 720.0, height: 405.0 };
 
 pub(crate) fn printed_lecture(state: &AppState) -> Element {
-    let is_handout = state.lectures().printout == Printout::Handout;
+    match state.lectures().printout {
+        Printout::Slides => slides(state),
+        Printout::Handout => handout(state, Answers::Omitted),
+        Printout::HandoutWithAnswers => handout(state, Answers::Printed),
+    }
+}
+
+fn slides(state: &AppState) -> Element {
     let mut pages = Vec::new();
     state.rehearse(&mut |state| {
-        let slide = state.slide();
-        if !(is_handout && shows_answer(state, &slide) || awaits_plot(state)) {
-            pages.extend(page(state, &slide));
+        if !awaits_plot(state) {
+            pages.extend(page(state, &state.slide()));
         }
     });
-    element("div")
-        .class(if is_handout { "paper printed-handout" } else { "paper printed-lecture" })
-        .children(pages)
+    element("div").class("paper printed-lecture").children(pages)
 }
 
 /// Whether the slide has only the axes of the plot that the next one draws.
 fn awaits_plot(state: &AppState) -> bool {
     state.context().measurement().is_some_and(|page| !page.is_run)
         && state.player().is_some_and(|player| player.item().cues.len() > 1)
-}
-
-/// Whether a slide explains an answer, or plays the steps that decide a question or solve a task.
-fn shows_answer(state: &AppState, slide: &Slide) -> bool {
-    if let Some(beat) = state.beat() {
-        return beat.choices.iter().any(|choice| choice.is_right.is_some());
-    }
-    let Some(page) = state.page.shown_lesson() else { return false };
-    match slide.card {
-        Some(SlideCard::Question(..)) => !page.waits_for_answer(),
-        Some(SlideCard::Task) => page.task().is_some_and(|task| page.stop > task.start),
-        Some(SlideCard::Prediction) | None => !slide.feedback.is_empty(),
-    }
 }
 
 fn page(state: &AppState, slide: &Slide) -> Option<Element> {
@@ -95,7 +88,7 @@ fn clock(state: &AppState) -> Option<Element> {
 }
 
 /// Says which rule is switched off and which property is violated, so that a counterexample does not pass for the protocol.
-fn warning(state: &AppState) -> Option<Element> {
+pub(super) fn warning(state: &AppState) -> Option<Element> {
     let view = state.view().filter(|_| state.shows_cluster())?;
     let violated = safety(&view).properties.into_iter().find(|property| !property.holds);
     let violation = violated.map(|property| format!("{} {}. ", say("property-broken", &[]), property.label));
@@ -103,7 +96,7 @@ fn warning(state: &AppState) -> Option<Element> {
     (!text.is_empty()).then(|| element("p").class("printed-warning").child(text))
 }
 
-fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
+pub(super) fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
     let SlideCard::Question(item, columns) = card else {
         let place = page.task()?;
         let task = page.course.task(place)?;
@@ -135,7 +128,7 @@ fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
 
 fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
     let Some((session, layout)) = state.session().zip(state.slide_layout()) else {
-        return section_pictures(state);
+        return section_pictures(state, CHART);
     };
     if let Some(beat) = state.beat() {
         let size = Size {
@@ -202,7 +195,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
 }
 
 /// The figures and pictures that take the stage's place at this stop.
-fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
+pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
     let picture = |block| {
         Some(prose::Block::from(block)).filter(prose::Block::is_picture).map(|block| prose.block(&block))
     };
@@ -218,7 +211,7 @@ fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
     intro.chain(news).collect()
 }
 
-fn section_pictures(state: &AppState) -> Vec<Element> {
+pub(super) fn section_pictures(state: &AppState, chart_size: Size) -> Vec<Element> {
     match state.section() {
         Some(crate::app::Section::Compare(script)) => {
             let comparison = crate::scene::comparison::Comparison::after(script.past());
@@ -243,7 +236,7 @@ fn section_pictures(state: &AppState) -> Vec<Element> {
             for _ in 0..Measurement::RUNS {
                 page.measurement.add_runs(&mut results);
             }
-            let chart = Chart::new(&page.measurement, &results, Size { width: 960.0, height: 400.0 });
+            let chart = Chart::new(&page.measurement, &results, chart_size);
             vec![element("figure").child(InlineSvg::chart(&chart))]
         }
         _ => Vec::new(),

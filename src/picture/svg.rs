@@ -26,9 +26,11 @@ pub(super) fn standalone(drawing: &Drawing<ExportInk>, palette: Palette, title: 
     ));
     pen.line(&format!("<title>{}</title>", escaped(title)));
     pen.line(&format!("<desc>{}</desc>", escaped(&description(drawing))));
+    // LibreOffice ignores embedded fonts and tries only a list's first name, but it also skips a rule with `:root`. Arial and
+    // its substitutes are narrower than our font, so its labels fit.
     pen.line(&format!(
-        "<style>{FONTS}text{{font-family:paxo-sans,{prose};text-rendering:geometricPrecision}}.h{{stroke:{};stroke-width:3.5px;\
-         stroke-linejoin:round;paint-order:stroke}}</style>",
+        "<style>{FONTS}text{{font-family:Arial,sans-serif;text-rendering:geometricPrecision}}.h{{stroke:{};stroke-width:3.5px;\
+         stroke-linejoin:round;paint-order:stroke}}:root text{{font-family:paxo-sans,{prose}}}</style>",
         palette.colour("bg")
     ));
     let size = drawing.size;

@@ -4,6 +4,7 @@ use super::components::common::words::{leaf, localized};
 use super::components::shell::announcement::LiveRegion;
 use super::components::shell::banner::{Banner, BannerProps};
 use super::components::shell::class;
+use super::components::shell::crash::use_recovery;
 use super::components::shell::help::{HelpDialog, HelpProps};
 use super::components::shell::offline::update_note;
 use super::components::shell::preview::diagnostics;
@@ -15,6 +16,7 @@ use super::dispatch::{use_new_store, use_store};
 use super::hooks::address::{open_current_url, use_address};
 use super::hooks::class::{class_start, use_class};
 use super::hooks::deferred::use_deferred;
+use super::hooks::dropping::use_drop;
 use super::hooks::focus::{use_focus_rescue, use_heading_focus};
 use super::hooks::keys::use_keys;
 use super::hooks::lectures::{stored_lectures, use_lecture_files, use_lecture_pictures, use_saved_lectures};
@@ -22,9 +24,7 @@ use super::hooks::motion::{Motion, use_motion};
 use super::hooks::persistence::use_persistence;
 use super::hooks::playback::{use_clock, use_rapid_steps};
 use super::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
-use super::hooks::saving::{
-    TAB_KEY, TAB_LESSON_KEY, load_tab, use_drop, use_records, use_saving, use_tab_state,
-};
+use super::hooks::saving::{TAB_KEY, TAB_LESSON_KEY, load_tab, use_records, use_saving, use_tab_state};
 use super::hooks::tools::{busy_note, use_tools};
 use super::pages::article::{NotePage, printable_lesson};
 use super::pages::construction::attempt::AttemptBar;
@@ -103,6 +103,7 @@ fn Shell(props: &ShellProps) -> Html {
     let lecture_warning = use_saved_lectures(state, &dispatch);
     let lecture_pictures = use_lecture_pictures(state);
     use_tab_state(&store);
+    let recovery = use_recovery(&store);
     use_effect_with(state.progress.lacks_letters, |lacks| {
         document::set_root_attr("data-letters", lacks.then_some("off"));
     });
@@ -137,7 +138,7 @@ fn Shell(props: &ShellProps) -> Html {
                 { dialog_html(state) }
                 { update_note() }
                 { diagnostics() }
-                { lecture_pictures }
+                { lecture_pictures }{ recovery }
             </ContextProvider<Language>>
         </ContextProvider<Dispatch>>
     };

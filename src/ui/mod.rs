@@ -24,7 +24,7 @@ mod titles;
 
 /// Mounts the page.
 pub fn start() {
-    components::shell::problem::install_panic_card();
+    components::shell::crash::install_panic_hook();
     // Mounting empties the body, which holds the course.
     platform::document::site_catalogue();
     yew::Renderer::<app::App>::new().render();

@@ -45,7 +45,7 @@ fn lost_storage_is_checked_with_crashes() {
 fn search_continues_from_p2c_to_two_chosen_values() {
     let mut state = checked("#/sandbox?adoption=own");
     assert_eq!(outcome(&state), SearchState::Found(Goal::Breaks(Property::SafeProposals)));
-    assert!(state.finding().expect("a verdict").note.contains("(P2c).\nSwitched off: Adopt"));
+    assert!(state.finding().expect("a verdict").note.contains("(P2c)”.\nSwitched off: Adopt"));
     for action in state.search_continuation().expect("an offer") {
         state.reduce(action);
     }

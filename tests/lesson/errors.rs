@@ -136,7 +136,7 @@ fn invalid_script_line_is_reported_with_position_and_cause() {
     check_line("fire patience A", 6, "The timers are: retry, ");
     check_line("fire every patience", 12, "The timers are: retry");
     check_line("fire retry A, Z", 15, "no node \"Z\"");
-    check_line("deliver every", 14, "The kinds are: prepare");
+    check_line("deliver every flower", 15, "The kinds are: prepare");
     check_line("deliver every prepare A -> top", 15, "Unknown message kind");
     check_line("expect leaders", 15, "leaders = NODE");
     check_line("expect leaders = A, Z", 21, "no node \"Z\"");

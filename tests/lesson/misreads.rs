@@ -32,7 +32,8 @@ fn assert_one(messages: &[String], cause: &str) {
 fn absent_message_must_be_one_that_could_be_sent() {
     for (pattern, cause) in [
         ("prepare from A to x", "expected no prepare"),
-        ("prepare(1) A -> x", "\"prepare(1)\" is no value or message label"),
+        ("prepare(1) A -> x", "expected no prepare(1)"),
+        ("accept(1, fooo) A -> x", "\"accept(1, fooo)\" is no value or message label"),
         ("prepare message A -> x", "\"message\" is no value"),
         ("accept fooo A -> x", "\"fooo\" is no value"),
         ("promise A -> x", "A sends no promise to x"),

@@ -10,6 +10,7 @@ mod files;
 mod lessons;
 mod markdown;
 mod misreads;
+mod notation;
 mod notes;
 mod practice;
 mod properties;

@@ -23,6 +23,8 @@ pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Di
             }
             "{{" if inner.starts_with('#') && !is_raw => inner.starts_with("#title").then(String::new),
             _ if is_code || is_raw => continue,
+            // This is Hugo's `{{% … %}}`, about which `exposure.rs` warns.
+            "{%" if source[..at].ends_with('{') => continue,
             "{%" => tag(inner),
             "{{" if ["site.", "page.", "'", "\""].iter().any(|prefix| inner.starts_with(prefix)) => {
                 variable(inner, file, generator)

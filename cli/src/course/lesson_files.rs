@@ -3,7 +3,7 @@
 use super::diagnostic::{Diagnostic, Severity};
 use super::paths::{folder_of, is_index};
 use super::selection::Selection;
-use super::{dialects, directives, hidden};
+use super::{dialects, directives, exposure, hidden};
 use alphanumeric_sort::compare_str;
 use paxoscope::lesson::{CourseFile, LENGTH_MAX, Manuscript, parse};
 use paxoscope::share::OWN;
@@ -91,6 +91,7 @@ fn prepared(
         return ensure_opens(&file).map(|()| file);
     }
     file.set_source(hidden::remove(&file, generator, diagnostics));
+    diagnostics.extend(exposure::unknown_directives(&file));
     if is_note || selection.settings.has_subfolders() {
         file.set_source(directives::expand(&file, generator, diagnostics));
     }

@@ -151,3 +151,9 @@ pub fn without(text: &str, mut ranges: Vec<Range<usize>>) -> String {
     }
     result + &text[end..]
 }
+
+/// Returns what follows the colons of a `:::` line, which may be in a quotation or start a list item. It is empty at a block's end.
+pub fn division_label(line: &str) -> Option<&str> {
+    static MARKERS: LazyLock<Regex> = LazyLock::new(|| regex(r"^(?:[ \t>]|[-*+][ \t]|\d+[.)][ \t])*:::"));
+    Some(line[MARKERS.find(line)?.end()..].trim_matches([':', ' ', '\t']))
+}

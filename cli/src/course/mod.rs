@@ -5,6 +5,7 @@ mod boundary;
 mod diagnostic;
 mod dialects;
 mod directives;
+mod exposure;
 mod front_matter;
 mod generator;
 mod hidden;
@@ -150,6 +151,11 @@ impl CourseFolder {
             ));
         }
         lines
+    }
+
+    /// Names the files whose speaker notes a site would contain.
+    pub fn public_notes(&self) -> impl Iterator<Item = Diagnostic> {
+        self.files.iter().filter_map(exposure::speaker_notes)
     }
 
     pub fn error_count(&self) -> usize {

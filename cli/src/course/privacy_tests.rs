@@ -53,6 +53,9 @@ const HIDDEN_TEXT: &[&str] = &[
     "$$\nx % SECRET } $5\n\n% SECRET\n$$\n\n```math\nx % SECRET\n```",
     "???\nSECRET\n\n```\n---\n```\n\n## SECRET\n\n--\n\nb\n???\nSECRET\n\n---\nexclude: true\n\nSECRET\n\n---",
     "::: notes\n::: a\nb\n:::\nSECRET\n:::\n\n::: {.content-hidden}\nSECRET\n:::",
+    "::: {.content-visible when-profile=\"solutions\"}\n::: a\nb\n:::\nSECRET\n:::",
+    ":::: {.content-visible when-format=html unless-meta=student}\nSECRET\n::::\n\n:::{only} staff\nSECRET\n:::",
+    "> ::: {.content-visible when-format=\"pdf\"}\n> SECRET\n> :::",
     "```ask\nWhy `<div hidden>`? <b hidden>SECRET</b>\n+ a\n- b\n= So. {% if a %}SECRET{% endif %}\n```",
 ];
 
@@ -77,6 +80,37 @@ fn hidden_text_without_an_end_takes_the_rest_with_a_warning() {
         let (_, found) = publish(&[("a.md", &format!("---\ntitle: A\n---\nText.\n\n{opening}\n\nSECRET"))]);
         assert_starts(&found, &["a.md:6:1: warning:"]);
     }
+}
+
+#[test]
+fn directive_that_is_not_understood_gets_a_warning() {
+    let directives = [
+        "::: solution\na\n:::",
+        "::: {.content-visible when-format=\"html\"}\na\n:::",
+        "{{% answer %}} a {{% /answer %}}",
+        "??? solution \"Answer\"",
+        "```{solution}\na\n```",
+        ".. only:: staff",
+        "Note:\na",
+    ];
+    for directive in directives {
+        let (_, found) = publish(&[("a.md", &format!("# A\n\n{directive}\n"))]);
+        assert_starts(&found, &["a.md:3:1: warning: Paxoscope does not understand"]);
+        let (_, found) = publish(&[("a.md", &format!("# A\n\n````text\n{directive}\n````\n"))]);
+        assert_starts(&found, &[]);
+    }
+}
+
+#[test]
+fn speaker_notes_are_said_to_be_public() {
+    let lecture =
+        "---\npaxoscope-lecture: 1\ntitle: W\n---\n## A\n\n```notes\na\n```\n\n## B\n\n~~~ Notes\nb\n~~~\n";
+    let course = read(folder(&[("a.md", lecture), ("b.md", "# B\n\n<!--\n```notes\na\n```\n-->")]).path());
+    let notes: Vec<String> = course.public_notes().map(|note| note.to_string()).collect();
+    assert!(
+        notes.len() == 1 && notes[0].contains("a.md:7:1: note: The speaker notes (2) become public"),
+        "{notes:?}"
+    );
 }
 
 #[test]

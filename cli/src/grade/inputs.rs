@@ -33,6 +33,8 @@ pub struct Source {
     /// The path, continued inside an archive.
     pub path: String,
     pub uploader: Option<Uploader>,
+    /// The file's length in bytes, once it has been read.
+    pub size: usize,
 }
 
 /// Receives each file as it is read, so that an archive need not fit into memory.
@@ -46,7 +48,7 @@ pub fn read(inputs: &[PathBuf], others: &[&Path], visit: Visit<'_>) {
                 entry.as_ref().map_or_else(|error| error.path().unwrap_or(input), |entry| entry.path());
             let name = path.display().to_string();
             let uploader = Uploader::in_path(&name.replace(MAIN_SEPARATOR, "/"));
-            let source = Source { path: name, uploader };
+            let source = Source { path: name, uploader, size: 0 };
             let is_other = || others.iter().any(|other| files::is_same(other, path));
             let result = match &entry {
                 Ok(entry) if entry.file_type().is_dir() || is_other() => Ok(()),
@@ -94,8 +96,7 @@ fn is_system_file(name: &str) -> bool {
 fn read_path(path: &Path, source: &Source, visit: Visit<'_>) -> Result<()> {
     let file = BufReader::new(File::open(path).context("cannot be read")?);
     if !has_extension(path, "zip") {
-        visit(source.clone(), Ok(parse(&read_bytes(file, &mut { u64::MAX })?)?));
-        return Ok(());
+        return visit_file(&read_bytes(file, &mut { u64::MAX })?, source, visit);
     }
     let archive = open(file)?;
     // The name of a class's archive can look like Canvas's name for a student's, as in `week_1_2_all.zip`.
@@ -140,6 +141,11 @@ fn parse(bytes: &[u8]) -> Result<HandIn> {
     Ok(file)
 }
 
+fn visit_file(bytes: &[u8], source: &Source, visit: Visit<'_>) -> Result<()> {
+    visit(Source { size: bytes.len(), ..source.clone() }, Ok(parse(bytes)?));
+    Ok(())
+}
+
 /// Visits the files of an archive, up to an error.
 fn read_archive(
     mut archive: ZipArchive<impl Read + Seek>,
@@ -159,7 +165,7 @@ fn read_archive(
         );
         left.files -= 1;
         let uploader = outer.uploader.clone().or_else(|| Uploader::in_path(&path));
-        let source = Source { path: format!("{}/{path}", outer.path), uploader };
+        let source = Source { path: format!("{}/{path}", outer.path), uploader, size: 0 };
         let bytes = archive
             .by_index(index)
             .context("cannot be read")
@@ -172,7 +178,7 @@ fn read_archive(
                 left.bytes = left.bytes.saturating_sub(allowed.bytes - inner.bytes);
                 result
             }
-            None => parse(&bytes).map(|file| visit(source.clone(), Ok(file))),
+            None => visit_file(&bytes, &source, visit),
         });
         if let Err(error) = result {
             visit(source, Err(error));

@@ -30,6 +30,8 @@ use std::process::ExitCode;
 
 /// The number of files that are in memory together, so that their tests can be generated on all cores.
 const BATCH_SIZE: usize = 16;
+/// A batch also ends at this many bytes, because a parsed file can take fifty times its size.
+const BATCH_BYTES: usize = 1_000_000;
 
 /// The marks of a class.
 struct Results {
@@ -117,7 +119,8 @@ fn mark_files(
     let mut batch = Vec::new();
     inputs::read(inputs, own_files, &mut |source, file| {
         batch.push((source, file));
-        if batch.len() == BATCH_SIZE {
+        let bytes: usize = batch.iter().map(|(source, _)| source.size).sum();
+        if batch.len() == BATCH_SIZE || bytes >= BATCH_BYTES {
             mark(std::mem::take(&mut batch));
         }
     });

@@ -65,6 +65,23 @@ fn canvas_column_is_filled_and_everything_else_stays() {
 }
 
 #[test]
+fn marks_change_only_in_a_column_that_was_named() {
+    let sheet = CANVAS.replace("Essay (7)", "Paxoscope 1 (7)");
+    let guessed = grade(COURSE, CANVAS_UPLOADS, &sheet, &[]);
+    assert_eq!((guessed.code, guessed.copy.contains("A,4.00,")), (1, true), "{}", guessed.output);
+    let named = grade(COURSE, CANVAS_UPLOADS, &sheet, &["--column", "Paxoscope 1"]);
+    assert_eq!((named.code, named.copy.contains("A,0.94,")), (0, true), "{}", named.output);
+    for output in [guessed.output, named.output] {
+        assert!(
+            output.contains("would change (1)") && output.contains("  Ng, Ada: 4.00 to 0.94\n"),
+            "{output}"
+        );
+    }
+    let again = grade(COURSE, CANVAS_UPLOADS, &named.copy.replace("0.94", "0.940"), &[]);
+    assert_eq!((again.code, again.output.contains("would change")), (0, false), "{}", again.output);
+}
+
+#[test]
 fn canvas_gets_a_new_column_with_its_points() {
     let copy = grade(COURSE, CANVAS_UPLOADS, CANVAS, &[]).copy;
     let lines: Vec<&str> = copy.lines().collect();
@@ -119,7 +136,7 @@ fn student_who_has_left_does_not_get_a_namesakes_row() {
     let Outcome { code, output, copy } = grade(COURSE, &uploads, CANVAS, &["--column", "Homework"]);
     assert_eq!((code, copy), (1, CANVAS.replace("3.00,2.00", "3.00,1.88")), "{output}");
     for remark in
-        ["no student has the uploader's id", "the typed number is that of Ng, Cy", "1 of them had a grade"]
+        ["no student has the uploader's id", "the typed number is that of Ng, Cy", "Ng, Bob: 2.00 to 1.88"]
     {
         assert!(output.contains(remark), "{output}");
     }

@@ -3,13 +3,14 @@
 use super::address::LectureKey;
 use super::excerpt::Pace;
 use super::item::Material;
-use super::played::{PlayedLecture, describe};
+use super::played::PlayedLecture;
 use super::typing::{Field, with_typed_text};
 use super::{ItemView, LectureAction, LectureDialog, Lectures};
 use crate::app::{Alert, Context, Effect};
 use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
 use crate::lesson::pictures::Mention;
 use crate::lesson::{Catalogue, LENGTH_MAX};
+use crate::protocol::saturating_u32;
 use crate::text::say;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -55,13 +56,16 @@ pub enum NewItem {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NewPicture {
     pub name: String,
+    /// The file's name, after its folders if a folder was dropped.
     pub file_name: String,
+    /// Whether the browser did not have it before.
+    pub is_new: bool,
 }
 
 impl NewPicture {
     fn slide(self) -> LectureItem {
-        let picture =
-            Mention { address: self.name, title: self.file_name, description: String::new(), range: 0..0 };
+        let title = self.file_name.rsplit('/').next().unwrap_or_default().to_owned();
+        let picture = Mention { address: self.name, title, description: String::new(), range: 0..0 };
         LectureItem { text: picture.markdown(), ..LectureItem::default() }
     }
 }
@@ -132,8 +136,13 @@ impl Lectures {
         pictures.sort_by(|a, b| {
             alphanumeric_sort::compare_str(a.file_name.to_lowercase(), b.file_name.to_lowercase())
         });
-        let mut effects = Vec::new();
-        if !pictures.is_empty() {
+        let count = pictures.len();
+        let mut effects = self.fill_places(&mut pictures, context);
+        // Whoever drops a folder for its missing pictures wants no slides of the others.
+        let has_filled = pictures.len() < count;
+        if has_filled && !pictures.is_empty() {
+            refusals.push(say("pictures-unplaced", &[("count", saturating_u32(pictures.len()).into())]));
+        } else if !pictures.is_empty() {
             match self.insert_slides(pictures.into_iter().map(NewPicture::slide).collect(), context) {
                 Ok(opening) => effects = opening,
                 Err(refusal) => refusals.push(refusal),
@@ -141,11 +150,11 @@ impl Lectures {
         }
         self.dialog = None;
         // The dialog would cover a refusal. The outline asks for the descriptions too.
-        effects.push(if refusals.is_empty() {
-            Effect::request(LectureAction::Toggle(LectureDialog::Pictures))
-        } else {
-            Effect::alert(Alert::Warning(refusals.join(" ")))
-        });
+        if !refusals.is_empty() {
+            effects.push(Effect::alert(Alert::Warning(refusals.join(" "))));
+        } else if !has_filled {
+            effects.push(Effect::request(LectureAction::Toggle(LectureDialog::Pictures)));
+        }
         effects
     }
 
@@ -263,14 +272,6 @@ impl Lectures {
         let revision = Rc::make_mut(&mut self.revisions).remove(index);
         self.saved.set(&revision.id, revision.source.as_deref());
         self.selected = revision.selected;
-    }
-
-    /// Saves a lecture from a file, and opens its outline.
-    pub(in crate::app) fn import(&mut self, source: &str) -> Vec<Effect> {
-        match Lecture::parse(source) {
-            Ok(_) => self.save_and_outline(source),
-            Err(error) => vec![Effect::alert(Alert::Unreadable(describe(&error)))],
-        }
     }
 }
 

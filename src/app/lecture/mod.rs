@@ -9,6 +9,7 @@ mod beats;
 mod clips;
 mod editing;
 mod excerpt;
+mod files;
 pub(crate) mod item;
 pub(crate) mod played;
 pub(crate) mod player;
@@ -24,6 +25,7 @@ pub use address::{Bookmark, LectureKey, LectureRoute};
 pub use clips::Clip;
 pub use editing::{LectureEdit, NewItem, NewPicture};
 pub use excerpt::Pace;
+pub use files::LectureFile;
 pub use played::LectureChecker;
 pub use saved::SavedLectures;
 pub use sources::READY_LECTURES;
@@ -69,6 +71,10 @@ pub enum LectureAction {
     DownloadForStudents,
     /// Makes slides of these pictures, and shows why other files were refused.
     AddPictures(Vec<NewPicture>, Vec<String>),
+    /// Saves these lectures, with those of the pictures that they name, and shows why other files were refused.
+    Import(Vec<LectureFile>, Vec<NewPicture>, Vec<String>),
+    /// The browser has stored copies of these pictures of the site's course.
+    Adopt(Vec<NewPicture>),
     Select(usize),
     Edit(LectureEdit),
     /// Adds the open page to the saved lecture with this id, or to a new one.
@@ -115,8 +121,9 @@ pub enum LectureDialog {
 pub enum Printout {
     #[default]
     Slides,
-    /// Several slides to a page, without the answers.
+    /// The text with a figure for each idea, without the answers.
     Handout,
+    HandoutWithAnswers,
 }
 
 /// The button beside a notice.
@@ -168,11 +175,11 @@ impl PlayedLesson {
     }
 }
 
-fn download(lecture: &PlayedLecture, source: &str) -> Effect {
+fn download(lecture: &PlayedLecture, source: &str, context: Context<'_>) -> Effect {
     Effect::Download {
         kind: Download::Lesson,
         name: ExportFormat::Lesson.file_name(lecture.title()),
-        text: source.into(),
+        text: lecture.portable(source, context.catalogue).into(),
     }
 }
 
@@ -254,6 +261,10 @@ impl Lectures {
             (LectureAction::AddPictures(pictures, refusals), _) => {
                 return self.add_pictures(pictures, refusals, context);
             }
+            (LectureAction::Import(files, pictures, refusals), _) => {
+                return self.import_all(&files, &pictures, refusals);
+            }
+            (LectureAction::Adopt(pictures), _) => self.adopt(&pictures),
             (LectureAction::Select(item), _) => self.selected = item,
             (LectureAction::Add(clip, id), _) => return self.add_clip(clip, id, context),
             (LectureAction::AddFinding, _) => {
@@ -269,14 +280,18 @@ impl Lectures {
             }
             // The root has turned a page key into a step.
             (LectureAction::Turn(_), _) | (_, None) => {}
-            (LectureAction::Copy, Some(lecture)) => return self.copy(&lecture),
+            (LectureAction::Copy, Some(lecture)) => return self.copy(&lecture, context),
             (LectureAction::Delete, Some(lecture)) => return self.delete(&lecture, context),
             (LectureAction::Edit(edit), Some(lecture)) => {
                 return Vec::from_iter(self.edit(&lecture, edit, context));
             }
-            (LectureAction::Download, Some(lecture)) => return vec![download(&lecture, &lecture.source)],
+            (LectureAction::Download, Some(lecture)) => {
+                return vec![download(&lecture, &lecture.source, context)];
+            }
             (LectureAction::DownloadForStudents, Some(lecture)) => {
-                return Vec::from_iter(lecture.students_source().map(|source| download(&lecture, &source)));
+                return Vec::from_iter(
+                    lecture.students_source().map(|source| download(&lecture, &source, context)),
+                );
             }
         }
         Vec::new()
@@ -301,12 +316,12 @@ impl Lectures {
         vec![LectureRoute::Outline(LectureKey::Saved(id)).into()]
     }
 
-    fn copy(&mut self, lecture: &PlayedLecture) -> Vec<Effect> {
+    fn copy(&mut self, lecture: &PlayedLecture, context: Context<'_>) -> Vec<Effect> {
         let title = say("lecture-copy-title", &[("title", lecture.title().into())]);
         let copy = Lecture { title, ..lecture.file.clone() }.to_string();
         // A file that cannot be read is copied as it is, to be repaired.
         let source = if lecture.items[0].error().is_some() { lecture.source.to_string() } else { copy };
-        self.save_and_outline(&source)
+        self.save_and_outline(&lecture.portable(&source, context.catalogue))
     }
 
     fn delete(&mut self, lecture: &PlayedLecture, context: Context<'_>) -> Vec<Effect> {

@@ -33,6 +33,11 @@ impl SavedLectures {
         lectures
     }
 
+    /// All the lectures' sources as one text.
+    pub(crate) fn text(&self) -> &str {
+        &self.here
+    }
+
     pub(crate) fn get(&self, id: &str) -> Option<&str> {
         self.list().iter().find(|lecture| lecture.id == id).map(|lecture| lecture.source)
     }

@@ -247,6 +247,11 @@ impl AppState {
         // A retained page with this slug belongs to a different lesson.
         drop(self.kept.take(&Route::Lesson { slug: OWN.to_owned(), stop: 0 }));
         let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
+        // While the author types, the view changes only with the key `beside`.
+        let beside = |page: &Page| page.lesson()?.course.lesson.beside();
+        if !self.author.is_open || beside(&self.page) != beside(&left) {
+            self.open_companion(&left);
+        }
         if shown.is_none() {
             self.kept.put(left);
             self.set_dialog(None);

@@ -216,6 +216,10 @@ impl AppState {
                 effects
             }
             Transfer::ExportBackup(stored) => vec![self.export_backup(&stored)],
+            Transfer::StorageRefused => {
+                self.retract_import();
+                Vec::new()
+            }
             Transfer::ContinueImport => self.errands.continue_import(),
             Transfer::ExportExplanation(format, title, why) => {
                 self.errands.export_explanation(format, &title, why, self.page.session())

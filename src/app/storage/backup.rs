@@ -66,9 +66,16 @@ impl Backup {
     }
 
     /// The offset of the lectures in a backup's file. They come last.
-    #[cfg(feature = "ui")]
-    pub(crate) fn lectures_start(text: &str) -> Option<usize> {
-        text.rfind("\"lectures\":").filter(|_| Self::is_meant(text))
+    pub(super) fn lectures_start(text: &str) -> Option<usize> {
+        const KEY: &str = "\"lectures\":";
+        // A lesson may have the same name, but its answers are not strings.
+        let lists_strings = |&at: &usize| {
+            text[at + KEY.len()..]
+                .trim_start()
+                .strip_prefix('[')
+                .is_some_and(|list| list.trim_start().starts_with('"'))
+        };
+        text.rmatch_indices(KEY).map(|(at, _)| at).find(lists_strings).filter(|_| Self::is_meant(text))
     }
 
     fn parse(text: &str) -> Result<Self, String> {
@@ -112,9 +119,19 @@ impl AppState {
                 if !backup.lectures.is_empty() {
                     notice.extend([" ", &say("backup-lectures", &[("count", count(backup.lectures.len()))])]);
                 }
+                self.extension_mut().import_notice = Some(notice.clone());
                 self.extension_mut().notice = Some(notice);
             }
             Err(reason) => self.alert(Alert::Unreadable(reason)),
+        }
+    }
+
+    /// Takes back the notice of a successful import, because the browser has refused to store some of it.
+    pub(crate) fn retract_import(&mut self) {
+        let extension = self.extension_mut();
+        if extension.notice.is_some() && extension.notice == extension.import_notice.take() {
+            extension.notice = None;
+            self.alert(Alert::Warning(say("backup-not-stored", &[])));
         }
     }
 

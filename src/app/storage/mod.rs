@@ -1,7 +1,9 @@
 //! The formats of the data in browser storage.
 
 pub(crate) mod backup;
+pub(crate) mod bundle;
 pub(crate) mod drafts;
+pub(crate) mod foreign;
 pub(crate) mod packed_progress;
 pub(crate) mod progress;
 pub(crate) mod restore;

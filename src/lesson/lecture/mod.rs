@@ -4,6 +4,7 @@
 //! they do not understand, so that the outline can change one item and write the file back without loss. `app::lecture`
 //! resolves the references and plays them.
 
+pub(crate) mod addresses;
 mod content;
 pub(super) mod lint;
 mod heading;

@@ -1,7 +1,7 @@
 //! A lecture's own pictures.
 //!
 //! In the browser, a lecture names each by its content, as in `![A map](picture-0123456789abcdef.png)`, and the bytes are
-//! stored apart. A downloaded lecture or backup has a `data:` address in place of each name, so it is one file.
+//! stored apart. A downloaded lecture or backup has a `data:` address in place of each name's first mention, so it is one file.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -41,6 +41,12 @@ pub fn media_type(name: &str) -> Option<&'static str> {
     let (checksum, extension) = name.strip_prefix(PREFIX)?.split_once('.')?;
     let (_, media_type) = TYPES.iter().find(|(known, _)| *known == extension)?;
     (checksum.len() == DIGITS && checksum.chars().all(|c| c.is_ascii_hexdigit())).then_some(media_type)
+}
+
+/// The media type of a picture file, by its extension.
+pub fn type_of_file(path: &str) -> Option<&'static str> {
+    let extension = path.rsplit('.').next()?.to_lowercase().replace("jpeg", "jpg");
+    TYPES.iter().find(|(known, _)| *known == extension).map(|(_, media_type)| *media_type)
 }
 
 pub fn data_address(name: &str, bytes: &[u8]) -> String {

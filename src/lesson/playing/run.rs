@@ -9,6 +9,7 @@ use super::{refusal, tasks, trial, vacuous};
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line::Order;
+use crate::lesson::script::nearest;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
 use crate::protocol::Setup;
@@ -258,7 +259,12 @@ impl Player<'_> {
 
     fn apply_command(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
         let impossible = |why: String| place.error("lesson-impossible", &[("why", why.into())]);
-        let events = command.events(&self.notation, &self.world).map_err(impossible)?;
+        let notation = self.notation;
+        let refused = |world: &World, why: String| match nearest::possible_line(&notation, world, command) {
+            Some(line) => impossible(say("lesson-nearest", &[("why", why.into()), ("line", line.into())])),
+            None => impossible(why),
+        };
+        let events = command.events(&notation, &self.world).map_err(|why| refused(&self.world, why))?;
         if let Some(text) = command.unmatched_retry(&self.world) {
             self.unmatched_retries.push(impossible(say("lesson-retries-nothing", &[("text", text.into())])));
         }
@@ -266,7 +272,7 @@ impl Player<'_> {
         for event in events {
             let step = self.world.apply(&event);
             let step = step.map_err(|why| {
-                impossible(refusal::explain(&self.notation, &self.world, event.bare(), why))
+                refused(&self.world, refusal::explain(&notation, &self.world, event.bare(), why))
             })?;
             self.weight += self.world.in_flight().len();
             if self.weight > WEIGHT_MAX as usize || self.run.events.len() >= EVENTS_MAX as usize {

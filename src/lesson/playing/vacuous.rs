@@ -71,6 +71,8 @@ fn exists(start: &World, command: &Command) -> bool {
     let setup = start.setup();
     match command {
         Command::Multicast(command, _) => exists(start, command),
+        #[cfg(feature = "full")]
+        Command::Sending(command, ..) => exists(start, command),
         Command::PrepareNext(node) => setup.has_act(*node, Act::Prepare { round: 1 }),
         Command::Act(node, about, value) => setup.has_act(*node, about.act()) && value.is_sound(),
         Command::Happen(Event::Act(node, act)) => setup.has_act(*node, *act),
@@ -139,6 +141,7 @@ impl Traffic {
         };
         if let Some(text) = pattern.request.as_ref().map(Value::as_str)
             && !may_be_request(text)
+            && !self.knows_arguments(notation, pattern)
             && ![normalized(text), pattern.label(notation)]
                 .iter()
                 .any(|wording| self.contents.contains(wording))
@@ -151,6 +154,12 @@ impl Traffic {
             ("to", setup.name(pattern.to).into()),
         ];
         (!self.is_route(setup, pattern)).then(|| place.error("lesson-never-route", &args))
+    }
+
+    /// Whether a message is written with its arguments, all of which are numbers, nodes or values of the run.
+    fn knows_arguments(&self, notation: &Notation<'_>, pattern: &Pattern) -> bool {
+        let is_known = |name: &str| self.contents.contains(name) || notation.setup.node_named(name).is_some();
+        pattern.arguments(notation).is_some_and(|arguments| arguments.names().all(is_known))
     }
 
     /// Whether the sender may send this kind to the receiver. Outside single-decree Paxos, only a reversed arrow or a

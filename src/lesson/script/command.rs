@@ -5,7 +5,6 @@ use crate::protocol::saturating_u32;
 use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
 use crate::sim::{Event, MsgId, Packet, World};
 use crate::text::{Notation, say};
-use std::rc::Rc;
 
 /// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +41,14 @@ pub enum Command {
     #[cfg(feature = "full")]
     #[doc(hidden)]
     Submit(NodeId, Value),
+    /// Like [`Command::MoveEvery`], for the messages of a kind with these arguments, or else for all messages.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    MoveAll(Verb, Option<(MessageKind, Value)>),
+    /// A node's step, which must send a message of this kind with these arguments.
+    #[cfg(feature = "full")]
+    #[doc(hidden)]
+    Sending(Box<Command>, MessageKind, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
     #[cfg(feature = "full")]
     Together,
@@ -151,6 +158,12 @@ impl Verb {
         Verb::KEYS.into_iter().find(|(_, verb)| *verb == self).map_or("", |(key, _)| key)
     }
 
+    /// Returns the events for some of the messages in flight. A release affects only held ones, and other verbs skip those.
+    fn events(self, world: &World, is_selected: impl Fn(&Packet) -> bool) -> Vec<Event> {
+        let eligible = world.in_flight().iter().filter(|packet| packet.is_held == (self == Verb::Release));
+        eligible.filter(|packet| is_selected(packet)).map(|packet| self.event(packet.id)).collect()
+    }
+
     pub(super) fn event(self, id: MsgId) -> Event {
         match self {
             Verb::Deliver => Event::Deliver(id),
@@ -193,12 +206,11 @@ impl Command {
     /// Like [`Command::events`], but a move by hand has no timestamp yet.
     pub(super) fn bare_events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
-            Command::MoveEvery(verb, kind) => {
-                let is_selected = |packet: &&Rc<Packet>| {
-                    packet.message.kind() == *kind && packet.is_held == (*verb == Verb::Release)
-                };
-                world.in_flight().iter().filter(is_selected).map(|packet| verb.event(packet.id)).collect()
-            }
+            Command::MoveEvery(verb, kind) => verb.events(world, |packet| packet.message.kind() == *kind),
+            #[cfg(feature = "full")]
+            Command::MoveAll(verb, written) => verb.events(world, |packet| {
+                written.as_ref().is_none_or(|(kind, text)| is_described(notation, packet, *kind, text))
+            }),
             Command::FireEvery(timer) => {
                 let mut nodes: Vec<NodeId> =
                     world.timers().iter().filter(|t| t.timer == *timer).map(|t| t.node).collect();
@@ -266,7 +278,24 @@ impl Command {
             #[cfg(feature = "full")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
             #[cfg(feature = "full")]
-            Command::Together | Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_) => {
+            Command::Sending(command, kind, text) => {
+                let event = command.event(notation, world)?;
+                // If the event is not enabled, the caller gets the reason when it applies the event.
+                let Ok((_, step)) = world.step(&event) else { return Ok(event) };
+                match step.sent.iter().chain(&step.lost).find(|packet| packet.message.kind() == *kind) {
+                    Some(packet) if !is_described(notation, packet, *kind, text) => {
+                        let message = crate::text::in_english(|| notation.message(&packet.message));
+                        Err(say("lesson-sends-another", &[("message", message.into())]))
+                    }
+                    _ => Ok(event),
+                }
+            }
+            #[cfg(feature = "full")]
+            Command::Together
+            | Command::Clock(_)
+            | Command::At(_)
+            | Command::UnderFirstClock(_)
+            | Command::MoveAll(..) => {
                 unreachable!("these commands resolve to a list")
             }
             Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
@@ -302,7 +331,7 @@ impl Command {
                     }
                 }
             }
-            Command::Move(verb, pattern) => match pattern.find_for_move(notation, world)[..] {
+            Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
                     let count = saturating_u32(found.len());
@@ -312,6 +341,12 @@ impl Command {
             },
         }
     }
+}
+
+#[cfg(feature = "full")]
+fn is_described(notation: &Notation<'_>, packet: &Packet, kind: MessageKind, text: &Value) -> bool {
+    let arguments = super::arguments::Arguments::parse(notation, kind, text.as_str());
+    packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, &packet.message))
 }
 
 /// Names the request of a local step. Of several with the same text, the later ones get an ordinal.

@@ -1,5 +1,6 @@
 //! The language of `run` blocks: commands, message patterns, expectations and predicates.
 
+pub(super) mod arguments;
 #[cfg(feature = "full")]
 pub(super) mod clock;
 pub(super) mod command;
@@ -7,6 +8,7 @@ pub(super) mod expect;
 pub(super) mod given;
 pub(super) mod line;
 pub(super) mod names;
+pub(super) mod nearest;
 pub(super) mod pattern;
 pub(super) mod predicate;
 pub(super) mod record;

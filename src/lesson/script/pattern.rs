@@ -1,10 +1,11 @@
 //! Patterns that select a message in flight, such as `accept (8,A) A -> mid`.
 
-use super::names::normalized;
+use super::arguments::{Arguments, split_name};
+use super::names::{means_none, normalized};
 use super::synonyms;
 use crate::lesson::LessonError;
 use crate::lesson::source::Span;
-use crate::protocol::{Ballot, Message, MessageKind, NodeId, Value};
+use crate::protocol::{Ballot, Message, MessageKind, NodeId, Numbering, Value};
 use crate::sim::{Packet, World};
 use crate::text::{Notation, Terms, in_english};
 use std::rc::Rc;
@@ -52,7 +53,7 @@ impl Pattern {
         self.find_in(&Notation { setup: world.setup(), terms: Terms::usual(world.setup()) }, world)
     }
 
-    /// Returns the messages that match field by field or, if none does, those whose label matches.
+    /// Returns the messages that match field by field. Failing that, it compares their labels, and last their arguments.
     pub(in crate::lesson) fn find_in<'w>(
         &self,
         notation: &Notation<'_>,
@@ -63,7 +64,14 @@ impl Pattern {
         });
         let mut found: Vec<_> = on_route.clone().filter(|packet| self.has_fields(&packet.message)).collect();
         if found.is_empty() {
-            found.extend(on_route.filter(|packet| in_english(|| self.has_label(notation, &packet.message))));
+            found.extend(
+                on_route.clone().filter(|packet| in_english(|| self.has_label(notation, &packet.message))),
+            );
+        }
+        if found.is_empty() {
+            found.extend(
+                on_route.filter(|packet| in_english(|| self.has_arguments(notation, &packet.message))),
+            );
         }
         match self.nth {
             Some(nth) => found.into_iter().skip(nth.saturating_sub(1)).take(1).collect(),
@@ -71,22 +79,16 @@ impl Pattern {
         }
     }
 
-    /// Returns the messages for a move. Unlike an expectation, whose meaning stored lessons depend on, a move also
-    /// understands the notation of exams: `prepare(2)` or `accept(2, x)`.
-    pub(super) fn find_for_move<'w>(&self, notation: &Notation<'_>, world: &'w World) -> Vec<&'w Rc<Packet>> {
-        let found = self.find_in(notation, world);
-        match self.without_brackets() {
-            Some(plain) if found.is_empty() => plain.find_in(notation, world),
-            _ => found,
-        }
+    /// The arguments in the pattern's text, after any ballot and slot.
+    pub(in crate::lesson) fn arguments(&self, notation: &Notation<'_>) -> Option<Arguments> {
+        Some(Arguments::parse(notation, self.kind, self.request.as_ref()?.as_str()))
     }
 
-    fn without_brackets(&self) -> Option<Pattern> {
-        let (_, arguments) = self.request.as_ref()?.as_str().strip_suffix(')')?.split_once('(')?;
-        let (round, value) = arguments.split_once(',').unzip();
-        let round = round.unwrap_or(arguments).trim().parse().ok()?;
-        let request = value.map(|value| Value::new(value.trim()));
-        Some(Pattern { number: Some(Number { round, proposer: None }), request, ..self.clone() })
+    fn has_arguments(&self, notation: &Notation<'_>, message: &Message) -> bool {
+        let Some(text) = &self.request else { return false };
+        let round = self.number.map(|number| format!("{} ", number.round)).unwrap_or_default();
+        Pattern { request: None, ..*self }.has_fields(message)
+            && Arguments::parse(notation, self.kind, &format!("{round}{text}")).describe(notation, message)
     }
 
     fn has_fields(&self, message: &Message) -> bool {
@@ -111,13 +113,20 @@ impl Pattern {
     fn has_label(&self, notation: &Notation<'_>, message: &Message) -> bool {
         let written = self.label(notation);
         written == normalized(&notation.message(message))
-            || (message.kind() == self.kind && written == normalized(&notation.content(message)))
+            || (message.kind() == self.kind && written == normalized_content(notation, message))
     }
+}
+
+pub(super) fn normalized_content(notation: &Notation<'_>, message: &Message) -> String {
+    normalized(&notation.content(message))
 }
 
 /// Parses `[2nd] [copy] KIND [NUMBER] [REQUEST] FROM -> TO` or `learn [INDEX] FROM -> TO`. One side may list several
 /// nodes, which gives one pattern per node, in order.
 pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Pattern>, LessonError> {
+    if let Some(patterns) = route_first(notation, text) {
+        return Ok(patterns);
+    }
     let arrow = synonyms::arrow(text);
     let (message, receivers) = arrow.ok_or_else(|| text.quoting_error("lesson-no-arrow"))?;
     let (word, rest) = message.word();
@@ -150,6 +159,15 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     Ok(pairs
         .map(|(from, to)| Pattern { nth, is_copy, kind, number, index, request: request.clone(), from, to })
         .collect())
+}
+
+/// Parses the order of a sequence diagram, `FROM -> TO: MESSAGE`.
+fn route_first(notation: &Notation<'_>, text: Span<'_>) -> Option<Vec<Pattern>> {
+    let (route, message) = text.split_once(":")?;
+    let (from, to) = synonyms::arrow(route)?;
+    senders(notation, from).ok()?;
+    let reordered = format!("{} {} -> {}", message.text, from.text, to.text);
+    parse(notation, Span { text: &reordered, place: text.place }).ok()
 }
 
 /// The part of a [`Pattern`] that describes the message itself.
@@ -197,7 +215,8 @@ fn by_label(notation: &Notation<'_>, text: Span<'_>) -> Option<(Description, Vec
         let senders = self::senders(notation, text.part(senders)).ok().filter(|_| !label.ends_with(','))?;
         Some((label, senders))
     })?;
-    let name = label.trim_start_matches('⟨').split([' ', ',', '(', '⟩']).next()?;
+    let label = label.strip_suffix(" from").unwrap_or(label);
+    let (name, arguments) = split_name(label);
     // Meling's deck writes requests and replies without a name.
     let kind = synonyms::kind(notation, name).or(label.starts_with('⟨').then_some(MessageKind::Request))?;
     // A misspelt ballot is not treated as a label, so that its more specific error is reported.
@@ -208,10 +227,21 @@ fn by_label(notation: &Notation<'_>, text: Span<'_>) -> Option<(Description, Vec
         .text
         .split_once('.')
         .is_some_and(|(a, b)| a.parse::<u32>().and(b.parse::<u32>()).is_ok());
-    let is_misspelt =
-        (is_dotted || label.starts_with(&format!("{name} ("))) && leading_ballot(notation, content).is_err();
+    let is_pair = label.starts_with(&format!("{name} (")) && looks_like_ballot(notation, arguments);
+    let is_misspelt = (is_dotted || is_pair) && leading_ballot(notation, content).is_err();
     (!is_misspelt)
         .then(|| (Description { kind, number: None, index: None, request: Some(Value::new(label)) }, senders))
+}
+
+/// Whether a text in brackets is meant as a ballot such as `(8,A)`, and not as the arguments `(8, foo)`.
+fn looks_like_ballot(notation: &Notation<'_>, text: &str) -> bool {
+    let inner = text.trim().trim_start_matches('(').split(')').next().unwrap_or_default();
+    let [_, owner] = inner.split(',').map(str::trim).collect::<Vec<_>>()[..] else {
+        return !text.contains(')');
+    };
+    let is_value = notation.setup.cluster().values().iter().any(|value| value.as_str() == owner);
+    let is_name = owner.chars().all(char::is_alphanumeric) && !is_value && !means_none(owner);
+    is_name && notation.setup.numbering() == Numbering::Pairs
 }
 
 /// Parses `1st`, `2nd`, `3rd`, `4th` and so on.

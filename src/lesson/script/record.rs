@@ -134,6 +134,13 @@ fn synod_entries(config: &Config) -> Vec<(&'static str, String)> {
     entries
 }
 
+/// Returns the line that makes this event happen now.
+pub(super) fn script_line(notation: &Notation<'_>, world: &World, event: &Event) -> Option<String> {
+    let timed =
+        world.time().map_or_else(|| vec![event.clone()], |now| world.all_at(now, vec![event.clone()]));
+    Recorder { notation: *notation }.script_line(world, timed.first()?)
+}
+
 struct Recorder<'a> {
     notation: Notation<'a>,
 }

@@ -14,7 +14,7 @@ pub(in crate::lesson) fn keyword(word: Span<'_>) -> String {
         "dup" => "duplicate",
         "delay" => "hold",
         "assert" => "expect",
-        "all" => "every",
+        "all" | "everything" => "every",
         "violated" => "broken",
         "prepare" => "prepares",
         "send" => "sends",

@@ -1,5 +1,6 @@
 //! Parses the commands of a `run` block.
 
+use super::arguments::{Arguments, split_name};
 use super::command::{About, Command, Verb};
 use super::synonyms::{first_word, keyword};
 use super::{pattern, synonyms};
@@ -17,8 +18,8 @@ pub(in crate::lesson) fn commands(
     let (first, rest) = text.word();
     let first = first_word(notation, first);
     if let Some(verb) = Verb::named(&first) {
-        if let Some(kind) = every(rest) {
-            return Ok(vec![Command::MoveEvery(verb, pattern::kind(notation, kind)?)]);
+        if let Some(messages) = every(rest) {
+            return Ok(vec![move_every(notation, verb, messages)?]);
         }
         let patterns = pattern::parse(notation, rest)?;
         return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
@@ -49,6 +50,24 @@ pub(in crate::lesson) fn commands(
         _ => return Ok(vec![addressed_action(notation, text)?]),
     };
     Ok(vec![Command::Happen(event)])
+}
+
+/// Parses the text after `every`: a kind, a message with its arguments, or nothing.
+fn move_every(notation: &Notation<'_>, verb: Verb, text: Span<'_>) -> Result<Command, LessonError> {
+    let of_kind = pattern::kind(notation, text).or_else(|error| {
+        let singular = text.text.strip_suffix(" messages").or(text.text.strip_suffix('s'));
+        singular.and_then(|name| synonyms::kind(notation, name)).ok_or(error)
+    });
+    #[cfg(feature = "full")]
+    if of_kind.is_err() && synonyms::arrow(text).is_none() {
+        if ["", "message", "messages"].iter().any(|word| text.is(word)) {
+            return Ok(Command::MoveAll(verb, None));
+        }
+        if let Some(kind) = synonyms::kind(notation, split_name(text.text).0) {
+            return Ok(Command::MoveAll(verb, Some((kind, Value::new(text.text)))));
+        }
+    }
+    Ok(Command::MoveEvery(verb, of_kind?))
 }
 
 /// Parses the text after `at`, such as `7 ms deliver prepare P -> A`.
@@ -112,11 +131,12 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         return Err(text.quoting_error("lesson-unknown-line"));
     }
     let node = pattern::node(notation, name)?;
+    let (kind_name, arguments) = split_name(object.text);
+    let kind = synonyms::kind(notation, kind_name).filter(|_| verb == "sends");
     // `A sends prepare 8` means `A prepares 8`.
-    let is_prepare = verb == "sends"
-        && notation.setup.role(node) != Role::Coordinator
-        && synonyms::kind(notation, object.word().0.text) == Some(MessageKind::Prepare);
-    let (verb, object) = if is_prepare { ("prepares", object.word().1) } else { (verb, object) };
+    let is_prepare = kind == Some(MessageKind::Prepare) && notation.setup.role(node) != Role::Coordinator;
+    let (verb, object) =
+        if is_prepare { ("prepares", object.part(arguments).trim()) } else { (verb, object) };
     if let Some(about) = About::named(verb) {
         return Ok(Command::Act(node, about, Value::new(object.text)));
     }
@@ -124,37 +144,51 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         ("asks", "") => Event::Act(node, Act::Ask),
         ("asks", _) if is_addressed(notation, object) => return Err(object.quoting_error("lesson-asks-whom")),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
-        ("prepares", _) => {
-            let round = match pattern::leading_ballot(notation, object) {
-                Ok((Some(number), rest)) if rest.text.is_empty() && number.proposer == Some(node) => {
-                    number.round
-                }
-                Ok((Some(number), _)) if number.proposer.is_some_and(|owner| owner != node) => {
-                    return Err(object.error(
-                        "lesson-foreign-ballot",
-                        &[("text", object.text.into()), ("node", name.text.into())],
-                    ));
-                }
-                _ => object.number()?,
-            };
-            Event::Act(node, Act::Prepare { round })
+        ("prepares", _) => Event::Act(node, Act::Prepare { round: own_round(notation, node, object)? }),
+        #[cfg(feature = "full")]
+        ("sends", _) if let Some(kind) = kind.filter(|_| !arguments.trim().is_empty()) => {
+            let step = Command::Happen(Event::Act(node, sending(notation, node, object.part(kind_name))?));
+            return Ok(Command::Sending(step.into(), kind, Value::new(object.text)));
         }
-        ("sends", _) => match pattern::kind(notation, object)? {
-            MessageKind::Accept => Event::Act(node, Act::SendAccept),
-            MessageKind::Success => Event::Act(node, Act::SendSuccess),
-            MessageKind::Check => Event::Act(node, Act::SendCheck),
-            MessageKind::CanCommit => Event::Act(node, Act::Begin),
-            // Only Gray's commit coordinator sends a bare prepare. A proposer's prepare has a ballot.
-            MessageKind::Prepare if notation.setup.role(node) == Role::Coordinator => {
-                Event::Act(node, Act::Begin)
-            }
-            MessageKind::Commit => Event::Act(node, Act::SendCommit),
-            MessageKind::Abort => Event::Act(node, Act::SendAbort),
-            _ => return Err(object.quoting_error("lesson-not-sent-by-itself")),
-        },
+        ("sends", _) => Event::Act(node, sending(notation, node, object)?),
         _ => Event::Request(node, Value::new(object.text)),
     };
     Ok(Command::Happen(event))
+}
+
+/// Parses the ballot that a node prepares, and returns its round.
+fn own_round(notation: &Notation<'_>, node: NodeId, text: Span<'_>) -> Result<u32, LessonError> {
+    let name = notation.setup.name(node);
+    let arguments = Arguments::parse(notation, MessageKind::Prepare, text.text);
+    match (pattern::leading_ballot(notation, text), arguments.round()) {
+        (Ok((Some(number), rest)), _) if rest.text.is_empty() && number.proposer == Some(node) => {
+            Ok(number.round)
+        }
+        (Ok((Some(number), _)), _) if number.proposer.is_some_and(|owner| owner != node) => {
+            Err(text.error("lesson-foreign-ballot", &[("text", text.text.into()), ("node", name.into())]))
+        }
+        (_, Some((round @ 1.., owner)))
+            if text.text.parse::<u32>().is_err() && (owner.is_empty() || owner == [name]) =>
+        {
+            Ok(round)
+        }
+        _ => text.number(),
+    }
+}
+
+/// Returns the step in which a node sends messages of the named kind.
+fn sending(notation: &Notation<'_>, node: NodeId, name: Span<'_>) -> Result<Act, LessonError> {
+    Ok(match pattern::kind(notation, name)? {
+        MessageKind::Accept => Act::SendAccept,
+        MessageKind::Success => Act::SendSuccess,
+        MessageKind::Check => Act::SendCheck,
+        MessageKind::CanCommit => Act::Begin,
+        // Only Gray's commit coordinator sends a bare prepare. A proposer's prepare has a ballot.
+        MessageKind::Prepare if notation.setup.role(node) == Role::Coordinator => Act::Begin,
+        MessageKind::Commit => Act::SendCommit,
+        MessageKind::Abort => Act::SendAbort,
+        _ => return Err(name.quoting_error("lesson-not-sent-by-itself")),
+    })
 }
 
 /// Whether the text after `asks` says whom or what for, and so cannot be meant as a value.

@@ -275,7 +275,7 @@ impl Rehearsal<'_> {
 fn selects(command: &Command, notation: &Notation<'_>, world: &World, id: MsgId) -> bool {
     match command {
         Command::Move(Verb::Deliver | Verb::Drop, pattern) => {
-            pattern.find_for_move(notation, world).iter().any(|packet| packet.id == id)
+            pattern.find_in(notation, world).iter().any(|packet| packet.id == id)
         }
         Command::MoveEvery(Verb::Deliver, kind) => {
             world.packet(id).is_some_and(|packet| packet.message.kind() == *kind)

@@ -7,7 +7,6 @@ use crate::app::{
 use crate::protocol::is_letter_or_digit;
 use crate::scene::Target;
 use crate::ui::components::common::source_editor;
-use crate::ui::components::shell::problem::use_last_good;
 use crate::ui::components::stage::menu::act_on_stage;
 use crate::ui::platform::{dom, system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
@@ -176,7 +175,6 @@ pub fn use_keys(store: &Store, dispatch: &Dispatch) {
     let latest = use_mut_ref(|| Rc::new(store.clone()));
     // The listener is installed once and reads the most recently rendered state.
     *latest.borrow_mut() = Rc::new(store.clone());
-    use_last_good(Rc::clone(&latest.borrow()));
     let dispatch = dispatch.clone();
     let latest: Rc<RefCell<Rc<Store>>> = latest;
     use_effect_with((), move |()| {

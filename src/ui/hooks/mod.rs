@@ -4,6 +4,7 @@ pub mod address;
 pub mod class;
 pub mod deferred;
 pub mod double_click;
+pub mod dropping;
 pub mod focus;
 pub mod keys;
 pub mod lectures;

@@ -1,4 +1,4 @@
-//! Saves runs, drafts and progress, and imports files that are dropped on the page.
+//! Saves runs, drafts and progress.
 
 use crate::app::Alert;
 use crate::app::{
@@ -6,14 +6,13 @@ use crate::app::{
     ViewChange, eviction_notice,
 };
 use crate::ui::components::common::words::{button, localized};
-use crate::ui::platform::files::{add_pictures, is_picture, listed, read_file};
-use crate::ui::platform::{dom, saved, storage, url, window};
+use crate::ui::platform::{saved, storage, url, window};
 use crate::ui::store::{Dispatch, Store, send};
-use gloo_events::{EventListener, EventListenerOptions};
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, DragEvent, StorageEvent};
+use web_sys::StorageEvent;
 use yew::prelude::*;
 
 /// The delay between the last change and saving the run, in milliseconds. Rapid steps postpone the save.
@@ -85,47 +84,6 @@ fn use_warning(is_presenting: bool, dispatch: &Dispatch) -> Callback<Problem> {
     Callback::from(move |problem| setter.set(Some(problem)))
 }
 
-/// The pages on which a picture becomes a slide.
-const PICTURE_TARGETS: &str = ".outline, .lecture-tile";
-
-/// Opens a file that is dropped on the page, and adds dropped or pasted pictures to a lecture.
-#[hook]
-pub fn use_drop(dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    use_effect_with((), move |()| {
-        let listeners = ["dragover", "drop"].map(|kind| {
-            let dispatch = dispatch.clone();
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&window(), kind, options, move |event| {
-                let files =
-                    event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| {
-                        // Ignore text that is dragged within the page.
-                        data.types().includes(&"Files".into(), 0).then(|| data.files())
-                    });
-                let Some(files) = files else { return };
-                event.prevent_default();
-                let files = listed(files.filter(|_| event.type_() == "drop"));
-                if files.iter().any(is_picture) && dom::find(PICTURE_TARGETS).is_some() {
-                    add_pictures(files, &dispatch);
-                } else if let Some(file) = files.first() {
-                    read_file(file, &dispatch);
-                }
-            })
-        });
-        let paste = EventListener::new(&window(), "paste", move |event| {
-            let Some(data) = event.dyn_ref().and_then(ClipboardEvent::clipboard_data) else { return };
-            // Office programs copy text together with a picture of it.
-            let is_text = data.types().includes(&"text/plain".into(), 0)
-                && dom::is_within(event, "input, textarea, source-editor");
-            let files = listed(data.files());
-            if files.iter().any(is_picture) && !is_text && dom::find(PICTURE_TARGETS).is_some() {
-                add_pictures(files, &dispatch);
-            }
-        });
-        move || drop((listeners, paste))
-    });
-}
-
 /// Stores the drafts, the lab's code, progress and scores. Returns a warning for as long as the browser refuses them.
 #[hook]
 pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
@@ -151,6 +109,7 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
         });
         move || drop(listener)
     });
+    use_retraction(state, *drafts || *progress || *scores || is_code_refused, dispatch);
     let dismiss = is_dismissed.setter();
     let dismiss = Callback::from(move |_| dismiss.set(true));
     html! {
@@ -179,6 +138,17 @@ pub fn use_records(state: &AppState, dispatch: &Dispatch) -> Html {
             </div>
         }
     }
+}
+
+/// Keeps the page from saying that an import has succeeded while the browser refuses to store it.
+#[hook]
+pub fn use_retraction(state: &AppState, is_refused: bool, dispatch: &Dispatch) {
+    let dispatch = dispatch.clone();
+    use_effect_with(state.notice().filter(|_| is_refused).map(str::to_owned), move |notice| {
+        if notice.is_some() {
+            dispatch.dispatch(Transfer::StorageRefused);
+        }
+    });
 }
 
 /// Stores the work in the lab, and follows other tabs so as not to overwrite their edits. Returns whether the browser

@@ -1,13 +1,9 @@
-//! Downloads and reads files.
+//! Downloads files.
 
-use super::pictures::{self, bytes_of, size_of};
-use super::window;
-use crate::app::lecture::{LectureAction, NewPicture};
-use crate::app::{Alert, Backup};
-use crate::app::{Problem, Transfer, ViewChange};
+use super::{pictures, window};
+use crate::app::{Alert, Problem, ViewChange, picture_places};
 use crate::lesson::is_lecture;
-use crate::lesson::pictures::{BUNDLE_MAX, names, unbundle};
-use crate::share::{FILE_MAX, decode_text};
+use crate::protocol::saturating_u32;
 use crate::text::say;
 use crate::ui::store::Dispatch;
 use js_sys::{Array, Function};
@@ -15,26 +11,25 @@ use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, File, FileList, HtmlAnchorElement, HtmlCanvasElement,
-    HtmlImageElement, Url,
+    Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement,
+    Url,
 };
-
-/// Only lectures and backups contain pictures.
-fn may_have_pictures(text: &str) -> bool {
-    is_lecture(text) || Backup::is_meant(text)
-}
 
 /// Downloads text together with the pictures that it names, and says so if any is missing.
 pub fn download_with_pictures(dispatch: Dispatch, name: String, text: &str) {
-    if names(text).next().is_none() || !may_have_pictures(text) {
+    let has_course_pictures = is_lecture(text) && !pictures::of_course(text).is_empty();
+    if picture_places(text).is_empty() && !has_course_pictures {
         return download(&name, text);
     }
     let text = text.to_owned();
     spawn_local(async move {
-        let Some(bundle) = pictures::bundle(&text).await else { return };
+        let Some(bundle) = pictures::bundle(&text).await else {
+            return dispatch
+                .dispatch(ViewChange::ShowError(Alert::Warning(say("file-unwritable", &[])).into()));
+        };
         download_blob(&name, &bundle.file);
         if bundle.missing > 0 {
-            let notice = say("pictures-left-out", &[("count", bundle.missing.into())]);
+            let notice = say("pictures-left-out", &[("count", saturating_u32(bundle.missing).into())]);
             dispatch.dispatch(ViewChange::ShowError(Alert::Warning(notice).into()));
         }
     });
@@ -115,82 +110,4 @@ fn draw(image: &HtmlImageElement, scale: u32, save: &Function) -> Option<()> {
         .draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width.into(), height.into())
         .ok()?;
     canvas.to_blob(save).ok()
-}
-
-/// Reads a file that the user chose, and opens its run, lesson, lecture or backup.
-pub fn read_file(file: &File, dispatch: &Dispatch) {
-    let file = file.clone();
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        match text_of(&file).await {
-            Ok(text) => dispatch.dispatch(Transfer::ImportFile { name: file.name(), text: text.into() }),
-            Err(problem) => dispatch.dispatch(ViewChange::ShowError(problem)),
-        }
-    });
-}
-
-/// Stores a file's pictures, and returns the rest.
-async fn text_of(file: &File) -> Result<String, Problem> {
-    const START: i32 = 4_096;
-    let unreadable = |reason| Problem::from(Alert::Unreadable(reason));
-    let size = size_of(file);
-    // Reject a large file, such as a video, without reading it into memory.
-    if size > FILE_MAX {
-        let start =
-            async { bytes_of(&file.slice_with_i32_and_i32(0, START).ok()?).await }.await.unwrap_or_default();
-        if size > BUNDLE_MAX || !may_have_pictures(&String::from_utf8_lossy(&start)) {
-            return Err(Problem::TooLarge(size));
-        }
-    }
-    let bytes = bytes_of(file)
-        .await
-        .ok_or_else(|| unreadable(say("file-unreadable", &[("name", file.name().into())])))?;
-    let mut text = decode_text(&bytes).map_err(|error| unreadable(error.to_string()))?;
-    drop(bytes);
-    let start = if is_lecture(&text) { Some(0) } else { Backup::lectures_start(&text) };
-    let Some(start) = start else { return Ok(text) };
-    let (lectures, found) = unbundle(&text[start..]);
-    if !found.is_empty() {
-        let blobs = found
-            .into_iter()
-            .filter_map(|(name, bytes)| Some((name.clone(), pictures::blob_of(&name, &bytes)?)));
-        pictures::add(blobs.collect()).await.map_err(unreadable)?;
-    }
-    text.truncate(start);
-    Ok(text + &lectures)
-}
-
-pub fn listed(files: Option<FileList>) -> Vec<File> {
-    files
-        .into_iter()
-        .flat_map(|files| (0..files.length()).filter_map(move |index| files.get(index)))
-        .collect()
-}
-
-pub fn is_picture(file: &File) -> bool {
-    file.type_().starts_with("image/")
-}
-
-/// Makes a slide of each picture, and names the files that are left out.
-pub fn add_pictures(files: Vec<File>, dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        let mut slides = Vec::new();
-        let mut blobs = Vec::new();
-        let mut refusals = Vec::new();
-        for file in files {
-            match pictures::read(&file).await {
-                Ok((name, blob)) => {
-                    slides.push(NewPicture { name: name.clone(), file_name: file.name() });
-                    blobs.push((name, blob));
-                }
-                Err(refusal) => refusals.push(refusal),
-            }
-        }
-        if let Err(refusal) = pictures::add(blobs).await {
-            slides.clear();
-            refusals.push(refusal);
-        }
-        dispatch.dispatch(LectureAction::AddPictures(slides, refusals));
-    });
 }

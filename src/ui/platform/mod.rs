@@ -4,11 +4,13 @@
 pub mod beside;
 pub mod document;
 pub mod dom;
+pub mod dropped;
 pub mod files;
 pub mod geometry;
 pub mod network;
 pub mod optimized_build;
 pub mod picture_database;
+pub mod opening;
 pub mod pictures;
 pub mod saved;
 pub mod storage;

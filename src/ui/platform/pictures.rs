@@ -2,7 +2,11 @@
 
 use super::document::site_catalogue;
 use super::{picture_database, saved, window};
-use crate::lesson::pictures::{TOTAL_MAX, data_address, media_type, name_of, names};
+use crate::app::lecture::NewPicture;
+use crate::app::picture_places;
+use crate::lesson::is_lecture;
+use crate::lesson::lecture::addresses::{redirected, refers_to};
+use crate::lesson::pictures::{TOTAL_MAX, data_address, media_type, name_of, type_of_file};
 use crate::share::FILE_MAX;
 use crate::text::{Arg, say};
 use gloo_events::EventListener;
@@ -42,11 +46,15 @@ pub fn look_up(name: &str) -> Lookup {
     }
 }
 
-/// Whether a lecture has a picture that the browser has refused to store.
-pub fn has_unsaved(source: &str) -> bool {
+/// The number of a text's pictures that the browser has refused to store.
+pub fn count_unsaved(source: &str) -> usize {
     KNOWN.with_borrow(|known| {
-        names(source).any(|(_, name)| known.get(name).is_some_and(|picture| !picture.is_saved))
+        known.iter().filter(|(name, picture)| !picture.is_saved && source.contains(*name)).count()
     })
+}
+
+pub fn is_known(name: &str) -> bool {
+    KNOWN.with_borrow(|known| known.contains_key(name))
 }
 
 pub fn on_change(react: impl Fn() + 'static) -> EventListener {
@@ -121,10 +129,17 @@ pub async fn read(file: &File) -> Result<(String, Blob), String> {
     checked.await.ok_or_else(|| refusal("picture-unreadable"))
 }
 
+/// Whether the limit on the total size applies. A backup must restore whatever the browser held.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Limit {
+    Enforced,
+    Waived,
+}
+
 /// Adds pictures, unless they exceed the limit. If the storage is full, this tab still shows and downloads them.
 ///
 /// Pictures that no lecture uses are deleted only when their room is needed, because undo may bring their slides back.
-pub async fn add(pictures: Vec<(String, Blob)>) -> Result<(), String> {
+pub async fn add(mut pictures: Vec<(String, Blob)>, total: Limit) -> Result<(), String> {
     load().await;
     let lectures = saved::LECTURES.read();
     let mut sizes: BTreeMap<String, usize> = KNOWN.with_borrow(|known| {
@@ -133,9 +148,13 @@ pub async fn add(pictures: Vec<(String, Blob)>) -> Result<(), String> {
     sizes.extend(pictures.iter().map(|(name, blob)| (name.clone(), size_of(blob))));
     let is_used = |name: &String| lectures.contains(name) || pictures.iter().any(|(added, _)| added == name);
     let (used, unused): (Vec<String>, Vec<String>) = sizes.keys().cloned().partition(is_used);
-    if used.iter().map(|name| sizes[name]).sum::<usize>() > TOTAL_MAX {
+    if total == Limit::Enforced && used.iter().map(|name| sizes[name]).sum::<usize>() > TOTAL_MAX {
         return Err(say("pictures-too-large", &[limit(TOTAL_MAX)]));
     }
+    // Writing a picture again would need its room twice.
+    KNOWN.with_borrow(|known| {
+        pictures.retain(|(name, _)| known.get(name).is_none_or(|picture| !picture.is_saved))
+    });
     let mut is_saved =
         sizes.values().sum::<usize>() <= TOTAL_MAX && picture_database::write(&pictures).await.is_ok();
     if !is_saved && picture_database::remove(&unused).await.is_ok() {
@@ -151,36 +170,65 @@ pub async fn add(pictures: Vec<(String, Blob)>) -> Result<(), String> {
     Ok(())
 }
 
-async fn find_bytes(name: &str) -> Option<Vec<u8>> {
-    if let Some(blob) = KNOWN.with_borrow(|known| known.get(name).map(|picture| picture.blob.clone())) {
-        return bytes_of(&blob).await;
-    }
-    let response: Response =
-        JsFuture::from(window().fetch_with_str(site_catalogue().address(name)?)).await.ok()?.unchecked_into();
-    let blob = JsFuture::from(response.blob().ok().filter(|_| response.ok())?).await.ok()?;
-    bytes_of(blob.unchecked_ref()).await
+/// The pictures of the site's course that a lecture refers to, and that the browser has no copy of.
+pub fn of_course(source: &str) -> Vec<&'static str> {
+    let paths = site_catalogue().syllabus().into_iter().flat_map(|course| course.addresses.keys());
+    paths.map(String::as_str).filter(|path| refers_to(source, path) && !is_known(path)).collect()
 }
 
-/// A lecture or a backup with its pictures in place of their names.
+/// Fetches some of the course's pictures, and names them. One that cannot be fetched is left out.
+pub async fn fetch_from_course(paths: &[&str]) -> Vec<(NewPicture, Blob)> {
+    let fetch = async |path: &str| {
+        let address = site_catalogue().address(path)?;
+        let response: Response =
+            JsFuture::from(window().fetch_with_str(address)).await.ok()?.unchecked_into();
+        let blob = JsFuture::from(response.blob().ok().filter(|_| response.ok())?).await.ok()?;
+        let bytes = bytes_of(blob.unchecked_ref()).await?;
+        let name = name_of(type_of_file(path)?, &bytes)?;
+        let blob = blob_of(&name, &bytes)?;
+        Some((NewPicture { name, file_name: path.to_owned(), is_new: true }, blob))
+    };
+    let mut pictures = Vec::new();
+    for path in paths {
+        pictures.extend(fetch(path).await);
+    }
+    pictures
+}
+
+/// A lecture or a backup with its pictures.
 pub struct Bundle {
     pub file: Blob,
     /// The number of pictures that this browser does not have.
-    pub missing: u32,
+    pub missing: usize,
 }
 
 pub async fn bundle(text: &str) -> Option<Bundle> {
     load().await;
+    // A backup's lectures have their own copies, unless the course's could never be fetched.
+    let paths = if is_lecture(text) { of_course(text) } else { Vec::new() };
+    let fetched = fetch_from_course(&paths).await;
+    let mut missing = paths.iter().filter(|path| media_type(path).is_none()).count();
+    let mut text = text.to_owned();
+    for (picture, _) in fetched.iter().filter(|(picture, _)| picture.file_name != picture.name) {
+        text = redirected(&text, &picture.file_name, &picture.name);
+        missing = missing.saturating_sub(1);
+    }
+    let find = |name: &str| {
+        let of_course = || Some(fetched.iter().find(|(picture, _)| picture.name == name)?.1.clone());
+        KNOWN.with_borrow(|known| known.get(name).map(|picture| picture.blob.clone())).or_else(of_course)
+    };
     let pieces = Array::new();
     let mut copied = 0;
-    let mut missing = 0;
-    for (start, name) in names(text) {
-        if let Some(bytes) = find_bytes(name).await {
-            pieces.push(&text[copied..start].into());
-            pieces.push(&data_address(name, &bytes).into());
-            copied = start + name.len();
-        } else {
+    for (start, name) in picture_places(&text) {
+        let Some(bytes) = (async { bytes_of(&find(name)?).await }).await else {
             missing += 1;
-        }
+            continue;
+        };
+        pieces.push(&text[copied..start].into());
+        // The browser may keep a blob on disk, but not a string.
+        pieces
+            .push(&Blob::new_with_str_sequence(&Array::of1(&data_address(name, &bytes).into())).ok()?.into());
+        copied = start + name.len();
     }
     pieces.push(&text[copied..].into());
     Some(Bundle { file: Blob::new_with_str_sequence(&pieces).ok()?, missing })

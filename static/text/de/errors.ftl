@@ -86,6 +86,7 @@ problem-file-large = Die Datei hat { $length } MB. Erlaubt sind höchstens { $ma
 # Nach einer Panic sagt die Seite nichts anderes mehr.
 panic-title = Paxoscope wurde wegen eines internen Fehlers angehalten.
 panic-reload = Seite neu laden
+panic-remote = Nach dem Neuladen bist du wieder an dieser Stelle. Drücke auf einem Presenter „Weiter“.
 panic-link = Mit diesem Link kommst du zurück an deine Stelle oder kannst das Problem melden:
 warning-unknown-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen.
 warning-misspelt-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen. Ist „{ $nearest }“ gemeint?
@@ -96,6 +97,7 @@ storage-may-expire = Dieser Browser kann deine Arbeit nach einer Woche ohne Besu
 problem-run-evicted = Dieser Browser behält nur deine letzten Läufe, deshalb wurde ein älterer entfernt: { $address } Um einen Lauf zu behalten, speichere ihn unter Teilen als Datei.
 backup-newer = Diese Sicherung stammt von einer neueren Version von Paxoscope. Es wurde nichts importiert.
 backup-damaged = Diese Sicherung ist beschädigt, deshalb wurde nichts importiert: { $why }
+backup-not-stored = Die Sicherung ist in diesem Tab geöffnet, aber nicht vollständig gespeichert: Der Speicher des Browsers ist voll oder abgeschaltet. Behalte die Datei.
 lesson-search-budget = Keine Antwort: Die Suchen dieser Lektion überschreiten zusammen ihre Grenze von { $max } Zwischentabellen. Verwende weniger oder kleinere Tabellen
 problem-file-too-dense = Die Datei enthält weit mehr JSON-Werte als jeder Lauf und jeder Trace dieser Größe und wurde deshalb nicht gelesen.
 lesson-path-with-spaces = Das wird als Text gezeigt, weil der Pfad ein Leerzeichen enthält. Setze ihn in spitze Klammern: (<{ $text }>)

@@ -119,7 +119,10 @@ lecture-pdf-hint = Wähle im Druckdialog „Als PDF speichern“.
 lecture-slides = Folien
 lecture-slides-hint = Eine 16:9-Seite je Folie.
 lecture-handout = Handout
-lecture-handout-hint = Vier Folien je Seite, ohne die Antworten.
+lecture-handout-hint = Der Text mit einer Abbildung je Gedanke. Fragen bleiben ohne Antwort.
+lecture-handout-answers = Handout mit Antworten
+lecture-handout-answers-hint = Dasselbe mit jeder Antwort und dem, was aus ihr folgt.
+handout-answer = Antwort: { $number }
 backup-lectures = Die Sicherung enthält auch { $count ->
     [one] { $count } Vorlesung
    *[other] { $count } Vorlesungen
@@ -190,3 +193,18 @@ picture-unreadable = { $name } wurde ausgelassen: Die Datei ist beschädigt oder
 pictures-too-large = Nichts wurde hinzugefügt: Die Bilder aller deiner Vorlesungen dürfen bis zu { $megabytes } MB haben. Nimm JPEG, oder lade eine andere Vorlesung herunter und lösche sie.
 pictures-left-out = In der heruntergeladenen Datei fehlen Bilder, die dieser Browser nicht hat: insgesamt { $count }.
 file-unreadable = Der Browser konnte { $name } nicht lesen.
+file-unwritable = Der Browser konnte die Datei nicht zusammensetzen. Gib Arbeitsspeicher oder Plattenplatz frei, und versuche es erneut.
+file-is-deck = { $format ->
+    [powerpoint] { $name } ist eine PowerPoint-Präsentation. Exportiere die Folien als Bilder: Wähle in PowerPoint Datei > Speichern unter oder Exportieren, und PNG.
+    [keynote] { $name } ist eine Keynote-Präsentation. Exportiere die Folien als Bilder: Wähle in Keynote Ablage > Exportieren > Bilder.
+    [impress] { $name } ist eine LibreOffice-Präsentation. Exportiere die Folien als Bilder: Speichere sie als PDF, und führe „pdftoppm -png deck.pdf slide“ aus.
+   *[pdf] { $name } ist ein PDF. Exportiere die Folien als Bilder, im ursprünglichen Programm oder mit „pdftoppm -png deck.pdf slide“.
+  } Zieh dann die Bilder oder ihren Ordner auf die Gliederung einer Vorlesung.
+file-is-archive = { $name } ist ein Archiv oder ein Office-Dokument, das Paxoscope nicht öffnen kann. Entpacke ein Archiv, und zieh seinen Ordner hierher.
+file-is-picture = { $name } ist ein Bild. Zieh es auf die Gliederung einer Vorlesung, um eine Folie daraus zu machen.
+files-left-out = Nicht geöffnet: { $names }. Nur Vorlesungen und Bilder lassen sich gemeinsam öffnen; zieh jede andere Datei einzeln hierher.
+folder-empty = Dieser Ordner enthält keine Dateien.
+folder-too-large = Dieser Ordner hat mehr als { $count } Einträge. Zieh nur den mit deinen Vorlesungen oder Folien hierher.
+lectures-opened = { $count } Vorlesungen geöffnet.
+pictures-unplaced = Fehlende Bilder sind jetzt an ihrem Platz. Die übrigen ({ $count }) nennt die Vorlesung nicht; zieh sie allein hierher, um Folien daraus zu machen.
+pictures-not-stored = Einige Bilder deiner Vorlesungen ({ $count }) gibt es nur in diesem Tab, weil der Speicher des Browsers voll oder abgeschaltet ist.

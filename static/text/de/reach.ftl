@@ -19,6 +19,7 @@ reach-no-quorum = Wie auch immer die niedrigeren Stimmen entstanden sind: Jede M
 reach-bad-cell = Ungültige Zelle „{ $text }“: Schreib - oder Ballot:Wert, mit einem Ballot von 1 bis { $max } und höchstens 24 Zeichen für den Wert, ohne Anführungszeichen oder Satzzeichen am Ende
 reach-bad-size = Eine Tabelle hat 1 bis 9 Acceptoren, nicht { $count }
 reach-renumbered = Die Antwort nummeriert die Ballots aller Server der Reihe nach: { $list }.
+reach-tied-ballots = Die Namen verraten nicht, ob { $first } oder { $second } das höhere Ballot ist. Schreibe sie als Runde.Server, etwa 2.1 und 2.2
 reach-mixed = Schreib alle Ballots als Runde.Server oder keines
 reach-trailing = Die Tabelle endet mit einem Trennzeichen. Entferne es, oder ergänze - für einen Acceptor ohne Stimme
 reach-too-hard = Keine Antwort: Die Suche überschreitet ihre Grenze von { $max } Zwischentabellen. Nimm weniger Acceptoren oder Werte, oder Ballots, die näher beieinanderliegen

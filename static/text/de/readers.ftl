@@ -58,6 +58,8 @@ lesson-not-one-message = { $count ->
 }. Unterwegs: { $list }
 lesson-no-such-message = keine solche Nachricht ist unterwegs, oder sie wird zurückgehalten. Unterwegs: { $list }
 lesson-no-timer-set = kein solcher Timer ist gestellt
+lesson-sends-another = der Knoten würde { $message } senden
+lesson-nearest = { $why }. Die nächstliegende mögliche Zeile ist: { $line }
 lesson-nothing-in-flight = nichts
 lesson-more-in-flight = { $list }; und { $count } weitere
 lesson-expected = erwartet { $expected }, gefunden { $found }

@@ -86,6 +86,7 @@ problem-file-large = The file is { $length } MB. The limit is { $max } MB.
 # The panic screen.
 panic-title = Paxoscope has stopped because of an internal error.
 panic-reload = Reload the page
+panic-remote = A reload brings you back to this place. On a remote, press Next.
 panic-link = Use this link to return to where you were, or to report the problem:
 warning-unknown-setting = The unknown setting “{ $key }” was ignored.
 warning-misspelt-setting = The unknown setting “{ $key }” was ignored. Did you mean “{ $nearest }”?
@@ -96,6 +97,7 @@ storage-may-expire = This browser may erase your work after a week without a vis
 problem-run-evicted = This browser keeps only your latest runs, so an older one was removed: { $address } To keep a run, save it as a file under Share.
 backup-newer = This backup was made by a newer version of Paxoscope. Nothing was imported.
 backup-damaged = This backup is damaged, so nothing was imported: { $why }
+backup-not-stored = The backup is open in this tab, but not all of it is saved: the browser’s storage is full or disabled. Keep the file.
 lesson-search-budget = No answer: together, this lesson’s searches exceed their limit of { $max } intermediate tables. Use fewer or smaller tables
 problem-file-too-dense = The file has far more JSON values than any run or trace of its size, so it was not read.
 lesson-path-with-spaces = This is shown as text, because its path has a space. Put the path in angle brackets: (<{ $text }>)

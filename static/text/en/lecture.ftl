@@ -119,7 +119,10 @@ lecture-pdf-hint = Choose “Save as PDF” in the print dialog.
 lecture-slides = Slides
 lecture-slides-hint = One 16:9 page per slide.
 lecture-handout = Handout
-lecture-handout-hint = Four slides to a page, without the answers.
+lecture-handout-hint = The text, with a figure for each idea. Questions have no answers.
+lecture-handout-answers = Handout with answers
+lecture-handout-answers-hint = The same, with each answer and what follows from it.
+handout-answer = Answer: { $number }
 backup-lectures = It also has { $count ->
     [one] { $count } lecture
    *[other] { $count } lectures
@@ -190,3 +193,18 @@ picture-unreadable = { $name } was left out: it is damaged, or not a PNG, JPEG, 
 pictures-too-large = Nothing was added: the pictures of all your lectures may have up to { $megabytes } MB. Use JPEG, or download and delete another lecture.
 pictures-left-out = The downloaded file lacks pictures that this browser does not have: { $count } in all.
 file-unreadable = The browser could not read { $name }.
+file-unwritable = The browser could not put the file together. Free some memory or disk space, and try again.
+file-is-deck = { $format ->
+    [powerpoint] { $name } is a PowerPoint deck. Export its slides as pictures: in PowerPoint, choose File > Save As or Export, and PNG.
+    [keynote] { $name } is a Keynote deck. Export its slides as pictures: in Keynote, choose File > Export To > Images.
+    [impress] { $name } is a LibreOffice deck. Export its slides as pictures: save it as a PDF, and run “pdftoppm -png deck.pdf slide”.
+   *[pdf] { $name } is a PDF. Export its slides as pictures, from the program that made it or with “pdftoppm -png deck.pdf slide”.
+  } Then drop the pictures or their folder on a lecture’s outline.
+file-is-archive = { $name } is an archive or an office document, which Paxoscope cannot open. Unpack an archive, and drop its folder.
+file-is-picture = { $name } is a picture. To make a slide of it, drop it on a lecture’s outline.
+files-left-out = Not opened: { $names }. Only lectures and pictures open together, so drop any other file alone.
+folder-empty = This folder has no files.
+folder-too-large = This folder has more than { $count } entries. Drop only the one with your lectures or slides.
+lectures-opened = Opened { $count } lectures.
+pictures-unplaced = Missing pictures are now in their places. The lecture does not name the others ({ $count }); drop them alone to make slides of them.
+pictures-not-stored = Some of your lectures’ pictures ({ $count }) are only in this tab, because the browser’s storage is full or turned off.

@@ -19,6 +19,7 @@ reach-no-quorum = However the lower votes came about, every majority that promis
 reach-bad-cell = Invalid cell "{ $text }": write - or ballot:value, with a ballot from 1 to { $max } and a value of at most 24 characters, without quotes or final punctuation
 reach-bad-size = A table has 1 to 9 acceptors, not { $count }
 reach-renumbered = The answer numbers all servers’ ballots in order: { $list }.
+reach-tied-ballots = The names do not say whether { $first } or { $second } is the higher ballot. Write them as round.server, such as 2.1 and 2.2
 reach-mixed = Write all ballots as round.server, or none
 reach-trailing = The table ends with a separator. Remove it, or add - for an acceptor without a vote
 reach-too-hard = No answer: the search exceeds its limit of { $max } intermediate tables. Use fewer acceptors or values, or ballots that are closer together

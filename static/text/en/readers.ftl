@@ -57,6 +57,8 @@ lesson-not-one-message = { $count ->
 }. In flight: { $list }
 lesson-no-such-message = no such message is in flight, or it is held. In flight: { $list }
 lesson-no-timer-set = no such timer is set
+lesson-sends-another = the node would send { $message }
+lesson-nearest = { $why }. The nearest possible line is: { $line }
 lesson-nothing-in-flight = nothing
 lesson-more-in-flight = { $list }; and { $count } more
 lesson-expected = expected { $expected }, found { $found }

@@ -2,6 +2,7 @@
 
 mod editing;
 mod errors;
+mod files;
 mod own_material;
 mod presenting;
 mod views;

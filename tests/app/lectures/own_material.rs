@@ -5,10 +5,11 @@ use paxoscope::app::lecture::NewPicture;
 use paxoscope::lesson::pictures::{data_address, name_of, names, unbundle};
 use paxoscope::share::write_own_link;
 
-fn picture(file_name: &str) -> NewPicture {
+pub(super) fn picture(file_name: &str) -> NewPicture {
     NewPicture {
         name: name_of("image/png", file_name.as_bytes()).expect("a known type"),
         file_name: file_name.to_owned(),
+        is_new: true,
     }
 }
 

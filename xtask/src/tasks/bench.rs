@@ -114,3 +114,9 @@ fn page_in_chromium(workspace: &Workspace, page: &Path, row: Option<&str>) -> Re
     command.args(row);
     process::run(command.envs(Browser::Chromium.environment(workspace)?).env("PAXOSCOPE_DIST", page))
 }
+
+/// The most memory that a running program has used so far. Only Linux says.
+fn peak_memory(program: &std::process::Child) -> Option<String> {
+    let status = std::fs::read_to_string(format!("/proc/{}/status", program.id())).ok()?;
+    status.lines().find_map(|line| line.strip_prefix("VmHWM:")).map(|size| size.trim().to_owned())
+}

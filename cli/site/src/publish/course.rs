@@ -91,7 +91,7 @@ mod tests {
         let page = include_str!("../../../../index.html").lines().filter(|line| !line.contains("<link"));
         let page = page.collect::<Vec<_>>().join("\n");
         let mut site = Site::from_iter([(INDEX, page.as_bytes()), (MANIFEST, b"{}")]);
-        for name in PACKED.into_iter().chain([OLD_BROWSERS, "start.js", crate::LICENSES]) {
+        for name in PACKED.into_iter().chain([OLD_BROWSERS, "start.js", "crash.js", crate::LICENSES]) {
             site.insert(name, "");
         }
         let name = picture_name("png", picture);

@@ -89,7 +89,7 @@ impl Site {
         }
         let licenses = html_escape::encode_text(self.text(LICENSES)?);
         writeln!(scripts, r#"<template id="{LICENSES}">{licenses}</template>"#)?;
-        for script in [self.text("start.js")?, LOADER] {
+        for script in [self.text("start.js")?, self.text("crash.js")?, LOADER] {
             writeln!(scripts, r#"<script type="module">{script}</script>"#)?;
         }
         Ok(page.replacen("</head>", &(scripts + "</head>"), 1))

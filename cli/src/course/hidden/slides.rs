@@ -1,10 +1,10 @@
-//! Finds the speaker notes and the skipped slides of remark, Pandoc and Quarto.
+//! Finds the speaker notes, the skipped slides and the conditional blocks of remark, Pandoc, Quarto and Sphinx.
 
 use super::Passage;
 use super::html::attribute_list;
 use super::style::StyleSheet;
-use crate::course::markdown::{Markdown, regex};
-use regex_lite::Regex;
+use crate::course::markdown::{Markdown, division_label, regex};
+use regex_lite::{Captures, Regex};
 use std::ops::Range;
 use std::sync::LazyLock;
 
@@ -56,28 +56,41 @@ fn remark(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
     passages
 }
 
-/// Finds `::: notes` and `::: {.hidden}`, up to the matching `:::`.
+/// Whether a block's label makes it depend on a profile, a tag or a format. A site is HTML, and knows nothing else.
+fn is_conditional(label: &str) -> bool {
+    static CONDITION: LazyLock<Regex> = LazyLock::new(|| {
+        regex(r#"(?i)\b((?:when|unless)-[\w-]+)\s*=\s*["']?([^\s"'}]*)|^\{?(?:only|ifconfig)\b"#)
+    });
+    let holds = |found: &Captures<'_>| {
+        let [key, value] = [1, 2].map(|group| found.get(group).map_or("", |part| part.as_str()));
+        key == "when-format" && value.starts_with("html")
+            || key == "unless-format" && ["pdf", "latex"].contains(&value)
+    };
+    CONDITION.captures_iter(label).any(|found| !holds(&found))
+}
+
+/// Finds `::: notes`, `::: {.hidden}` and conditional blocks, up to the matching `:::`.
 fn fenced_divisions(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
-    const WHAT: &str = "a hidden ::: block";
     let styles = StyleSheet::new(std::iter::empty());
     let mut passages = Vec::new();
-    let mut start = 0;
+    let (mut start, mut what) = (0, "");
     // The number of open divisions, counted from the hidden one.
     let mut depth = 0;
-    for line in lines.iter().filter(|line| line.text.trim_start().starts_with(":::")) {
-        let label = line.text.trim_matches([':', ' ', '\t']);
+    for line in lines {
+        let Some(label) = division_label(line.text) else { continue };
         if depth > 0 {
             depth += if label.is_empty() { -1 } else { 1 };
-            passages.extend((depth == 0).then(|| Passage::closed(start..line.range.end, WHAT)));
+            passages.extend((depth == 0).then(|| Passage::closed(start..line.range.end, what)));
             continue;
         }
         let list = label.strip_prefix('{').map_or_else(|| format!(".{label}"), |list| list.replace('}', ""));
         // Pandoc turns speaker notes into this element.
-        if styles.hides("aside", &attribute_list(&list)) {
-            start = line.range.start;
-            depth = 1;
+        let is_hidden = styles.hides("aside", &attribute_list(&list));
+        if is_hidden || is_conditional(label) {
+            what = if is_hidden { "a hidden ::: block" } else { "a conditional ::: block" };
+            (start, depth) = (line.range.start, 1);
         }
     }
-    passages.extend((depth > 0).then(|| Passage::open(body, start, WHAT)));
+    passages.extend((depth > 0).then(|| Passage::open(body, start, what)));
     passages
 }

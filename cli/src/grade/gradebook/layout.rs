@@ -317,7 +317,7 @@ fn split_suffix(title: &str) -> Option<(&str, &str)> {
 }
 
 /// Reads a number whose last dot or comma is the decimal mark, as Canvas does.
-fn number(cell: &str) -> Option<f64> {
+pub fn number(cell: &str) -> Option<f64> {
     let (whole, fraction) = cell.trim().rsplit_once(['.', ',']).unwrap_or((cell.trim(), "0"));
     format!("{}.{fraction}", whole.replace(['.', ','], ""))
         .parse()

@@ -11,7 +11,7 @@ use super::{Results, output};
 use crate::course::Weights;
 use anyhow::{Context, Result, bail, ensure};
 use csv_file::CsvFile;
-use layout::{Layout, Maximum, Submission};
+use layout::{Layout, Maximum, Submission, number};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -21,13 +21,16 @@ pub struct Gradebook {
     sheet: CsvFile,
     layout: Layout,
     is_column_new: bool,
+    /// Whether the user has chosen the column. Otherwise its marks may be those of another homework.
+    is_column_named: bool,
 }
 
 /// What became of the students and the files.
 #[derive(Default)]
 struct Tally {
     filled: usize,
-    replaced: usize,
+    /// The existing marks that differ from the new totals, each with its student.
+    changes: Vec<String>,
     absent: Vec<String>,
     unusable: Vec<String>,
     /// The marked files that belong to no student.
@@ -63,7 +66,14 @@ impl Gradebook {
         let is_column_new = sheet.titles().len() > width;
         let copy =
             file.with_file_name(format!("{}-graded.csv", file.file_stem().unwrap_or_default().display()));
-        Ok(Gradebook { source: file.to_owned(), copy, sheet, layout, is_column_new })
+        Ok(Gradebook {
+            source: file.to_owned(),
+            copy,
+            sheet,
+            layout,
+            is_column_new,
+            is_column_named: column.is_some(),
+        })
     }
 
     pub fn files(&self) -> [&Path; 2] {
@@ -86,6 +96,13 @@ impl Gradebook {
         }
         results.problems.extend(self.layout.obstacle.map(|why| format!("the totals will not import: {why}")));
         let tally = self.enter_totals(results, most);
+        if !tally.changes.is_empty() && !self.is_column_named {
+            results.problems.push(format!(
+                "\"{title}\" has other marks already, which may be those of an earlier homework. Name the right column \
+                 with --column, or replace them with --column \"{title}\"",
+                title = self.sheet.titles()[self.layout.column].trim()
+            ));
+        }
         let written = output::save(&self.copy, &self.sheet.to_text()?, &mut results.problems);
         written.map_or(Ok(String::new()), |copy| self.summary(&tally, &copy, most))
     }
@@ -136,9 +153,15 @@ impl Gradebook {
                         .push(format!("the import would skip this total, so the cell is unchanged: {why}"));
                 }
                 Some(share) => {
-                    tally.replaced += usize::from(!["", "-"].contains(&grade.trim()));
-                    *grade = cell(share * most);
-                    tally.filled += 1;
+                    let total = cell(share * most);
+                    let is_change = !["", "-"].contains(&grade.trim()) && number(grade) != number(&total);
+                    if is_change {
+                        tally.changes.push(format!("{label}: {} to {total}", grade.trim()));
+                    }
+                    if !is_change || self.is_column_named {
+                        *grade = total;
+                        tally.filled += 1;
+                    }
                 }
             }
         }
@@ -146,7 +169,7 @@ impl Gradebook {
     }
 
     fn summary(&self, tally: &Tally, copy: &Path, most: f64) -> Result<String> {
-        let &Tally { filled, replaced, ref absent, ref unusable, left_over } = tally;
+        let &Tally { filled, ref changes, ref absent, ref unusable, left_over } = tally;
         let mut summary = String::new();
         // A file that is left over may belong to one of these students.
         let absence =
@@ -156,6 +179,12 @@ impl Gradebook {
                 writeln!(summary, "\n{heading} ({}); their cells are unchanged:", names.len())?;
                 names.iter().try_for_each(|name| writeln!(summary, "  {}", printable(name)))?;
             }
+        }
+        if !changes.is_empty() {
+            let fate =
+                if self.is_column_named { "the copy replaces them" } else { "the copy keeps the old ones" };
+            writeln!(summary, "\nExisting marks that would change ({}); {fate}:", changes.len())?;
+            changes.iter().try_for_each(|change| writeln!(summary, "  {}", printable(change)))?;
         }
         let title = printable(&self.sheet.titles()[self.layout.column]);
         writeln!(
@@ -167,8 +196,6 @@ impl Gradebook {
         )?;
         if self.is_column_new {
             writeln!(summary, "That column is new. To fill an existing one, name it with --column.")?;
-        } else if replaced > 0 {
-            writeln!(summary, "{replaced} of them had a grade there, which the copy replaces.")?;
         }
         if left_over > 0 {
             writeln!(

@@ -1,22 +1,13 @@
 //! The controls that export and import all drafts and progress.
 
+use super::share::open_file;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::hooks::saving::export_backup;
-use crate::ui::platform::files::read_file;
 use crate::ui::store::Dispatch;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 pub fn backup_controls(dispatch: &Dispatch) -> Html {
-    let importing = dispatch.clone();
-    let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            read_file(&file, &importing);
-        }
-        // Choosing the same file again must count as a change.
-        input.set_value("");
-    };
+    let onchange = open_file(dispatch.clone());
     html! {
         <>
             { leaf("p", "quiet", localized("backup-lead")) }

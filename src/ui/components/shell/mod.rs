@@ -4,6 +4,7 @@ pub mod announcement;
 pub mod backup;
 pub mod banner;
 pub mod class;
+pub mod crash;
 pub mod help;
 mod menu;
 pub mod offline;

@@ -11,7 +11,8 @@ use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::qr::qr_html;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
-use crate::ui::platform::files::read_file;
+use crate::ui::platform::dropped::listed;
+use crate::ui::platform::opening::{PictureUse, open_files};
 use crate::ui::platform::{dom, system};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use std::rc::Rc;
@@ -164,14 +165,13 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
     modal_dialog(&dispatch, &dialog, "share", &say("share-title", &[]), body)
 }
 
+/// Opens the files that are chosen in a file input.
 pub fn open_file(dispatch: Dispatch) -> Callback<Event> {
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            read_file(&file, &dispatch);
-            // Reset the input, so that the same file can be chosen again.
-            input.set_value("");
-        }
+        open_files(listed(input.files()), PictureUse::Slide, &dispatch);
+        // Reset the input, so that the same file can be chosen again.
+        input.set_value("");
     })
 }
 

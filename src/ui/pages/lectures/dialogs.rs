@@ -249,6 +249,7 @@ fn print(dispatch: &Dispatch) -> Html {
     let choices = vec![
         choice("lecture-slides", "lecture-slides-hint", Printout::Slides),
         choice("lecture-handout", "lecture-handout-hint", Printout::Handout),
+        choice("lecture-handout-answers", "lecture-handout-answers-hint", Printout::HandoutWithAnswers),
     ];
     Html::from_iter(vec![
         leaf("div", "tiles", Html::from_iter(choices)),

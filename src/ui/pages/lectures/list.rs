@@ -29,7 +29,7 @@ pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> H
                 { action(dispatch, "line", "lecture-new", LectureAction::Create.into()) }
                 <label class="button line choose-file">
                     { localized("lecture-open-file") }
-                    <input type="file" class="visually-hidden" accept=".md,text/markdown" onchange={open_file(dispatch.clone())} />
+                    <input type="file" class="visually-hidden" accept=".md,text/markdown,image/*" multiple=true onchange={open_file(dispatch.clone())} />
                 </label>
             </p>
             { group("lectures-course", named(&catalogue.course_lectures())) }

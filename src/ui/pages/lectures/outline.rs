@@ -79,7 +79,8 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
     let dialog = |label, dialog| action(dispatch, "line", label, LectureAction::Toggle(dialog).into());
     let mut status = lecture.length();
     let first = if let LectureKey::Saved(_) = lecture.key {
-        if state.lectures().saved.is_stored() && !crate::ui::platform::pictures::has_unsaved(&lecture.source)
+        if state.lectures().saved.is_stored()
+            && crate::ui::platform::pictures::count_unsaved(&lecture.source) == 0
         {
             status.extend([" · ", &say("lecture-saved", &[])]);
         }

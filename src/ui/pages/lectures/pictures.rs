@@ -8,10 +8,9 @@ use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::stored_picture::{StoredPicture, look_up};
 use crate::ui::components::common::words::localized;
-use crate::ui::platform::files::{add_pictures, listed};
+use crate::ui::components::shell::share::open_file;
 use crate::ui::platform::pictures::Lookup;
 use crate::ui::store::Dispatch;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 fn of_item(lecture: &PlayedLecture, item: usize) -> Vec<Mention> {
@@ -19,12 +18,7 @@ fn of_item(lecture: &PlayedLecture, item: usize) -> Vec<Mention> {
 }
 
 pub fn add_button(dispatch: &Dispatch) -> Html {
-    let dispatch = dispatch.clone();
-    let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        add_pictures(listed(input.files()), &dispatch);
-        input.set_value("");
-    };
+    let onchange = open_file(dispatch.clone());
     html! {
         <label class="button line choose-file">
             { icon("plus") }{ localized("lecture-add-pictures") }

@@ -27,9 +27,7 @@ pub fn measure(program: &Path) -> Result<()> {
             link.rsplit(' ').next().and_then(|url| url.split_once("lecture#")).context("no key")?;
         lecture(site, key)
     });
-    let status = std::fs::read_to_string(format!("/proc/{}/status", relay.id())).unwrap_or_default();
-    let memory = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).map_or("unknown", str::trim);
-    println!("Peak memory of the server: {memory}");
+    println!("Peak memory of the server: {}", super::peak_memory(&relay).as_deref().unwrap_or("unknown"));
     relay.kill()?;
     relay.wait()?;
     result

@@ -1,18 +1,52 @@
 //! Times `paxoscope grade` on classes in which every student has a different test, and then a different program.
+//! Also shows that its memory does not grow with the number of files.
 #![expect(clippy::disallowed_methods, reason = "a benchmark reads the clock")]
 
+use super::peak_memory;
 use crate::workspace::Workspace;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::time::Instant;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
 
 pub fn measure(workspace: &Workspace, program: &Path) -> Result<()> {
     for students in [300, 3_000] {
         without_code(program, students)?;
     }
+    for count in [1, 20, 60] {
+        large_files(program, count)?;
+    }
     with_code(workspace, program)
+}
+
+/// Reports the peak memory on files of the largest size, in the form that takes the most when it is parsed.
+fn large_files(program: &Path, count: u32) -> Result<()> {
+    const MOVES: usize = 490_000;
+    let folder = tempfile::tempdir()?;
+    let run = vec![r#"{"a":0}"#; MOVES].join(",");
+    for number in 1..=count {
+        let answer = json!({"item": {"position": 0}, "first": {"run": "RUN"}, "latest": {"choice": 0}});
+        let file = json!({
+            "paxoscope-hand-in": 1, "student": {"name": "Student", "number": number.to_string()}, "created": "",
+            "lessons": {"course-quorums": [answer]}, "tests": {}, "lab": {},
+        });
+        let text = file.to_string().replace("\"RUN\"", &format!("[{run}]"));
+        std::fs::write(folder.path().join(format!("{number}.json")), text)?;
+    }
+    let mut grading = Command::new(program)
+        .arg("grade")
+        .arg(folder.path())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()?;
+    let mut peak = None;
+    while grading.try_wait()?.is_none() {
+        peak = peak_memory(&grading).or(peak);
+        std::thread::sleep(Duration::from_millis(10));
+    }
+    println!("{count} files of 4 MB: peak memory {}", peak.as_deref().unwrap_or("unknown"));
+    Ok(())
 }
 
 fn without_code(program: &Path, students: u32) -> Result<()> {

@@ -175,3 +175,36 @@ async fn panic_shows_a_dialog_with_a_link_to_the_run() -> Result<()> {
     })
     .await
 }
+
+/// Makes the next key press run the instruction `unreachable`, in a call from which the module cannot recover.
+const INJECT_TRAP: &str = "(() => {
+    const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 7, 5, 1, 1, 102, 0, 0, 10, 5, 1, 3, 0, 0, 11];
+    Event.prototype.preventDefault = new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array(bytes))).exports.f;
+})()";
+
+#[tokio::test]
+async fn remote_returns_to_the_slide_after_a_trap_or_a_panic() -> Result<()> {
+    const INJECT_PANIC: &str = "void (Node.prototype.insertBefore = () => { throw new Error('no'); })";
+    const SLIDE: &str = "#/lecture/paxos/5/0";
+    for (fault, has_link) in [(INJECT_TRAP, false), (INJECT_PANIC, true)] {
+        visit(SLIDE, async |page| {
+            page.wait_for(".slide-controls").await?;
+            page.press("f").await?;
+            page.wait_for(".hall").await?;
+            page.evaluate(fault).await?;
+            page.press("PageDown").await?;
+            page.by_role("alertdialog", "Paxoscope has stopped because of an internal error.").await?;
+            if has_link {
+                let link = page.eval_text("document.querySelector('.panic a').hash").await?;
+                ensure!(link.starts_with(SLIDE), "{link}");
+            }
+            ensure!(!page.console_errors().await?.is_empty());
+            page.evaluate("void dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }))").await?;
+            page.wait_until("document.querySelector('.hall') && !document.querySelector('.panic')").await?;
+            ensure!(page.eval_text("location.hash").await?.starts_with(SLIDE));
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
+}

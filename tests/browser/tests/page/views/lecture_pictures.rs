@@ -72,6 +72,20 @@ async fn full_storage_is_reported_and_the_backup_has_the_pictures_in_chromium() 
 }
 
 #[tokio::test]
+async fn import_into_full_storage_is_not_called_a_success_in_chromium() -> Result<()> {
+    const BACKUP: &str = r#"{"paxoscope-backup": 1, "lectures": ["---\npaxoscope-lecture: 1\n---\n## A\n![a](data:image/png;base64,QUJD)"]}"#;
+    first_visit("#/", async |page| {
+        page.evaluate("void (IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); })").await?;
+        drop_file(page, "backup.json", BACKUP).await?;
+        wait_for_text(page, ".unsaved-lecture", "pictures (1) are only in this tab").await?;
+        wait_for_text(page, ".bars", "Keep the file").await?;
+        ensure!(!page.eval_text("document.querySelector('.notice').textContent").await?.contains("Imported"));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn download_says_that_it_lacks_a_picture_in_chromium() -> Result<()> {
     first_visit("#/lectures", async |page| {
         let damaged =

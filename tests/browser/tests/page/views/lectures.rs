@@ -184,25 +184,53 @@ async fn overview_jumps_and_the_speaker_sees_the_plan_in_chromium() -> Result<()
 }
 
 #[tokio::test]
-async fn pdf_has_a_page_for_each_slide_and_the_handout_no_answer_in_chromium() -> Result<()> {
+async fn pdf_has_a_page_for_each_slide_in_chromium() -> Result<()> {
     first_visit("#/", async |page| {
         drop_file(page, "week.md", WEEK).await?;
         page.evaluate("void (window.print = () => {})").await?;
-        for (choice, slides_per_page, has_answers) in [("first", 1, true), ("last", 4, false)] {
-            page.click("button", "PDF").await?;
-            press(page, &format!("dialog .tile:{choice}-child")).await?;
-            shows(page, ".paper", "What can A do now?").await?;
-            let slides = page
-                .list("[...document.querySelectorAll('.printed-slide')].map(it => it.textContent)")
-                .await?;
-            assert_eq!(slides.concat().contains("refuse its old one"), has_answers);
-            assert_eq!(page.holds("document.querySelector('.printed-answer')").await?, has_answers);
-            ensure!(page.holds("document.querySelector('.printed-slide svg text')").await?);
-            assert_eq!(page.print_lesson().await?, slides.len().div_ceil(slides_per_page));
-        }
+        page.click("button", "PDF").await?;
+        press(page, "dialog .tile:first-child").await?;
+        shows(page, ".paper", "What can A do now?").await?;
+        let slides = page.list("[...document.querySelectorAll('.printed-slide')].map(it => it.textContent)").await?;
+        ensure!(slides.concat().contains("refuse its old one"));
+        ensure!(page.holds("document.querySelector('.printed-answer') && document.querySelector('.printed-slide svg text')").await?);
+        assert_eq!(page.print_lesson().await?, slides.len());
         Ok(())
     })
     .await
+}
+
+#[tokio::test]
+async fn handout_is_short_and_legible_and_has_answers_only_on_request_in_chromium() -> Result<()> {
+    /// The size of each figure's smallest label in points, after the figure has been fitted to the page.
+    const SIZES: &str = "[...document.querySelectorAll('.paper svg.inline-picture')].map(svg => {
+        const sizes = [...svg.querySelectorAll('text')].map(text => text.getAttribute('font-size'));
+        return 0.75 * Math.min(...sizes) * Math.min(1.1, 719 / svg.viewBox.baseVal.width);
+    })";
+    for (lecture, pages_max) in [("paxos", 12), ("multi-paxos", 18)] {
+        first_visit(&format!("#/lectures/{lecture}"), async |page| {
+            page.wait_for(".outline .item-row").await?;
+            page.evaluate("void (window.print = () => {})").await?;
+            for (choice, has_answers) in [(2, false), (3, true)] {
+                page.click("button", "PDF").await?;
+                press(page, &format!("dialog .tile:nth-child({choice})")).await?;
+                page.wait_for(".printed-handout .printed-question").await?;
+                assert_eq!(page.holds("document.querySelector('.printed-answer')").await?, has_answers);
+                ensure!(
+                    page.holds(&format!("{SIZES}.every(size => size >= 8.99)")).await?,
+                    "{}",
+                    page.evaluate(SIZES).await?
+                );
+                // The algorithm, and the outline of its proof.
+                assert_eq!(page.evaluate("document.querySelectorAll('.paper .listing').length").await?, 2);
+                let pages = page.print_lesson().await?;
+                ensure!(pages <= pages_max, "{lecture} has {pages} pages");
+            }
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
 }
 
 #[tokio::test]

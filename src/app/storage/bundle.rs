@@ -1,0 +1,80 @@
+//! A lecture or backup as one file, with its pictures as `data:` addresses.
+//!
+//! A picture's name follows from its bytes, so only its first mention needs them. Earlier releases wrote them at every
+//! mention, and such a file can be far larger than the memory. It is therefore read in pieces.
+
+use super::backup::Backup;
+use crate::lesson::is_lecture;
+use crate::lesson::pictures::{BUNDLE_MAX, Pictures, names, unbundle};
+use crate::share::decode_text;
+use std::collections::BTreeSet;
+
+/// The most text besides the pictures. A browser stores about a tenth of this.
+const TEXT_MAX: usize = 100_000_000;
+
+/// The offset from which a text may have pictures. A backup's drafts keep their `data:` addresses.
+fn lectures_start(text: &str) -> Option<usize> {
+    if is_lecture(text) { Some(0) } else { Backup::lectures_start(text) }
+}
+
+/// Returns the mentions of pictures that a download replaces with their bytes, each with its offset.
+#[doc(hidden)]
+pub fn picture_places(text: &str) -> Vec<(usize, &str)> {
+    let start = lectures_start(text).unwrap_or(text.len());
+    let mut seen = BTreeSet::new();
+    names(text).filter(|&(offset, name)| offset >= start && seen.insert(name)).collect()
+}
+
+#[doc(hidden)]
+#[derive(Debug, PartialEq)]
+pub enum UnpackError {
+    /// The bytes are not text, for this reason.
+    Encoding(String),
+    TooLarge,
+}
+
+/// Separates a file into its text and its pictures.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct Unpacker {
+    text: String,
+    /// The bytes that may end in the middle of a picture or a character.
+    unread: Vec<u8>,
+    is_in_lectures: bool,
+    seen: BTreeSet<String>,
+}
+
+impl Unpacker {
+    /// Reads the next piece, and returns the pictures that are new in it. Only a file of one piece may be in UTF-16.
+    #[doc(hidden)]
+    pub fn push(&mut self, bytes: &[u8], is_last: bool) -> Result<Pictures, UnpackError> {
+        self.unread.extend_from_slice(bytes);
+        let last_gap = || self.unread.iter().rposition(|byte| b" \n)".contains(byte));
+        let end = if is_last { self.unread.len() } else { last_gap().map_or(0, |at| at + 1) };
+        let whole: Vec<u8> = self.unread.drain(..end).collect();
+        let mut piece = if self.text.is_empty() {
+            decode_text(&whole).map_err(|error| UnpackError::Encoding(error.to_string()))?
+        } else {
+            String::from_utf8(whole).map_err(|error| UnpackError::Encoding(error.to_string()))?
+        };
+        if !self.is_in_lectures {
+            self.text += &piece;
+            let start = lectures_start(&self.text);
+            self.is_in_lectures = start.is_some();
+            piece = self.text.split_off(start.unwrap_or(self.text.len()));
+        }
+        let (slim, mut pictures) = unbundle(&piece);
+        self.text += &slim;
+        if self.text.len() > TEXT_MAX || self.unread.len() > BUNDLE_MAX {
+            return Err(UnpackError::TooLarge);
+        }
+        pictures.retain(|name, _| self.seen.insert(name.clone()));
+        Ok(pictures)
+    }
+
+    /// The file's text, with a name for each picture.
+    #[doc(hidden)]
+    pub fn into_text(self) -> String {
+        self.text
+    }
+}

@@ -1,0 +1,119 @@
+//! Finds the possible line that is nearest to an impossible one.
+
+use super::command::{Command, Verb};
+use super::pattern::{self, Pattern};
+use super::record::script_line;
+use crate::protocol::{Act, MessageKind, NodeId, Timer};
+use crate::sim::{Event, Packet, World};
+use crate::text::{Notation, in_english};
+use std::mem::discriminant;
+
+/// Returns a line that is possible in this state, and has the most in common with a command that is not.
+pub(in crate::lesson) fn possible_line(
+    notation: &Notation<'_>,
+    world: &World,
+    command: &Command,
+) -> Option<String> {
+    let search = Search { notation, world };
+    let is_possible = |event: &Event| world.check(event).is_ok();
+    let line = |event: Event| script_line(notation, world, &event);
+    search.candidates(command).into_iter().filter(is_possible).find_map(line)
+}
+
+struct Search<'a> {
+    notation: &'a Notation<'a>,
+    world: &'a World,
+}
+
+impl Search<'_> {
+    /// Lists events from the nearest to the farthest.
+    fn candidates(&self, command: &Command) -> Vec<Event> {
+        match command {
+            Command::Move(verb, pattern) => self.near_message(*verb, pattern),
+            Command::MoveEvery(verb, kind) => self.near_kind(*verb, *kind),
+            Command::Happen(Event::Fire(node, timer)) => self.near_timer(Some(*node), *timer),
+            Command::FireEvery(timer) => self.near_timer(None, *timer),
+            Command::Happen(Event::Act(node, act)) => self.near_act(*node, *act),
+            Command::PrepareNext(node) => self.near_act(*node, Act::Prepare { round: 0 }),
+            Command::Act(node, about, _) => self.near_act(*node, about.act()),
+            Command::Happen(Event::Request(node, _)) => self.near_act(*node, Act::Ask),
+            Command::Happen(Event::Crash(node)) => vec![Event::Restart(*node)],
+            Command::Happen(Event::Restart(node)) => vec![Event::Crash(*node)],
+            Command::Multicast(command, _) => self.candidates(command),
+            #[cfg(feature = "full")]
+            Command::Sending(command, ..) => self.candidates(command),
+            #[cfg(feature = "full")]
+            Command::MoveAll(verb, Some((kind, _))) => self.near_kind(*verb, *kind),
+            _ => Vec::new(),
+        }
+    }
+
+    fn packets(&self) -> impl Iterator<Item = &Packet> {
+        self.world.in_flight().iter().map(|packet| &**packet)
+    }
+
+    fn acts(&self, node: NodeId) -> impl Iterator<Item = Event> {
+        self.world.acts(node).into_iter().map(move |act| Event::Act(node, act))
+    }
+
+    /// The node's own steps and the deliveries to it that would make it send a message of this kind.
+    fn senders(&self, node: NodeId, kind: MessageKind) -> Vec<Event> {
+        let deliveries =
+            self.packets().filter(|packet| packet.to == node).map(|packet| Event::Deliver(packet.id));
+        let sends = |event: &Event| {
+            let step = self.world.step(event);
+            step.is_ok_and(|(_, step)| step.sent.iter().any(|packet| packet.message.kind() == kind))
+        };
+        self.acts(node).chain(deliveries).filter(sends).collect()
+    }
+
+    /// A message on the same link comes first, in either direction. If the sender has yet to send it, the next best is the
+    /// step that does.
+    fn near_message(&self, verb: Verb, pattern: &Pattern) -> Vec<Event> {
+        let ends = [pattern.from, pattern.to];
+        let written = pattern.label(self.notation);
+        let distance = |packet: &&Packet| {
+            let strangers = [packet.from, packet.to].iter().filter(|node| !ends.contains(node)).count();
+            let label = in_english(|| pattern::normalized_content(self.notation, &packet.message));
+            let is_other_kind = packet.message.kind() != pattern.kind;
+            (is_other_kind, strangers, packet.from != pattern.from, strsim::levenshtein(&label, &written))
+        };
+        let mut packets: Vec<&Packet> = self.packets().collect();
+        packets.sort_by_cached_key(distance);
+        let close = packets.partition_point(|packet| matches!(distance(packet), (false, 0, ..)));
+        let mut events: Vec<Event> = packets.iter().map(|packet| verb.event(packet.id)).collect();
+        events.splice(close..close, self.senders(pattern.from, pattern.kind));
+        events.extend(self.acts(pattern.from).chain(self.acts(pattern.to)));
+        events
+    }
+
+    fn near_kind(&self, verb: Verb, kind: MessageKind) -> Vec<Event> {
+        let (alike, others): (Vec<_>, Vec<_>) =
+            self.packets().partition(|packet| packet.message.kind() == kind);
+        let moves = |packets: Vec<&Packet>| packets.into_iter().map(|packet| verb.event(packet.id)).collect();
+        let senders =
+            self.world.setup().nodes().flat_map(|node| self.senders(node, kind)).collect::<Vec<_>>();
+        [moves(alike), senders, moves(others)].concat()
+    }
+
+    fn near_timer(&self, node: Option<NodeId>, timer: Timer) -> Vec<Event> {
+        let mut timers: Vec<_> = self.world.timers().iter().collect();
+        timers.sort_by_key(|pending| (Some(pending.node) != node, pending.timer != timer));
+        let fired = timers.into_iter().map(|pending| Event::Fire(pending.node, pending.timer));
+        node.map(Event::Restart).into_iter().chain(fired).collect()
+    }
+
+    /// Failing a step of the same kind, the node may be waiting for a message.
+    fn near_act(&self, node: NodeId, wanted: Act) -> Vec<Event> {
+        let is_alike =
+            |event: &Event| matches!(event, Event::Act(_, act) if discriminant(act) == discriminant(&wanted));
+        let (alike, others): (Vec<Event>, Vec<Event>) = self.acts(node).partition(is_alike);
+        let mut packets: Vec<&Packet> =
+            self.packets().filter(|packet| [packet.from, packet.to].contains(&node)).collect();
+        packets.sort_by_key(|packet| packet.to != node);
+        let deliveries = packets.into_iter().map(|packet| Event::Deliver(packet.id)).collect();
+        let elsewhere =
+            self.world.setup().nodes().flat_map(|other| self.acts(other)).filter(is_alike).collect();
+        [vec![Event::Restart(node)], alike, deliveries, others, elsewhere].concat()
+    }
+}
