@@ -11,10 +11,6 @@ use xtask::process::{self, Priority};
 use xtask::serve_options::{Builds, HAS_STARTER, ServeOptions};
 use xtask::workspace::Workspace;
 
-/// Inlines small functions. wasm-bindgen then runs as fast as with `opt-level = 1`, and compiles sooner.
-const SERVER_PASSES: &str =
-    "-Cpasses=cgscc(inline,function(sroa,simplifycfg)) -Cllvm-args=-inline-threshold=40";
-
 /// A binary of this package, with the dependencies that it needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Program {
@@ -46,9 +42,6 @@ impl Program {
         };
         let mut command = workspace.cargo(&[subcommand, "--package=xtask", "--bin", self.binary()]);
         command.args(settings);
-        if self == Program::Server {
-            command.env("RUSTFLAGS", SERVER_PASSES);
-        }
         command
     }
 

@@ -3,17 +3,12 @@
 //! This is separate from `paxoscope-site`, so that `cargo xtask serve` can compile the page and its server side by side.
 
 use anyhow::{Context, Result, ensure};
+use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
 
 /// The compilation target of the page.
 pub const TARGET: &str = "wasm32-unknown-unknown";
-
-/// LLVM passes that save more time than they take, because they leave less code to generate and to bind. They move
-/// variables out of memory, and merge the identical instances of generic functions. They apply only to our library:
-/// in Rhai they enlarge the stack frames, and the lab's deepest programs would overflow the browser's stack.
-const QUICK_PASSES: &str = "-Cpasses=function(sroa,simplifycfg),mergefunc,globaldce";
 
 /// How the page is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,11 +56,7 @@ impl Compilation {
             .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin"])
             .arg(if profile == Profile::Starter { "--features=starter" } else { "--features=full" })
             .args(["--target", TARGET, "--profile", profile_name, "--target-dir"])
-            .arg(target)
-            .env("CARGO_INCREMENTAL", "0");
-        if profile != Profile::Web {
-            cargo.args(["--", QUICK_PASSES]).arg(incremental_after_first_build(&module)?);
-        }
+            .arg(target);
         cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
         Ok(Compilation { cargo, module })
     }
@@ -78,32 +69,11 @@ impl Compilation {
     }
 }
 
-/// Incremental compilation and lints slow down the first build, so they begin with the first edit. Returns the compiler's
-/// argument for that. It names a file of flags, because Cargo would rebuild an unchanged page if it saw new flags.
-fn incremental_after_first_build(module: &Path) -> Result<String> {
-    let folder = std::path::absolute(module.with_file_name("incremental"))?;
-    let flags = if module.exists() {
-        format!("-Ccodegen-units=256\n-Cincremental={}", folder.display())
-    } else {
-        // A few units keep every core busy. More would repeat too much generic code.
-        "-Ccodegen-units=8\n--cap-lints=allow".to_owned()
-    };
-    let file = folder.join("flags.txt");
-    fs::create_dir_all(&folder)
-        .and_then(|()| fs::write(&file, flags))
-        .with_context(|| format!("cannot write {}", file.display()))?;
-    Ok(format!("@{}", file.display()))
-}
-
 /// Returns a Cargo command that runs in `root`.
 #[doc(hidden)]
 pub fn cargo(root: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root);
-    // Huge pages speed up the compiler, but many Linux systems provide them only if its allocator, jemalloc, asks.
-    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
-        command.env("MALLOC_CONF", "thp:always,metadata_thp:always,dirty_decay_ms:-1");
-    }
     command
 }
 
