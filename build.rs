@@ -22,12 +22,6 @@ fn main() -> io::Result<()> {
         // wasm-bindgen reads this section, which the `quick` profile would strip.
         println!("cargo::rustc-link-arg=--keep-section=target_features");
     }
-    // Cargo cannot enable `full` without its dependency on Rhai, so this enables only its code.
-    println!("cargo::rustc-check-cfg=cfg(starter)");
-    if has_feature("STARTER") && !has_feature("FULL") {
-        println!("cargo::rustc-cfg=feature=\"full\"");
-        println!("cargo::rustc-cfg=starter");
-    }
     let files =
         PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets this variable")).join("static");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets this variable"));
@@ -101,7 +95,7 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
     let list = read_file(files, "lessons.txt")?;
     let (names, gated) = lessons::names_and_gated(&list);
     let mut lessons = read_lessons(files, "lessons", &names)?;
-    if !has_feature("FULL") && !has_feature("STARTER") {
+    if !has_feature("ADDITIONS") {
         lessons.retain(|lesson| !gated.contains(&&*lesson.slug));
     }
     let mut pack = texts::Pack::default();

@@ -97,7 +97,7 @@
 
 // Only what adds to a released type is gated. The code that serves those additions is then unused without `full`.
 #![cfg_attr(
-    not(feature = "full"),
+    not(feature = "additions"),
     allow(
         dead_code,
         unused_imports,
@@ -130,3 +130,6 @@ mod compat;
 #[cfg(feature = "ui")]
 #[doc(hidden)]
 pub use ui::main;
+
+/// Whether this is the first page of `cargo xtask serve`, which lacks only the lab.
+const IS_STARTER: bool = cfg!(all(feature = "starter", not(feature = "full")));

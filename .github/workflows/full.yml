@@ -19,4 +19,5 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
+      - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test --full --keep-going

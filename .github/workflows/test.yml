@@ -1,4 +1,4 @@
-# Runs the README's test command, the lints and the browser suite, and tests the library without the `full` feature.
+# Runs the stages of `.ci/run` in parallel jobs, and checks the library without the `full` feature and for other systems.
 name: Test
 
 on:
@@ -13,20 +13,34 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
     # This image includes Chrome, chromedriver, Firefox and npm.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v5
-      - run: rustup toolchain install
-      - run: .ci/run
-      - run: cargo xtask test --only lint-core --only released
-
-  # Type checks for macOS and Windows, and the command's tests under Wine.
-  systems:
-    runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: readme
+            task: test
+          - name: host
+            task: ci --only unit
+          - name: browsers
+            task: ci --only chromium --only firefox
+          - name: lints
+            task: >-
+              ci --keep-going --only format --only licenses --only lint-js --only lint --only lint-wasm
+              --only lint-default --only lint-core --only docs
+          - name: released
+            task: ci --only released
+          # Type checks for macOS and Windows, and the command's tests under Wine.
+          - name: systems
+            task: ci --only systems --only wine
     steps:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
-      - run: cargo xtask test --only systems --only wine
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.name }}
+          cache-directories: ~/.cache/paxoscope/tools
+      - run: cargo xtask ${{ matrix.task }}

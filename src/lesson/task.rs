@@ -66,13 +66,13 @@ impl Task {
     /// Whether it can be proved that no allowed moves reach the goal from a state. This is advice, and decides no mark.
     pub(crate) fn is_hopeless(&self, restrictions: &Restrictions, terms: Terms, world: &World) -> bool {
         let start = Evidence { world, steps: &[], notation: Notation { setup: world.setup(), terms } };
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return super::script::expect::claim::refutation::is_impossible_under(
             restrictions,
             &start,
             &self.goal,
         );
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         false
     }
 
@@ -97,7 +97,7 @@ impl Item {
     /// The item as a task, if it is one. Tasks exist only with the feature `full`.
     pub fn task(&self) -> Option<&Task> {
         match self {
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Item::Task(task) => Some(task),
             _ => None,
         }
@@ -112,9 +112,9 @@ impl Item {
 impl From<Task> for Item {
     /// Without the feature `full`, a task is only its instruction.
     fn from(task: Task) -> Self {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return Item::Task(task);
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         Item::Prose(super::Block::Paragraph(task.text))
     }
 }

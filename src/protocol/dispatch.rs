@@ -1,30 +1,30 @@
 //! The macro behind the registry.
 
 /// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`. A line
-/// that ends in `if "full"` exists only with that feature. `+ Variant(Message, State)` adds a second kind of message, and a
+/// that ends in `if "additions"` exists only with that feature. `+ Variant(Message, State)` adds a second kind of message, and a
 /// kind of node with further state, for a protocol whose released types cannot grow; it needs `full` too.
 macro_rules! protocols {
     ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)? $(+ $extra:ident($message:ty, $state:ty))?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "full", non_exhaustive)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         pub enum Setup { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Config),)* }
 
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "full", non_exhaustive)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         pub enum Node { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::$node),)*
-            $($(#[doc(hidden)] #[cfg(feature = "full")] $extra($module::$node, $state),)?)* }
+            $($(#[doc(hidden)] #[cfg(feature = "additions")] $extra($module::$node, $state),)?)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        #[cfg_attr(feature = "full", non_exhaustive)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         pub enum Message { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Message),)*
-            $($(#[doc(hidden)] #[cfg(feature = "full")] $extra($message),)?)* }
+            $($(#[doc(hidden)] #[cfg(feature = "additions")] $extra($message),)?)* }
 
         /// A rule that a handler applied.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "full", non_exhaustive)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Rule),)* }
 
         $(
@@ -32,7 +32,7 @@ macro_rules! protocols {
             conversions!(Message::$variant($module::Message));
             $(#[cfg(feature = $feature)])?
             conversions!(Rule::$variant($module::Rule));
-            $(#[cfg(feature = "full")] conversions!(Message::$extra($message));)?
+            $(#[cfg(feature = "additions")] conversions!(Message::$extra($message));)?
         )*
 
         impl Setup {
@@ -70,7 +70,7 @@ macro_rules! protocols {
             pub(super) fn inner(&self) -> &dyn ProtocolMessage {
                 match self {
                     $($(#[cfg(feature = $feature)])? Message::$variant(message) => message,)*
-                    $($(#[cfg(feature = "full")] Message::$extra(message) => message,)?)*
+                    $($(#[cfg(feature = "additions")] Message::$extra(message) => message,)?)*
                 }
             }
         }
@@ -91,7 +91,7 @@ macro_rules! protocols {
             ($any:expr, |$inner:ident| $body:expr) => {
                 match $any {
                     $($(#[cfg(feature = $feature)])? Node::$variant($inner) => $body,)*
-                    $($(#[cfg(feature = "full")] Node::$extra($inner, _) => $body,)?)*
+                    $($(#[cfg(feature = "additions")] Node::$extra($inner, _) => $body,)?)*
                 }
             };
         }
@@ -104,7 +104,7 @@ macro_rules! protocols {
                         let $context = Context { config, me: $me };
                         $body
                     })*
-                    $($(#[cfg(feature = "full")] (Node::$extra($inner, _), Setup::$variant(config)) => {
+                    $($(#[cfg(feature = "additions")] (Node::$extra($inner, _), Setup::$variant(config)) => {
                         let $context = Context { config, me: $me };
                         $body
                     })?)*

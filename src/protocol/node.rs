@@ -162,7 +162,7 @@ impl Node {
 
     /// The node as one that runs a student's code, if it is one.
     pub fn script(&self) -> Option<&super::script::Node> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         if let Node::Script(node) = self {
             return Some(node);
         }
@@ -212,7 +212,7 @@ impl Node {
         input: Input<'_>,
         trace: Trace<'_>,
     ) -> Effects {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         if let Setup::Ladder(config) = setup
             && config.has_extended_messages()
         {

@@ -23,16 +23,16 @@ protocols! {
     /// Paxos Made Moderately Complex.
     Pmmc: pmmc::Node,
     /// Single-decree Paxos with handlers that a student has written.
-    Script: script::Node if "full",
+    Script: script::Node if "additions",
     /// Raft.
-    Raft: raft::Node if "full",
+    Raft: raft::Node if "additions",
 }
 
 impl Setup {
     /// The names of the built-in protocols and their variants, as lessons and links write them.
     pub fn keys() -> impl Iterator<Item = &'static str> + Clone {
         let later = [ladder::textbook::KEY, raft::KEY];
-        Setup::KEYS.into_iter().chain(later.into_iter().filter(|_| cfg!(feature = "full")))
+        Setup::KEYS.into_iter().chain(later.into_iter().filter(|_| cfg!(feature = "additions")))
     }
 
     /// The protocols that the sandbox's menu lists first.

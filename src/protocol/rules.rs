@@ -36,19 +36,19 @@ pub(super) fn push_fact<T: Clone>(
 }
 
 /// Declares a protocol's rules, each with its catalogue key and the arguments for its explanation. A rule that ends in
-/// `if "full"` exists only with that feature.
+/// `if "additions"` exists only with that feature.
 macro_rules! rules {
     ($(
         $(#[$doc:meta])* $name:ident { $($fact:ident: $kind:ident($type:ty)),* } = $key:literal $(if $feature:literal)?;
     )*) => {
         /// A rule that a handler applied, with the arguments for its explanation.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "full", non_exhaustive)]
+        #[cfg_attr(feature = "additions", non_exhaustive)]
         #[allow(missing_docs, reason = "the field names are self-explanatory")]
         pub enum Rule {
             $($(#[$doc])* $(#[cfg(feature = $feature)])? $name { $($fact: $type),* },)*
             /// A rule that a deliberate bug has broken. It goes into the step's report, and not among its rules.
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             #[doc(hidden)]
             Broken(crate::protocol::Bug),
         }
@@ -56,9 +56,9 @@ macro_rules! rules {
         impl crate::protocol::rules::Breakable for Rule {
             #[allow(unused_variables, reason = "depends on the feature")]
             fn broken_by(bug: crate::protocol::Bug) -> Option<Self> {
-                #[cfg(feature = "full")]
+                #[cfg(feature = "additions")]
                 return Some(Rule::Broken(bug));
-                #[cfg(not(feature = "full"))]
+                #[cfg(not(feature = "additions"))]
                 None
             }
         }
@@ -72,12 +72,12 @@ macro_rules! rules {
             fn key(&self) -> &'static str {
                 match self {
                     $($(#[cfg(feature = $feature)])? Rule::$name { .. } => $key,)*
-                    #[cfg(feature = "full")]
+                    #[cfg(feature = "additions")]
                     Rule::Broken(bug) => bug.key(),
                 }
             }
 
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             fn bug(&self) -> Option<crate::protocol::Bug> {
                 if let Rule::Broken(bug) = self { Some(*bug) } else { None }
             }
@@ -89,7 +89,7 @@ macro_rules! rules {
                     $($(#[cfg(feature = $feature)])? Rule::$name { $($fact),* } => {
                         $(push_fact(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
                     })*
-                    #[cfg(feature = "full")]
+                    #[cfg(feature = "additions")]
                     Rule::Broken(bug) => facts = bug.facts(),
                 }
                 facts

@@ -15,7 +15,7 @@ impl Setup {
 
     /// The configuration, if the nodes run a student's code.
     pub fn script(&self) -> Option<&script::Config> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         if let Setup::Script(config) = self {
             return Some(config);
         }
@@ -25,9 +25,9 @@ impl Setup {
     /// Returns the cluster that runs a student's code. It exists only with the feature `full`.
     #[allow(unused_variables, clippy::needless_pass_by_value, reason = "depends on the feature")]
     pub fn of_script(config: script::Config) -> Option<Setup> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return Some(Setup::Script(config));
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         None
     }
 
@@ -59,7 +59,7 @@ impl Setup {
 
     /// Whether this cluster's runs can be timed. That needs the feature `full`.
     pub(crate) fn can_be_timed(&self) -> bool {
-        cfg!(feature = "full") && self.cluster().can_be_timed()
+        cfg!(feature = "additions") && self.cluster().can_be_timed()
     }
 
     /// This protocol's key.

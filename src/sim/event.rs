@@ -13,7 +13,7 @@ pub struct MsgId(pub u32);
 
 /// A state transition. Only events change a [`World`](super::World).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(feature = "full", non_exhaustive)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Event {
     /// The user or a client asks a node to propose a value.
     Request(NodeId, Value),
@@ -45,10 +45,10 @@ pub enum Event {
     /// All links are healed.
     Heal,
     /// A crashed node loses its stable storage. This is outside the fault model of Paxos, so no scheduler or search does it.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Wipe(NodeId),
     /// Time is turned on or off, its settings change, or it passes.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Clock(ClockEvent),
 }
@@ -57,9 +57,9 @@ impl Event {
     /// Returns the event that wipes a node's disk. It exists only with the feature `full`.
     #[allow(clippy::unnecessary_wraps, unused_variables, reason = "depends on the feature")]
     pub(crate) fn wipe(node: NodeId) -> Option<Event> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return Some(Event::Wipe(node));
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         None
     }
 
@@ -76,15 +76,15 @@ impl Event {
         reason = "depends on the feature"
     )]
     pub(crate) fn clock(event: ClockEvent) -> Option<Event> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return Some(Event::Clock(event));
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         None
     }
 
     pub(crate) fn as_clock(&self) -> Option<&ClockEvent> {
         match self {
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Event::Clock(event) => Some(event),
             _ => None,
         }
@@ -136,7 +136,7 @@ impl Event {
             | Event::Fire(node, _)
             | Event::Crash(node)
             | Event::Restart(node) => Some(*node),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Event::Wipe(node) => Some(*node),
             _ => None,
         }

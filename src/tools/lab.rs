@@ -27,7 +27,7 @@ impl LabJob {
 
     pub fn advance(&mut self, states: u32) -> bool {
         // The starter page checks no code, and so need not compile these searches.
-        !cfg!(starter) && !self.check.advance(states)
+        !crate::IS_STARTER && !self.check.advance(states)
     }
 
     pub fn report(&self) -> String {

@@ -99,7 +99,7 @@ fn at_least_twelve_challenges_exist_and_each_has_a_title() {
 
 /// The checker panel's settings must not affect the hints, and the score must be stored.
 #[test]
-fn following_hints_solves_in_par() {
+fn following_hints_solves_in_par_in_ci() {
     for (challenge, par) in CHALLENGES.iter().filter_map(|it| it.par.map(|par| (it, par))) {
         let mut state = start_challenge(challenge.key);
         act(&mut state, CheckAction::Look("stuck".into()));

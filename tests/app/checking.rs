@@ -341,7 +341,7 @@ fn experiment_sets_its_cluster_bounds_and_goal() {
 }
 
 #[test]
-fn standard_check_opens_its_cluster_and_undo_restores_the_run() {
+fn standard_check_opens_its_cluster_and_undo_restores_the_run_in_ci() {
     let mut state = sandbox("paxos");
     state.reduce(Action::Step);
     let before = state.session().expect("a run").run();
@@ -362,7 +362,7 @@ fn standard_check_opens_its_cluster_and_undo_restores_the_run() {
 }
 
 #[test]
-fn random_counterexample_opens_on_its_own_cluster() {
+fn random_counterexample_opens_on_its_own_cluster_in_ci() {
     let mut state = AppState::new(Progress::default());
     state.reduce(Action::Go(Route::Sandbox(crate::common::cases::setup("multi-paxos&executed=overwritten"))));
     act(&mut state, CheckAction::Open);

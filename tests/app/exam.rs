@@ -25,7 +25,7 @@ fn problems_have_distinct_answers_a_solution_and_a_lesson() {
 }
 
 #[test]
-fn guessing_by_position_or_length_fails() {
+fn guessing_by_position_or_length_fails_in_ci() {
     type Shortcut = fn(&[String]) -> Option<&String>;
     let problems: Vec<ExamProblem> = (0..40).flat_map(exam).collect();
     let shortcuts: [Shortcut; 4] = [

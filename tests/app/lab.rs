@@ -130,7 +130,7 @@ fn stepping_by_hand_shows_the_students_fields() {
 }
 
 #[test]
-fn pass_is_saved_and_leads_to_the_next_stage() {
+fn pass_is_saved_and_leads_to_the_next_stage_in_ci() {
     let mut state = at("#/lab");
     edit(&mut state, &Stage::Promise.solution());
     check(&mut state, usize::MAX);

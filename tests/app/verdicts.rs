@@ -32,7 +32,7 @@ fn complete_search_names_the_untried_faults() {
 }
 
 #[test]
-fn lost_storage_is_checked_with_crashes() {
+fn lost_storage_is_checked_with_crashes_in_ci() {
     for rule in ["keep-promise", "keep-acceptance", "keep-number"] {
         let mut state = checked(&format!("#/sandbox?{rule}=no"));
         assert!(matches!(outcome(&state), SearchState::Found(_)), "{rule}: {:?}", state.finding());

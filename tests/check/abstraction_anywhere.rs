@@ -161,7 +161,7 @@ impl Tally {
 }
 
 #[test]
-fn searches_agree_from_random_states() {
+fn searches_agree_from_random_states_in_ci() {
     let mut tally = Tally::default();
     (0..400).for_each(|seed| tally.compare_random(seed, 7));
     assert!(tally.found > 50 && tally.not_found > 100 && tally.reduced * 3 < tally.full, "{tally:?}");

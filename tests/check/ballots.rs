@@ -17,7 +17,7 @@ fn search(query: &str, goals: &[Goal]) -> (Option<Counterexample>, u64) {
 }
 
 #[test]
-fn correct_protocols_pass() {
+fn correct_protocols_pass_in_ci() {
     for query in
         ["synod", "attempt-4-continued", "multi-paxos", "await-commit", "pmmc", "pmmc&office=at-once"]
     {

@@ -82,19 +82,19 @@ fn two() -> Config {
 }
 
 #[test]
-fn choosable_matches_search_with_separate_roles() {
+fn choosable_matches_search_with_separate_roles_in_ci() {
     let counts = compare(&two(), 250);
     assert!(counts.iter().all(|&count| count >= 3), "open, bound and decided: {counts:?}");
 }
 
 #[test]
-fn choosable_matches_search_with_plain_ballots() {
+fn choosable_matches_search_with_plain_ballots_in_ci() {
     let counts = compare(&Config { numbering: Numbering::Plain, ..two() }, 250);
     assert!(counts.iter().all(|&count| count >= 2), "{counts:?}");
 }
 
 #[test]
-fn choosable_matches_search_with_combined_roles() {
+fn choosable_matches_search_with_combined_roles_in_ci() {
     let members = Member::numbered('S', 3, &[Some("foo"), Some("bar"), None]);
     let counts = compare(&Config::servers(&members, Adoption::Highest), 120);
     assert!(counts.iter().all(|&count| count >= 2), "{counts:?}");

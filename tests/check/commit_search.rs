@@ -107,7 +107,7 @@ fn two_phase_commit_is_safe_if_the_coordinator_crashes() {
 }
 
 #[test]
-fn two_phase_commit_is_safe_if_a_participant_crashes() {
+fn two_phase_commit_is_safe_if_a_participant_crashes_in_ci() {
     assert_eq!(exhausted(&explore("two-phase-commit", "P1; P2", all_faults(&[1]), is_unsafe)), 185_571);
 }
 

@@ -16,19 +16,19 @@ macro_rules! cross_checks {
 }
 
 cross_checks! {
-    interned_search_matches_plain_state_counts,
-    log_search_agrees_with_unpruned_enumeration,
-    vote_search_agrees_with_unpruned_enumeration,
-    reduction_preserves_distances_for_every_preset,
-    reduction_preserves_distances_with_faults_and_mid_run,
-    reduction_preserves_distances_with_changed_rules,
+    interned_search_matches_plain_state_counts_in_ci,
+    log_search_agrees_with_unpruned_enumeration_in_ci,
+    vote_search_agrees_with_unpruned_enumeration_in_ci,
+    reduction_preserves_distances_for_every_preset_in_ci,
+    reduction_preserves_distances_with_faults_and_mid_run_in_ci,
+    reduction_preserves_distances_with_changed_rules_in_ci,
     reduction_preserves_distances_for_every_pmmc_option,
-    unsafe_experiments_yield_shortest_counterexamples,
+    unsafe_experiments_yield_shortest_counterexamples_in_ci,
     reduced_search_finds_shortest_one_leader_violation,
-    raft_verdicts_match_the_enumeration,
+    raft_verdicts_match_the_enumeration_in_ci,
     #[ignore = "slow; `cargo xtask test --full` runs it"]
     raft_verdicts_match_the_enumeration_of_larger_tables,
-    safe_entries_are_those_of_all_later_leaders,
+    safe_entries_are_those_of_all_later_leaders_in_ci,
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn start(experiment: &Experiment) -> World {
 }
 
 #[test]
-fn every_experiment_has_the_listed_counterexample_or_none() {
+fn every_experiment_has_the_listed_counterexample_or_none_in_ci() {
     for experiment in Experiment::all().filter(|it| it.construction == "synod") {
         let key = experiment.key;
         let root = start(experiment);

@@ -24,22 +24,22 @@ fn assert_cases_are(grade: Grade, step: u8) {
 }
 
 #[test]
-fn safe_cases_pass() {
+fn safe_cases_pass_in_ci() {
     assert_cases_are(Grade::Safe, 4);
 }
 
 #[test]
-fn unsafe_cases_violate_safety() {
+fn unsafe_cases_violate_safety_in_ci() {
     assert_cases_are(Grade::Unsafe, 1);
 }
 
 #[test]
-fn stuck_cases_stall() {
+fn stuck_cases_stall_in_ci() {
     assert_cases_are(Grade::Stuck, 3);
 }
 
 #[test]
-fn pass_states_its_coverage_and_mostly_uses_the_cache() {
+fn pass_states_its_coverage_and_mostly_uses_the_cache_in_ci() {
     assert_eq!(Stage::Whole.solution(), case("lab/safe-reference.rhai").replace('\r', ""));
     let setup = cluster(&Stage::Whole.solution(), Stage::Whole);
     let report = CodeCheck::new(&setup).unwrap().run();
@@ -69,7 +69,7 @@ fn every_stage_starts_with_a_failure() {
 }
 
 #[test]
-fn first_wrong_step_is_named_with_its_lines() {
+fn first_wrong_step_is_named_with_its_lines_in_ci() {
     let lowest = "promised: ballot, voted: ballot";
     for (edit, expected, line) in [
         (
@@ -158,7 +158,7 @@ fn each_progress_requirement_can_fail_alone() {
 }
 
 #[test]
-fn supplied_handler_does_not_depend_on_the_students_value() {
+fn supplied_handler_does_not_depend_on_the_students_value_in_ci() {
     // A late promise changes `this.value`, but no second accept is sent.
     let source = Stage::Choose
         .solution()

@@ -71,17 +71,17 @@ fn assert_survivors_are_correct(range: std::ops::RangeInclusive<usize>, count: u
 }
 
 #[test]
-fn acceptor_mutants_fail_unless_correct() {
+fn acceptor_mutants_fail_unless_correct_in_ci() {
     assert_survivors_are_correct(1..=18, 14);
 }
 
 #[test]
-fn proposer_mutants_fail_unless_correct() {
+fn proposer_mutants_fail_unless_correct_in_ci() {
     assert_survivors_are_correct(19..=47, 36);
 }
 
 #[test]
-fn mistakes_that_need_a_large_run_are_found() {
+fn mistakes_that_need_a_large_run_are_found_in_ci() {
     let vote = "voted: ballot, value: value }";
     let mistakes: [&[(&str, &str)]; 9] = [
         // Four or five acceptors.

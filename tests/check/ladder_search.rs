@@ -186,7 +186,7 @@ fn waiting_leader_is_safe_unless_both_detectors_are_wrong() {
 
 /// V8: safe with one sequence number if the first accept wins.
 #[test]
-fn three_servers_are_safe_if_the_first_accept_wins() {
+fn three_servers_are_safe_if_the_first_accept_wins_in_ci() {
     holds("wait-for-learn-3", "", Budget { slots: 1, crashes: 1, ..detections(2) }, 100_000);
 }
 
@@ -204,13 +204,13 @@ fn empty_promises_cause_a_violation_in_9_steps() {
 
 /// V11, with one sequence number and one takeover.
 #[test]
-fn promises_that_report_accepted_values_are_safe() {
+fn promises_that_report_accepted_values_are_safe_in_ci() {
     holds("leader-change", "", Budget { slots: 1, ..detections(1) }, 100_000);
 }
 
 /// V12, with one sequence number and one takeover.
 #[test]
-fn five_servers_that_execute_on_accept_fail_in_11_steps() {
+fn five_servers_that_execute_on_accept_fail_in_11_steps_in_ci() {
     let start = with_requests("five-servers", "");
     let moves = |world: &World, budget: &Budget| moves_of_five(world, &start, budget);
     let found = search(start.clone(), Budget { slots: 1, ..detections(1) }, moves, do_clients_disagree);

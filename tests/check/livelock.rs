@@ -66,7 +66,7 @@ fn assert_duel(start: &World, begin: usize, events: &[Event]) {
 /// Each proposer prepares once and sends its accepts once. With three acceptors, that takes 1 + 3 + 3 + 1 + 3 steps
 /// each.
 #[test]
-fn duel_of_two_proposers_is_the_shortest_loop() {
+fn duel_of_two_proposers_is_the_shortest_loop_in_ci() {
     let start = world(2, 3, &[]);
     let (begin, events, progress) = livelock(&start);
     assert_eq!((begin, events.len() - begin), (14, 22));

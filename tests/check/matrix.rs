@@ -111,7 +111,7 @@ fn notice_is_absent_for_safe_settings() {
 }
 
 #[test]
-fn every_unlisted_setting_is_found_flawed() {
+fn every_unlisted_setting_is_found_flawed_in_ci() {
     let listed = listed();
     let unlisted = seeds::cases(matrix().into_iter().filter(|pair| !listed.contains(pair)));
     let verdicts = unlisted.map(|(protocol, setting)| (is_flawed(&protocol, &setting), protocol, setting));
@@ -128,7 +128,7 @@ fn listed_settings_pass_the_standard_check() {
 }
 
 #[test]
-fn listed_settings_pass_a_random_sample() {
+fn listed_settings_pass_a_random_sample_in_ci() {
     for (protocol, setting) in listed() {
         let runs = seeds::count(if setting == USUAL { 100_000 } else { 10_000 });
         assert_no_violation(&with(&protocol, &[&setting]).expect("a cluster"), seeds::generator(2), runs);
@@ -136,7 +136,7 @@ fn listed_settings_pass_a_random_sample() {
 }
 
 #[test]
-fn combinations_of_safe_settings_pass_a_random_sample() {
+fn combinations_of_safe_settings_pass_a_random_sample_in_ci() {
     let (mut listed, reasons) = (listed(), entries());
     listed.retain(|pair| !reasons[pair].starts_with("Alone:"));
     let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
@@ -171,7 +171,7 @@ fn three_phase_commit_with_termination_passes_a_random_sample() {
 }
 
 #[test]
-fn reused_leader_names_are_found_flawed() {
+fn reused_leader_names_are_found_flawed_in_ci() {
     for protocol in ["all-to-all-learn", "paxos"] {
         assert_eq!(is_flawed(protocol, "leaders=named"), Some(true), "{protocol}");
     }

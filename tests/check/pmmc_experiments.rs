@@ -40,7 +40,7 @@ fn every_unsafe_switch_has_its_shortest_counterexample() {
 
 /// Also covers the unmodified rules. Each search completes within the page's memory limit.
 #[test]
-fn harmless_switches_and_default_rules_are_safe() {
+fn harmless_switches_and_default_rules_are_safe_in_ci() {
     let usual = Experiment {
         settings: &[("clients", "0"), ("application", "none"), ("acceptors", "1")],
         breaks: None,

@@ -47,7 +47,7 @@ fn search(preset: &Preset) -> (Outcome, Coverage) {
 }
 
 #[test]
-fn flawed_protocols_yield_their_flaw() {
+fn flawed_protocols_yield_their_flaw_in_ci() {
     for (query, flaw, steps) in FLAWS {
         let (Outcome::Found(goal, events), _) = search(&preset(query)) else { panic!("{query} passes") };
         assert_eq!((goal.write().as_str(), events.len()), (flaw, steps), "{query}");
@@ -55,7 +55,7 @@ fn flawed_protocols_yield_their_flaw() {
 }
 
 #[test]
-fn correct_protocols_complete_with_a_result_and_a_leader_change() {
+fn correct_protocols_complete_with_a_result_and_a_leader_change_in_ci() {
     for key in Setup::keys().filter(|key| FLAWS.iter().all(|(flawed, ..)| flawed != key)) {
         let preset = preset(key);
         let (outcome, coverage) = search(&preset);

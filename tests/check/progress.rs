@@ -29,12 +29,12 @@ fn standard_check_finds_the_released_stall() {
 }
 
 #[test]
-fn standard_check_finds_no_stall_under_the_corrected_rules() {
+fn standard_check_finds_no_stall_under_the_corrected_rules_in_ci() {
     assert_eq!(random_finding("textbook-multi-paxos", StandardCheck::RUNS), None);
 }
 
 #[test]
-fn correct_protocols_recover() {
+fn correct_protocols_recover_in_ci() {
     for query in [
         "textbook-multi-paxos&window=1",
         "textbook-multi-paxos&servers=5&promise-quorum=4&accept-quorum=2",

@@ -17,7 +17,7 @@ const BUGS: [&str; 6] = [
 ];
 
 #[test]
-fn standard_check_finds_each_bug() {
+fn standard_check_finds_each_bug_in_ci() {
     for bug in BUGS {
         let mut check = Preset::of(&setup(&format!("raft&{bug}"))).check().expect("an opening");
         while !check.advance(1_000) {}
@@ -43,7 +43,7 @@ fn experiments_have_their_stated_lengths() {
 }
 
 #[test]
-fn random_search_finds_each_bug_on_five_servers() {
+fn random_search_finds_each_bug_on_five_servers_in_ci() {
     for bug in BUGS {
         let roots = RandomSearch::roots(&[setup(&format!("raft&servers=5&clients=0&{bug}"))]);
         for seed in seeds::of(1..11) {

@@ -16,7 +16,7 @@ fn reaches(root: &World, events: &[Event], goal: &Goal) -> bool {
 }
 
 #[test]
-fn finds_the_released_bugs() {
+fn finds_the_released_bugs_in_ci() {
     for (query, property) in [
         ("multi-paxos&executed=overwritten", Property::SlotAgreement),
         ("await-commit&executed=overwritten", Property::SlotAgreement),

@@ -43,7 +43,7 @@ fn refinement_fails_without_adoption() {
 /// Searches two proposers and three acceptors with one proposal each, then a smaller cluster with one loss, one
 /// duplicate and one crash.
 #[test]
-fn every_transition_refines_the_specification() {
+fn every_transition_refines_the_specification_in_ci() {
     let config = Config { eager: true, ..Config::apart(2, 3, 0) };
     let found = search(&config, [0; 3]);
     assert_eq!(found, (250_359, 1_122_513, [636, 29_292, 14_154, 228_012, 850_419]));

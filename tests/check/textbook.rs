@@ -42,7 +42,7 @@ const READ_BUGS: [(&str, &str); 6] = [
 
 /// The same opening and bounds are searched with the correct rules too, so that the finding is due to the bug.
 #[test]
-fn standard_check_finds_each_bug_of_reads_and_passes_the_correct_rules() {
+fn standard_check_finds_each_bug_of_reads_and_passes_the_correct_rules_in_ci() {
     let mut passed = Vec::new();
     for (reads, bug) in READ_BUGS {
         let preset = Preset::of(&cluster(&format!("reads={reads}&{bug}")));
@@ -69,7 +69,7 @@ fn standard_check_finds_each_bug_of_reads_and_passes_the_correct_rules() {
 
 /// Only the exhaustive search finds an old reply reliably. It must stay in flight through a whole takeover.
 #[test]
-fn random_search_finds_the_bugs_of_reads() {
+fn random_search_finds_the_bugs_of_reads_in_ci() {
     let search = |settings: &str| {
         let roots = RandomSearch::roots(&Preset::of(&cluster(settings)).sampled);
         RandomSearch::new(roots, &[], 1, 50_000).with_progress_checks().run().0.map(|found| found.violation)
@@ -85,7 +85,7 @@ fn random_search_finds_the_bugs_of_reads() {
 
 /// The unreduced search finds a run of the same length, so the reduction respects the order of the lease timers.
 #[test]
-fn reduction_finds_the_shortest_stale_read_under_a_lease() {
+fn reduction_finds_the_shortest_stale_read_under_a_lease_in_ci() {
     let preset = Preset::of(&cluster("reads=lease&lease-start=replies"));
     let root = World::clone(preset.start().unwrap().world());
     let goals = vec![Goal::Breaks(Property::Linearizable)];
@@ -109,7 +109,7 @@ fn leader_without_a_quorum_is_stuck_with_its_read() {
 }
 
 #[test]
-fn random_search_finds_the_bugs_on_five_servers() {
+fn random_search_finds_the_bugs_on_five_servers_in_ci() {
     let search = |settings: &str, seed| {
         let roots = RandomSearch::roots(&[cluster(&format!("servers=5&{settings}"))]);
         RandomSearch::new(roots, &[], seed, 10_000).run().0.map(|found| found.violation)

@@ -112,7 +112,7 @@ fn doubtful_tables_are_refused_with_advice() {
 
 /// Apart from the first, these are among the hardest of 7,000 random tables.
 #[test]
-fn five_servers_and_eight_terms_get_a_verdict() {
+fn five_servers_and_eight_terms_get_a_verdict_in_ci() {
     assert!(raft_reach_view("2 14 22 36 335").is_ok());
     let hard = vec![
         ("2333 2 116 11666 11447", true),

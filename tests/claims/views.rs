@@ -244,7 +244,7 @@ fn random_run(query: &str, seed: u64) -> History {
 }
 
 #[test]
-fn views_of_random_runs_are_true_with_each_rule_off() {
+fn views_of_random_runs_are_true_with_each_rule_off_in_ci() {
     let mut failures = Vec::new();
     for (query, usual) in clusters() {
         for seed in seeds::of(0..10) {
@@ -262,7 +262,7 @@ fn views_of_random_runs_are_true_with_each_rule_off() {
 }
 
 #[test]
-fn views_of_every_lesson_step_are_true() {
+fn views_of_every_lesson_step_are_true_in_ci() {
     let mut failures = BTreeMap::new();
     for_every_step(|slug, run, _| {
         if let Some(fault) = faults(&Trace::of(run), &Shown::of(run), None).first() {

@@ -86,7 +86,7 @@ fn assert_true_of(runs: impl Iterator<Item = (String, u64, History)>) {
 }
 
 #[test]
-fn answers_about_untimed_runs_are_true() {
+fn answers_about_untimed_runs_are_true_in_ci() {
     let protocols = Setup::keys().filter_map(Setup::usual).filter(|setup| setup.script().is_none());
     assert_true_of(protocols.flat_map(|setup| {
         seeds::of(0..100)
@@ -95,7 +95,7 @@ fn answers_about_untimed_runs_are_true() {
 }
 
 #[test]
-fn answers_about_orderly_runs_are_true() {
+fn answers_about_orderly_runs_are_true_in_ci() {
     let protocols =
         Setup::keys().filter(|&key| Setup::usual(key).is_some_and(|setup| setup.script().is_none()));
     assert_true_of(protocols.flat_map(|key| {
@@ -109,7 +109,7 @@ fn answers_about_orderly_runs_are_true() {
 }
 
 #[test]
-fn answers_about_timed_runs_are_true() {
+fn answers_about_timed_runs_are_true_in_ci() {
     assert_true_of(
         TIMED.into_iter().flat_map(|key| {
             seeds::of(0..200).map(move |seed| (key.to_owned(), seed, disturbed_run(key, seed)))

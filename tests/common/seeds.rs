@@ -1,6 +1,6 @@
 //! Selects the cases of long random tests: one of ten samples, or all of them.
 //!
-//! `cargo xtask test` derives `PAXOSCOPE_SAMPLE` from the commit, and `--full` sets `PAXOSCOPE_ALL_SEEDS`.
+//! `cargo xtask ci` derives `PAXOSCOPE_SAMPLE` from the commit, and `--full` sets `PAXOSCOPE_ALL_SEEDS`.
 
 use proptest::test_runner::{Config, RngSeed};
 use std::env;

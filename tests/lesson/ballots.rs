@@ -54,7 +54,7 @@ fn first_ballots_whose_sequences_meet_get_a_warning_unless_written_as_equal() {
 }
 
 #[test]
-fn stride_makes_the_ballots_of_an_exam_safe() {
+fn stride_makes_the_ballots_of_an_exam_safe_in_ci() {
     let is_safe = |settings: &str| {
         let root = World::clone(
             played(&format!("{settings}\nrepeats: promised"), "P1 prepares; P2 prepares").world(),

@@ -305,7 +305,7 @@ fn parse_and_play(source: &str) {
 }
 
 #[test]
-fn lesson_with_a_missing_line_does_not_panic() {
+fn lesson_with_a_missing_line_does_not_panic_in_ci() {
     for (_, source) in BUILT_IN {
         let lines: Vec<&str> = source.lines().collect();
         for skipped in seeds::cases(0..lines.len()) {
@@ -315,7 +315,7 @@ fn lesson_with_a_missing_line_does_not_panic() {
 }
 
 #[test]
-fn truncated_lesson_does_not_panic() {
+fn truncated_lesson_does_not_panic_in_ci() {
     for (_, source) in BUILT_IN {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
         seeds::cases(ends).for_each(|end| parse_and_play(&source[..end]));

@@ -1,7 +1,7 @@
 //! A message is read the same way wherever it appears, and an impossible line names a possible one.
 
 use paxoscope::lesson::{examine, parse};
-use paxoscope::scene::reach_view;
+use paxoscope::scene::{raft_reach_view, reach_view};
 
 const PLAIN: &str = "proposers: P1 wants foo; P2 wants bar\nacceptors: A1 A2 A3\nnumbers: plain";
 const PAIRS: &str = "proposers: P1 wants foo; P2 wants bar\nacceptors: A1 A2 A3";
@@ -30,6 +30,7 @@ fn accept_is_read_as_papers_write_it_in_every_kind_of_line() {
         "accept 5 “foo”",
         "accept 5, foo",
         "accept((5,P1), foo)",
+        "accept ((5,P1), foo)",
         "2a[ballot: 5, value: foo]",
     ];
     for (settings, accept) in accepts.iter().flat_map(|accept| [(PLAIN, accept), (PAIRS, accept)]) {
@@ -55,7 +56,8 @@ fn accept_is_read_as_papers_write_it_in_every_kind_of_line() {
 fn promise_matches_only_with_the_vote_that_it_reports() {
     let script =
         format!("{PROMISED}; P1 sends accept to A1; deliver all; P2 sends prepare(n=6); deliver all");
-    let empty = ["promise(6, null)", "promise(6, ⊥, ⊥)", "promise(6, 0, nil)", "promise(6, -)"];
+    let empty =
+        ["promise(6, null)", "promise(6, ⊥, ⊥)", "promise(6, 0, nil)", "promise(6, -)", "promise(6, {})"];
     let reporting = ["promise(6, (5, \"foo\"))", "promise(6, 5, foo)", "promise(n=6, na=5, va=foo)"];
     for (promises, sender, other) in [(&empty[..], "A2", "A1"), (&reporting[..], "A1", "A2")] {
         for promise in promises {
@@ -75,6 +77,55 @@ fn accept_for_a_slot_is_read_as_the_algorithm_and_the_diagram_write_it() {
     for accept in ["accept(1, 2, y)", "accept y, slot 2", "accept y (ballot 1, slot 2)", "accept(slot=2)"] {
         assert_holds(LOG, &format!("{script}; deliver {accept} S1 -> S2; expect S2: accepted = {{2:(1,y)}}"));
     }
+}
+
+#[test]
+fn messages_of_raft_and_pmmc_are_read_as_their_papers_and_the_stage_write_them() {
+    let election = "fire election S1";
+    let entry = "fire election S1; deliver every RequestVote; deliver every vote; deliver all; deliver all; S1 wants foo";
+    let cases = [
+        (
+            "raft\nbegins: nobody",
+            election,
+            "RequestVote(1, S1, 0, 0) S1 -> S3",
+            "RequestVote(1, S1, 2, 1) S1 -> S3",
+        ),
+        (
+            "raft\nbegins: nobody",
+            election,
+            "RequestVote (term 1, empty log) S1 -> S3",
+            "RequestVote (term 2, empty log) S1 -> S3",
+        ),
+        ("raft\nbegins: nobody", entry, "AppendEntries(1, foo) S1 -> S2", "AppendEntries(1, []) S1 -> S2"),
+        ("pmmc", "L0 prepares", "⟨p1a, L0, (0,L0)⟩ L0 -> a2", "⟨p1a, L1, (0,L0)⟩ L0 -> a2"),
+        ("pmmc", "L0 prepares; deliver all", "p1b(0.0, {}) a1 -> L0", "p1b(1.0, {}) a1 -> L0"),
+    ];
+    for (protocol, script, right, wrong) in cases {
+        let settings = format!("protocol: {protocol}");
+        assert_holds(&settings, &format!("{script}; deliver {right}; expect no {right}"));
+        for line in [format!("deliver {wrong}"), format!("expect no {right}")] {
+            assert_eq!(failures(&settings, &format!("{script}; {line}")).len(), 1, "{line}");
+        }
+    }
+}
+
+#[test]
+fn absence_of_a_message_that_cannot_be_read_is_no_pass() {
+    assert_eq!(failures(PLAIN, "P1 prepares 5; expect no prepare(5, 1, 2, 3, 4, 5) P1 -> A1").len(), 1);
+}
+
+#[test]
+fn table_may_have_the_fields_that_errors_print() {
+    let read = |table: &str| reach_view(table).map(|view| view.table).expect(table);
+    assert_eq!(read("accepted = (5, foo); accepted = none; accepted = none"), read("5:foo - -"));
+    for pvalues in [
+        "[<(0,L₀), 1, x>, <(0,L₁), 2, y>] / [<(0,L₀), 1, x>] / []",
+        "[<0.0, 1, x>, <0.1, 2, y>] / [<0.0, 1, x>] / []",
+    ] {
+        assert_eq!(read(pvalues), read("1:x 2:y / 1:x - / - -"));
+    }
+    let terms = |table: &str| raft_reach_view(table).map(|view| view.table).expect(table);
+    assert_eq!(terms("{1:(1,foo), 2:(2,y)} / log = {1:(1,foo)} / {}"), terms("12 1 -"));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use paxoscope::text::Terms;
 use std::collections::BTreeSet;
 
 #[test]
-fn one_answer_is_correct_and_every_unsafe_one_has_a_counterexample() {
+fn one_answer_is_correct_and_every_unsafe_one_has_a_counterexample_in_ci() {
     for &role in PracticeRole::ALL {
         let (mut questions, mut dangerous, mut stalling) = (BTreeSet::new(), 0, 0);
         for seed in 0..100 {
@@ -94,7 +94,7 @@ fn acceptor_shortcuts_fail_often() {
 }
 
 #[test]
-fn learner_shortcuts_fail_often_and_its_card_does_not_tell() {
+fn learner_shortcuts_fail_often_and_its_card_does_not_tell_in_ci() {
     let exercises = exercises(PracticeRole::Learner);
     assert_often_wrong(&exercises, |_| Some("Yes, announce it".to_owned()));
     assert_often_wrong(&exercises, |_| Some("Not yet".to_owned()));

@@ -137,7 +137,7 @@ fn svg_embeds_its_fonts() {
 }
 
 #[test]
-fn every_lesson_exports_valid_and_complete_svg() {
+fn every_lesson_exports_valid_and_complete_svg_in_ci() {
     for lesson in library().iter() {
         let mut history = lesson_history(lesson);
         for at in 0..history.line().len() {

@@ -47,7 +47,7 @@ fn is_violated(property: Property) -> impl Fn(&World) -> bool {
 
 /// The expected lengths are those in lessons/README, part (b).
 #[test]
-fn shortest_failing_runs_have_the_documented_lengths() {
+fn shortest_failing_runs_have_the_documented_lengths_in_ci() {
     for (protocol, length) in [("attempt-2", 4), ("attempt-3", 8), ("attempt-4", 8)] {
         for property in [Property::Consistency, Property::Immutability] {
             let found = shortest(servers(protocol, &TWO), moves, is_violated(property));
@@ -79,7 +79,7 @@ fn attempt_one_is_stuck_after_three_votes_or_two_and_a_crash() {
 
 /// Covers every run of two proposers with one proposal each.
 #[test]
-fn attempt_one_and_paxos_are_consistent() {
+fn attempt_one_and_paxos_are_consistent_in_ci() {
     for protocol in ["attempt-1", "attempt-4-continued"] {
         let found = shortest(servers(protocol, &TWO), moves, is_violated(Property::Consistency));
         assert_eq!(found.run, None, "{protocol}");
@@ -159,7 +159,7 @@ fn random_runs_find_each_violation() {
 
 /// Plays 100,000 runs of each protocol, with crashes, restarts, loss, duplicates and cut links.
 #[test]
-fn random_runs_find_no_violation_in_safe_attempts() {
+fn random_runs_find_no_violation_in_safe_attempts_in_ci() {
     let start = servers("attempt-1", &THREE);
     let violated = |world: &World| {
         !judge(Property::Consistency, world).holds() || !judge(Property::Immutability, world).holds()

@@ -33,7 +33,7 @@ fn one_crash_causes_disagreement_without_termination() {
 }
 
 #[test]
-fn termination_is_safe_under_crashes_and_restarts() {
+fn termination_is_safe_under_crashes_and_restarts_in_ci() {
     assert!(always(cluster("yes", "P1; P2"), 4, is_safe));
     assert!(always(cluster("yes", "P1; P2; P3"), 2, is_safe));
 }

@@ -85,7 +85,7 @@ pub fn fault(board: &Board, history: &History) -> Option<String> {
 }
 
 #[test]
-fn random_runs_keep_their_order_and_their_text_clear() {
+fn random_runs_keep_their_order_and_their_text_clear_in_ci() {
     let mut faults = Vec::new();
     for (index, setup) in (0..).zip(clusters()) {
         for seed in seeds::of(0..20) {

@@ -96,7 +96,7 @@ fn open_question_hides_how_many_replies_are_needed() {
 
 /// Compares the card with what the simulator then does, in every protocol that has reports.
 #[test]
-fn starred_report_is_the_value_that_is_proposed_in_every_lesson() {
+fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
     let mut protocols = std::collections::BTreeSet::new();
     for_every_step(|slug, history, view| {
         let stage = StageLayout::new(

@@ -45,23 +45,23 @@ fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
 }
 
 #[test]
-fn cards_are_legible_on_a_laptop() {
+fn cards_are_legible_on_a_laptop_in_ci() {
     assert_legible(LAPTOP, Medium::Screen, 13.0);
 }
 
 #[test]
-fn cards_are_legible_on_a_phone() {
+fn cards_are_legible_on_a_phone_in_ci() {
     assert_legible(Size { width: 390.0, height: 400.0 }, Medium::Screen, 12.0);
 }
 
 #[test]
-fn cards_are_legible_beside_a_presented_grid() {
+fn cards_are_legible_beside_a_presented_grid_in_ci() {
     assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Slide, 24.0);
 }
 
 /// Three proposers or seven servers need more room for their buttons than for their text.
 #[test]
-fn cards_with_buttons_are_legible_beside_a_presented_grid() {
+fn cards_with_buttons_are_legible_beside_a_presented_grid_in_ci() {
     assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Projector, 20.0);
 }
 

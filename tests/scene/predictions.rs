@@ -38,7 +38,7 @@ fn answer_texts(asked: &Prediction) -> Vec<&str> {
 /// An answer that ignores a rule warns of the consequence exactly if the model checker finds a violation without that
 /// rule.
 #[test]
-fn answer_that_ignores_a_safety_rule_explains_the_violation() {
+fn answer_that_ignores_a_safety_rule_explains_the_violation_in_ci() {
     let warnings = |option: &str| {
         let mut found = Vec::new();
         for slug in ["duel", "two-proposers", "phase-two"] {

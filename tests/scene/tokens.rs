@@ -62,7 +62,7 @@ fn is_on_edge(Point { x, y }: Point, rect: Rect) -> bool {
 }
 
 #[test]
-fn arrows_touch_both_cards_and_labels_cover_nothing_at_every_lesson_step() {
+fn arrows_touch_both_cards_and_labels_cover_nothing_at_every_lesson_step_in_ci() {
     let sizes = [
         (LAPTOP, Medium::Screen),
         (Size { width: 390.0, height: 400.0 }, Medium::Screen),

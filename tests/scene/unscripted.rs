@@ -105,7 +105,7 @@ fn motion_fault(before: &StageLayout, after: &StageLayout) -> Option<String> {
 }
 
 #[test]
-fn text_is_whole_and_uncovered_and_messages_move_forwards() {
+fn text_is_whole_and_uncovered_and_messages_move_forwards_in_ci() {
     let mut faults = Vec::new();
     for (index, setup) in (0..).zip(clusters()) {
         for seed in seeds::of(0..20) {

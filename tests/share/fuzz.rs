@@ -315,7 +315,7 @@ fn run(cases: u32, seed: u64) -> u32 {
 }
 
 #[test]
-fn mutated_inputs_do_not_panic() {
+fn mutated_inputs_do_not_panic_in_ci() {
     let accepted = run(10_000, 1);
     assert!(
         (500..9_500).contains(&accepted),

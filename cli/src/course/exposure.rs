@@ -7,14 +7,22 @@ use paxoscope::lesson::Manuscript;
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
-/// The directives of Hugo and Quarto, MkDocs, reStructuredText, MyST, Quarto's spans, and reveal.js's speaker notes.
 static DIRECTIVE: LazyLock<Regex> = LazyLock::new(|| {
     let forms = [
+        // Hugo's and Quarto's shortcodes, and the conditions and comments of Go, Jinja and MDX.
         r"\{\{[<%] *[^/ ].*?[>%]\}\}",
-        r"^ *(?:!!!|\?\?\?\+?|///|--8<--) .*",
+        r"\{\{-? *(?:#?(?:if|unless|with|range)\b|/\*).*",
+        r"\{(?:/\*|# ).*",
+        // MkDocs, reStructuredText and MyST.
+        r"^ *(?:!!!|\?\?\?\+?|///|--8<--|%) .*",
         r"^ *\.\. [\w-]+::.*",
-        r"^ *(?:```|~~~)+ *\{[\w-].*",
-        r"\]\{[^}]*\b(?:when|unless)-.*?\}",
+        r"^ *(?:```|~~~)+ *\{(?:[\w=-]|.*hidden).*",
+        // Quarto's conditions on a heading or a span, and Vue's on an element.
+        r"\{[^{}]*\b(?:when-|unless-|content-hidden|visibility=).*?\}",
+        r"<[^<>]* v-(?:if|show)=",
+        // Pandoc, TeX, the C preprocessor, AsciiDoc and ERB.
+        r"\$if\(.*?\)\$|\\iffalse\b|^ *#ifn?def\b.*|^ifn?def::.*|<% .*",
+        // The speaker notes of reveal.js.
         r"^Notes?:$",
     ];
     regex(&format!("(?m){}", forms.join("|")))
@@ -35,18 +43,33 @@ pub fn unknown_directives(file: &LessonFile) -> Vec<Diagnostic> {
             let opens_fence =
                 text.trim_start().starts_with(['`', '~']) && !code.contains(start.saturating_sub(1));
             if opens_fence || !code.contains(start + offset) {
-                let text: String = text.trim().chars().take(80).collect();
-                let message = format!(
-                    "Paxoscope does not understand {text}, so it and the text that it marks are published. Put private text \
-                     in a comment."
-                );
-                let warning = Diagnostic::new(Severity::Warning, &file.name, message);
-                found.push(warning.at_offset(&source, front_matter.len() + start + offset));
+                found
+                    .push(not_understood(file, text).at_offset(&source, front_matter.len() + start + offset));
             }
         }
         start += line.len() + 1;
     }
     found
+}
+
+/// Warns about the conditions of preprocessors, which are written as comments. Removing those leaves the text between them.
+pub fn conditional_comments(file: &LessonFile) -> Vec<Diagnostic> {
+    static CONDITION: LazyLock<Regex> =
+        LazyLock::new(|| regex(r"(?s)(<!-- *[@#]?if(?:n?def)?\b[^\n>]*-->).*?<!-- *[@#]?end ?if\b"));
+    let code = Markdown::new(&file.source).marked_code();
+    let openings = CONDITION.captures_iter(&file.source).filter_map(|found| found.get(1));
+    let outside_code = openings.filter(|opening| !code.contains(opening.start()));
+    outside_code
+        .map(|opening| not_understood(file, opening.as_str()).at_offset(&file.source, opening.start()))
+        .collect()
+}
+
+fn not_understood(file: &LessonFile, directive: &str) -> Diagnostic {
+    let directive: String = directive.trim().chars().take(80).collect();
+    let message = format!(
+        "Paxoscope does not understand {directive}, so the text that it marks is published. Put private text in a comment."
+    );
+    Diagnostic::new(Severity::Warning, &file.name, message)
 }
 
 /// Says that a file's speaker notes are part of the site.

@@ -90,6 +90,7 @@ fn prepared(
         // The parser refuses it, so no time is spent on it.
         return ensure_opens(&file).map(|()| file);
     }
+    diagnostics.extend(exposure::conditional_comments(&file));
     file.set_source(hidden::remove(&file, generator, diagnostics));
     diagnostics.extend(exposure::unknown_directives(&file));
     if is_note || selection.settings.has_subfolders() {

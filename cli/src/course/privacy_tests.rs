@@ -92,6 +92,12 @@ fn directive_that_is_not_understood_gets_a_warning() {
         "```{solution}\na\n```",
         ".. only:: staff",
         "Note:\na",
+        "{{ if .Params.answers }}\na\n{{ end }}",
+        "<!-- ifdef ANSWERS -->\na\n<!-- endif -->",
+        "```{.python .content-hidden}\na\n```",
+        "$if(answers)$\na\n$endif$",
+        "{# a #}",
+        "% a",
     ];
     for directive in directives {
         let (_, found) = publish(&[("a.md", &format!("# A\n\n{directive}\n"))]);

@@ -52,9 +52,9 @@ impl PlayedLesson {
 
     /// Plays a timed lesson again as the first clock did. Returns `None` unless that is another run.
     pub(crate) fn under_first_clock(&self) -> Option<Self> {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         let earlier = self.lesson.under_first_clock();
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         let earlier: Option<Lesson> = None;
         let (run, _) = lesson::run_stored(earlier.as_ref()?).ok()?;
         let played = PlayedLesson::new(Rc::new(earlier?), run).ok()?;

@@ -31,7 +31,7 @@ fn all_reachable(ballots: u8) -> BTreeSet<Logs> {
     all
 }
 
-pub fn log_search_agrees_with_unpruned_enumeration() {
+pub fn log_search_agrees_with_unpruned_enumeration_in_ci() {
     const BALLOTS: u8 = 4;
     let reachable = all_reachable(BALLOTS);
     let slots: BTreeSet<_> = reachable.iter().map(|logs| logs[0]).collect();

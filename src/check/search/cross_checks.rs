@@ -35,7 +35,7 @@ fn plain_counts(root: &World, bounds: &Bounds) -> [u64; 2] {
     counts
 }
 
-pub fn interned_search_matches_plain_state_counts() {
+pub fn interned_search_matches_plain_state_counts_in_ci() {
     let no_faults = "proposals=2 timers=2 depth=5 memory=2000";
     let all_faults =
         "proposals=2 timers=1 crashes=1 restarts=1 drops=1 duplicates=1 partitions=1 depth=3 memory=2000";

@@ -3,6 +3,7 @@
 //! A wrong guess would give the opposite verdict, so a text with two plausible readings is refused.
 
 mod labels;
+pub(crate) mod fields;
 pub(crate) mod pairs;
 mod syntax;
 

@@ -7,7 +7,7 @@ use crate::lesson::math::typeset;
 use crate::lesson::playing::run;
 use crate::lesson::prose::MathStyle;
 use crate::lesson::references::survey;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 use crate::lesson::script::earlier::{is_election_claim, readings as earlier_readings};
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
@@ -76,7 +76,7 @@ pub(crate) fn could_be_repaired(text: &str) -> bool {
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
 }
 
-#[cfg(not(feature = "full"))]
+#[cfg(not(feature = "additions"))]
 fn earlier_readings(_: &Lesson) -> Vec<(Lesson, Vec<LessonError>)> {
     Vec::new()
 }
@@ -101,7 +101,7 @@ fn read_stored(
     }
     match current.as_ref().map(|lesson| (lesson, run_stored(lesson))) {
         Ok((_, Ok(_))) => return current,
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Ok((lesson, Err(failure))) if is_election_claim(lesson, &failure) => return current,
         _ => {}
     }
@@ -203,7 +203,7 @@ fn read_parts(
     if parts.is_empty() {
         parts.push(untitled());
     }
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     super::timing::start_clock(&mut parts, &setup, &front.timing)?;
     let front::Front { deck, chapter, summary, terms, beside, .. } = front;
     let beside = beside.map(|view| view.to_string());

@@ -270,7 +270,7 @@ impl<'a> Entries<'a> {
         let keys: Vec<TimingKey> = TimingKey::all().filter(is_listed).filter(|_| !is_note).collect();
         let is_on = keys.contains(&TimingKey::Delays) || keys.contains(&TimingKey::Timeouts);
         let untimed = setup.filter(|setup| !setup.can_be_timed());
-        if is_on && untimed.is_none() && cfg!(feature = "full") {
+        if is_on && untimed.is_none() && cfg!(feature = "additions") {
             return keys;
         }
         for (key, _) in keys.iter().filter_map(|key| self.values.remove(&key.name())) {

@@ -15,5 +15,5 @@ pub(super) mod structure;
 mod task;
 pub(super) mod yaml;
 mod yaml_tree;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 mod timing;

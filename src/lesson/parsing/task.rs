@@ -59,7 +59,7 @@ pub(super) fn parse(
             Entry::Hint => task.hints.push(text.read(block, catalogue)?),
             Entry::Explanation => task.explanation.extend(text.read(block, catalogue)?),
             // Only the text is kept then, and the facts may need that feature.
-            Entry::Goal | Entry::Fail if cfg!(not(feature = "full")) => {}
+            Entry::Goal | Entry::Fail if cfg!(not(feature = "additions")) => {}
             Entry::Goal => {
                 for line in text.lines {
                     task.goal.extend(draft::facts(notation, line)?);

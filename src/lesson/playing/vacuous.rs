@@ -7,7 +7,7 @@ use crate::lesson::script::pattern::Pattern;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Run};
 use crate::protocol::{Act, MessageKind, Role, Setup, Value};
-use crate::sim::{Event, NotEnabled, World};
+use crate::sim::{Event, NotEnabled, Packet, World};
 use crate::text::{Notation, in_english};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -60,7 +60,7 @@ fn expectations(item: &Item) -> Vec<&Expectation> {
 /// Returns the facts after `possible` or `impossible`, or else the expectation itself.
 fn facts(expectation: &Expectation) -> &[Expectation] {
     match &expectation.wish {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Wish::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
         _ => std::slice::from_ref(expectation),
     }
@@ -71,7 +71,7 @@ fn exists(start: &World, command: &Command) -> bool {
     let setup = start.setup();
     match command {
         Command::Multicast(command, _) => exists(start, command),
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Command::Sending(command, ..) => exists(start, command),
         Command::PrepareNext(node) => setup.has_act(*node, Act::Prepare { round: 1 }),
         Command::Act(node, about, value) => setup.has_act(*node, about.act()) && value.is_sound(),
@@ -104,6 +104,7 @@ struct Traffic {
     routes: Vec<(MessageKind, Role, Role)>,
     /// The normalized values and labels.
     contents: BTreeSet<String>,
+    packets: Vec<Rc<Packet>>,
 }
 
 impl Traffic {
@@ -119,7 +120,7 @@ impl Traffic {
             }
             packets.extend(world.apply(event).expect("the lesson has just been played").sent);
         }
-        for packet in packets {
+        for packet in &packets {
             let message = &packet.message;
             let route = (message.kind(), setup.role(packet.from), setup.role(packet.to));
             if !traffic.routes.contains(&route) {
@@ -130,7 +131,7 @@ impl Traffic {
             );
             traffic.contents.extend(message.request().map(|value| normalized(value.as_str())));
         }
-        traffic
+        Traffic { packets, ..traffic }
     }
 
     fn objection(&self, notation: &Notation<'_>, pattern: &Pattern, place: Place) -> Option<LessonError> {
@@ -156,10 +157,17 @@ impl Traffic {
         (!self.is_route(setup, pattern)).then(|| place.error("lesson-never-route", &args))
     }
 
-    /// Whether a message is written with its arguments, all of which are numbers, nodes or values of the run.
+    /// Whether a message is written with arguments in a form that we can read, and with the run's nodes and values.
     fn knows_arguments(&self, notation: &Notation<'_>, pattern: &Pattern) -> bool {
+        let Some(arguments) = pattern.arguments(notation) else { return false };
         let is_known = |name: &str| self.contents.contains(name) || notation.setup.node_named(name).is_some();
-        pattern.arguments(notation).is_some_and(|arguments| arguments.names().all(is_known))
+        let alike: Vec<_> =
+            self.packets.iter().filter(|packet| packet.message.kind() == pattern.kind).collect();
+        in_english(|| {
+            let is_readable = alike.is_empty() || alike.iter().any(|packet| arguments.fit(notation, packet));
+            is_readable && arguments.names().all(is_known)
+                || alike.iter().any(|packet| arguments.describe(notation, packet))
+        })
     }
 
     /// Whether the sender may send this kind to the receiver. Outside single-decree Paxos, only a reversed arrow or a

@@ -3,21 +3,22 @@
 
 use super::names::{means_none, normalized};
 use super::synonyms;
-use crate::protocol::{Ballot, Content, Message, MessageKind};
-use crate::text::Notation;
+use crate::protocol::{Ballot, Content, Fact, Message, MessageKind, Value};
+use crate::sim::Packet;
+use crate::text::{Notation, Terms};
 
 const SEPARATORS: &str = "()[]{}<>⟨⟩,;\"'`“”‘’·";
 const BALLOT_NAMES: [&str; 7] = ["n", "b", "ballot", "round", "rnd", "term", "number"];
 const SLOT_NAMES: [&str; 4] = ["s", "i", "slot", "index"];
 
 /// The arguments of a written message.
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 pub(in crate::lesson) struct Arguments {
     /// The ballot if it has a name, and then the other arguments in their order.
     words: Vec<String>,
     slot: Option<u32>,
-    /// Whether they end with a way to write "no vote".
-    says_no_vote: bool,
+    /// Whether they end with a way to write that the message has no vote or entry.
+    says_nothing: bool,
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -37,7 +38,7 @@ impl Arguments {
     pub fn parse(notation: &Notation<'_>, kind: MessageKind, text: &str) -> Self {
         let (name, rest) = split_name(text);
         let text = if synonyms::kind(notation, name) == Some(kind) { rest } else { text };
-        let spaced = text.replace(['=', ':'], " = ");
+        let spaced = text.replace(['=', ':'], " = ").replace("{}", " none ").replace("[]", " none ");
         let mut remaining = words(&spaced).peekable();
         let mut arguments = Arguments::default();
         while let Some(word) = remaining.next() {
@@ -48,23 +49,32 @@ impl Arguments {
             let is_one_of = |names: &[&str]| {
                 has_number && (has_sign || word.len() > 1) && names.contains(&word.to_lowercase().as_str())
             };
-            if is_one_of(&SLOT_NAMES) && kind != MessageKind::Promise {
-                arguments.slot = remaining.next().and_then(|slot| slot.parse().ok());
+            if is_one_of(&SLOT_NAMES) {
+                // A promise has a slot for each vote.
+                if kind != MessageKind::Promise {
+                    arguments.slot = remaining.next().and_then(|slot| slot.parse().ok());
+                }
             } else if is_one_of(&BALLOT_NAMES) {
-                arguments.words.splice(..0, remaining.next().map(normalized));
-            } else if word != "=" && (!has_sign || word.parse::<u32>().is_ok()) {
+                let round = remaining.next();
+                let owner = remaining.next_if(|word| notation.setup.node_named(&normalized(word)).is_some());
+                arguments.words.splice(..0, round.into_iter().chain(owner).map(normalized));
+            } else if !["=", "voted"].contains(&word) && (!has_sign || word.parse::<u32>().is_ok()) {
                 arguments.words.push(normalized(word));
             }
         }
-        arguments.says_no_vote = kind == MessageKind::Promise && arguments.remove_no_vote();
+        arguments.says_nothing = arguments.remove_blanks(kind);
         arguments
     }
 
-    /// Removes an ending such as `null`, `⊥, ⊥` or `0, nil`. Returns whether there was one.
-    fn remove_no_vote(&mut self) -> bool {
-        let is_blank = |word: &String| means_none(word) || ["", "-", "–", "0", "-1"].contains(&word.as_str());
+    /// Removes an ending such as `null` or `⊥, ⊥`, and in a promise also `0, nil`. Returns whether there was one.
+    fn remove_blanks(&mut self, kind: MessageKind) -> bool {
+        let is_blank = |word: &String| {
+            let is_no_ballot = kind == MessageKind::Promise && ["0", "-1"].contains(&word.as_str());
+            is_no_ballot || means_none(word) || ["", "-", "–"].contains(&word.as_str())
+        };
         let length = self.words.len();
-        while self.words.last().is_some_and(is_blank) {
+        // A reply's result may be "none".
+        while kind != MessageKind::Reply && self.words.last().is_some_and(is_blank) {
             self.words.pop();
         }
         self.words.len() < length
@@ -81,41 +91,73 @@ impl Arguments {
         self.words.iter().map(String::as_str).filter(|word| word.parse::<f32>().is_err())
     }
 
-    pub fn describe(&self, notation: &Notation<'_>, message: &Message) -> bool {
-        let has_no_vote = match message.content() {
+    pub fn describe(&self, notation: &Notation<'_>, packet: &Packet) -> bool {
+        let message = &packet.message;
+        let has_nothing = match message.content() {
             Content::Report(_, vote) => vote.is_none(),
             Content::Reports(_, votes) => votes.is_empty(),
-            _ => true,
+            _ => message.request().is_none() && message.proposal().is_none() && message.slot().is_none(),
         };
-        (self.slot.is_none() || self.slot == message.slot())
-            && (has_no_vote || !self.says_no_vote)
-            && (self.words.is_empty() || spellings(notation, message).contains(&self.words))
+        let has_fields = (self.slot.is_none() || self.slot == message.slot())
+            && (has_nothing || !self.says_nothing)
+            && (self.words.is_empty() || spellings(notation, packet).contains(&self.words));
+        has_fields || *self == Arguments::parse(notation, message.kind(), &details(notation, message))
+    }
+
+    /// Whether a message could be written with as many arguments.
+    pub fn fit(&self, notation: &Notation<'_>, packet: &Packet) -> bool {
+        let has_length = |words: &Vec<String>| words.len() == self.words.len();
+        self.describe(notation, packet) || spellings(notation, packet).iter().any(has_length)
     }
 }
 
+/// What the stage writes below a message's name, such as "term 1, empty log".
+fn details(notation: &Notation<'_>, message: &Message) -> String {
+    let details = message.details();
+    let texts =
+        details.iter().map(|detail| notation.with_facts(&format!("detail-{}", detail.key), &detail.facts));
+    texts.collect::<Vec<_>>().join(", ")
+}
+
 /// Returns the lists of arguments that describe a message: its label's, and the usual selections of its fields.
-fn spellings(notation: &Notation<'_>, message: &Message) -> Vec<Vec<String>> {
-    let ballot_forms: [&dyn Fn(Ballot) -> String; 3] =
-        [&|ballot| ballot.round.to_string(), &|ballot| notation.ballot(ballot), &|ballot| {
-            format!("{} {}", ballot.round, notation.setup.name(ballot.proposer))
-        }];
+fn spellings(notation: &Notation<'_>, packet: &Packet) -> Vec<Vec<String>> {
+    let message = &packet.message;
+    let dotted = Notation { terms: Terms::Krishnamurthy, ..*notation };
+    let with_owner = |ballot: Ballot| format!("{} {}", ballot.round, notation.setup.name(ballot.proposer));
+    let ballot_forms: [&dyn Fn(Ballot) -> String; 4] = [
+        &|ballot| ballot.round.to_string(),
+        &|ballot| notation.ballot(ballot),
+        &|ballot| dotted.ballot(ballot),
+        &with_owner,
+    ];
     let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
     let value = value.map(ToString::to_string).unwrap_or_default();
     let slot = message.slot().map(|slot| slot.to_string()).unwrap_or_default();
+    // Raft's calls have further numbers after the term.
+    let facts = message.details().into_iter().skip(1).flat_map(|detail| detail.facts);
+    let numbers = facts
+        .filter_map(|(_, fact)| if let Fact::Count(number) = fact { Some(number.to_string()) } else { None });
+    let numbers = numbers.collect::<Vec<_>>().join(" ");
+    let sender = notation.setup.name(packet.from);
     let mut texts = vec![notation.content(message), value.clone()];
     for form in ballot_forms {
         let Some(ballot) = message.ballot().map(form) else { continue };
-        let votes = match message.content() {
+        let listed = |vote: &dyn Fn(u32, String, &Value) -> String| match message.content() {
+            Content::Reports(_, votes) => votes
+                .iter()
+                .map(|&(slot, ballot, value)| vote(slot, form(ballot), value))
+                .collect::<Vec<_>>()
+                .join(" "),
             Content::Report(_, Some(vote)) => format!("{} {}", form(vote.ballot), vote.value),
-            Content::Reports(_, votes) => {
-                let vote = |&(slot, ballot, value)| format!("{slot} {} {value}", form(ballot));
-                votes.iter().map(vote).collect::<Vec<_>>().join(" ")
-            }
             Content::Refusal(_, promised) => form(promised),
             _ => String::new(),
         };
-        let endings = ["", &slot, &value, &format!("{slot} {value}"), &votes].map(str::to_owned);
-        texts.extend(endings.map(|ending| format!("{ballot} {ending}")));
+        let by_slot = listed(&|slot, ballot, value| format!("{slot} {ballot} {value}"));
+        // This is the order of a pvalue in Paxos Made Moderately Complex, whose messages also begin with their sender.
+        let by_ballot = listed(&|slot, ballot, value| format!("{ballot} {slot} {value}"));
+        for ending in ["", &slot, &value, &format!("{slot} {value}"), &by_slot, &by_ballot, &numbers] {
+            texts.extend([format!("{ballot} {ending}"), format!("{sender} {ballot} {ending}")]);
+        }
     }
     texts.iter().map(|text| words(text).map(normalized).collect()).collect()
 }

@@ -8,7 +8,7 @@ use crate::text::{Notation, say};
 
 /// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "full", non_exhaustive)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Command {
     /// Applies this event.
     Happen(Event),
@@ -28,46 +28,46 @@ pub enum Command {
     /// The events that lead to the state in which the lesson opens: that of its `given` lines, with its timing set.
     Given(Vec<Event>),
     /// Restarts a node, after crashing it if it is running.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Reboot(NodeId),
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Wipe(NodeId),
     /// Repeats the latest request with this text. A request in [`Command::Happen`] is a new one.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Retry(NodeId, Value),
     /// Gives a node a request without a sequence number, so that only its text identifies it.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Submit(NodeId, Value),
     /// Like [`Command::MoveEvery`], for the messages of a kind with these arguments, or else for all messages.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     MoveAll(Verb, Option<(MessageKind, Value)>),
     /// A node's step, which must send a message of this kind with these arguments.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Sending(Box<Command>, MessageKind, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Together,
     /// Lets time pass, or changes the timing.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Clock(super::clock::ClockCommand),
     /// Runs the clock to a time, and then another command.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     At(Box<Appointment>),
     /// A command with the meaning that it had in the first release with a clock.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     #[doc(hidden)]
     UnderFirstClock(Box<Command>),
 }
 
 /// A command with its time. See `timeline.rs`.
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Appointment {
@@ -184,7 +184,7 @@ impl Command {
     ) -> Result<Vec<Event>, String> {
         let events = self.bare_events(notation, world)?;
         Ok(match (self, world.time()) {
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) => events,
             (_, Some(now)) => world.all_at(now, events),
             (_, None) => events,
@@ -195,7 +195,7 @@ impl Command {
     #[allow(unused_variables, reason = "depends on the feature")]
     pub(in crate::lesson) fn unmatched_retry(&self, world: &World) -> Option<&str> {
         match self {
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Retry(node, value) => {
                 Some(value.as_str()).filter(|text| world.retried_request(*node, text).is_none())
             }
@@ -207,7 +207,7 @@ impl Command {
     pub(super) fn bare_events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
             Command::MoveEvery(verb, kind) => verb.events(world, |packet| packet.message.kind() == *kind),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::MoveAll(verb, written) => verb.events(world, |packet| {
                 written.as_ref().is_none_or(|(kind, text)| is_described(notation, packet, *kind, text))
             }),
@@ -217,24 +217,24 @@ impl Command {
                 nodes.sort_unstable();
                 nodes.into_iter().map(|node| Event::Fire(node, *timer)).collect()
             }
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Together => return Ok(Vec::new()),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Clock(command) => return command.events(notation, world),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::At(appointment) => return appointment.events(notation, world),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::UnderFirstClock(command) => return command.events_under_first_clock(notation, world),
             Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
             Command::Given(_) => return Err(say("lesson-given-late", &[])),
             Command::Multicast(command, to) => {
                 return multicast(notation, world, command.event(notation, world)?, *to);
             }
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Reboot(node) if !world.is_down(*node) => {
                 vec![Event::Crash(*node), Event::Restart(*node)]
             }
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Wipe(node) if !world.is_down(*node) => {
                 vec![Event::Crash(*node), Event::Wipe(*node), Event::Restart(*node)]
             }
@@ -260,24 +260,24 @@ impl Command {
     /// Resolves a command that has exactly one event.
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Happen(Event::Request(node, value)) => Ok(world.new_request(*node, value.as_str())),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Retry(node, value) if let Some(retry) = world.retried_request(*node, value.as_str()) => {
                 Ok(retry)
             }
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Retry(node, _) if world.retries_only_by_timer() => Ok(Event::Fire(*node, Timer::Retry)),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Retry(node, value) | Command::Submit(node, value) => {
                 Ok(world.submission(*node, value.clone()))
             }
             Command::Happen(event) => Ok(event.clone()),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Reboot(node) => Ok(Event::Restart(*node)),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Sending(command, kind, text) => {
                 let event = command.event(notation, world)?;
                 // If the event is not enabled, the caller gets the reason when it applies the event.
@@ -290,7 +290,7 @@ impl Command {
                     _ => Ok(event),
                 }
             }
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             Command::Together
             | Command::Clock(_)
             | Command::At(_)
@@ -343,10 +343,10 @@ impl Command {
     }
 }
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 fn is_described(notation: &Notation<'_>, packet: &Packet, kind: MessageKind, text: &Value) -> bool {
     let arguments = super::arguments::Arguments::parse(notation, kind, text.as_str());
-    packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, &packet.message))
+    packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, packet))
 }
 
 /// Names the request of a local step. Of several with the same text, the later ones get an ordinal.

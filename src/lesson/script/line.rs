@@ -40,9 +40,9 @@ pub enum Order {
 
 impl Order {
     pub(in crate::lesson) fn starts_group(&self) -> bool {
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         return matches!(self, Order::Do(commands) if commands[..] == [Command::Together]);
-        #[cfg(not(feature = "full"))]
+        #[cfg(not(feature = "additions"))]
         false
     }
 
@@ -58,7 +58,7 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Resu
     let lines = block.lines().map(|line| line.without_comment().trim());
     let lines: Vec<_> = lines
         .filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
-        .filter(|line| cfg!(feature = "full") || !line.is("together"))
+        .filter(|line| cfg!(feature = "additions") || !line.is("together"))
         .collect();
     let is_given = |line: &Span<'_>| {
         line.word().0.is("given") && notation.setup.node_named(line.word().0.text).is_none()
@@ -85,9 +85,9 @@ fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonErr
             Order::Expect(expect::parse(notation, rest)?)
         }
         _ if text.is("answer") => Order::Answer,
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         _ if text.is("together") => Order::Do(vec![Command::Together]),
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         (word, rest) if first_word(notation, word) == "wait" && rest.word().0.is("until") => {
             Order::Do(vec![Command::Clock(expect::claim::time::wait_until(notation, rest.word().1)?)])
         }

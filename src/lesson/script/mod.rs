@@ -1,7 +1,7 @@
 //! The language of `run` blocks: commands, message patterns, expectations and predicates.
 
 pub(super) mod arguments;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 pub(super) mod clock;
 pub(super) mod command;
 pub(super) mod expect;
@@ -14,7 +14,7 @@ pub(super) mod predicate;
 pub(super) mod record;
 pub(super) mod synonyms;
 pub(super) mod syntax;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 pub(super) mod earlier;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 pub(super) mod timeline;

@@ -69,9 +69,7 @@ impl Pattern {
             );
         }
         if found.is_empty() {
-            found.extend(
-                on_route.filter(|packet| in_english(|| self.has_arguments(notation, &packet.message))),
-            );
+            found.extend(on_route.filter(|packet| in_english(|| self.has_arguments(notation, packet))));
         }
         match self.nth {
             Some(nth) => found.into_iter().skip(nth.saturating_sub(1)).take(1).collect(),
@@ -84,11 +82,11 @@ impl Pattern {
         Some(Arguments::parse(notation, self.kind, self.request.as_ref()?.as_str()))
     }
 
-    fn has_arguments(&self, notation: &Notation<'_>, message: &Message) -> bool {
+    fn has_arguments(&self, notation: &Notation<'_>, packet: &Packet) -> bool {
         let Some(text) = &self.request else { return false };
         let round = self.number.map(|number| format!("{} ", number.round)).unwrap_or_default();
-        Pattern { request: None, ..*self }.has_fields(message)
-            && Arguments::parse(notation, self.kind, &format!("{round}{text}")).describe(notation, message)
+        Pattern { request: None, ..*self }.has_fields(&packet.message)
+            && Arguments::parse(notation, self.kind, &format!("{round}{text}")).describe(notation, packet)
     }
 
     fn has_fields(&self, message: &Message) -> bool {
@@ -241,7 +239,7 @@ fn looks_like_ballot(notation: &Notation<'_>, text: &str) -> bool {
     };
     let is_value = notation.setup.cluster().values().iter().any(|value| value.as_str() == owner);
     let is_name = owner.chars().all(char::is_alphanumeric) && !is_value && !means_none(owner);
-    is_name && notation.setup.numbering() == Numbering::Pairs
+    is_name && !text.trim().starts_with("((") && notation.setup.numbering() == Numbering::Pairs
 }
 
 /// Parses `1st`, `2nd`, `3rd`, `4th` and so on.

@@ -15,7 +15,7 @@ const PROTOCOLS: [(&str, Phases); 2] =
 const VARIANTS: &[Phases] = &[
     Phases::Three,
     Phases::ThreeWithTermination,
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Phases::ThreeWithStaleReports,
 ];
 const TERMINATION: &[&str] = ["no", "yes", "stale-reports"].split_at(VARIANTS.len()).0;

@@ -43,7 +43,7 @@ pub struct Config {
 
 /// The variant of the commit protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "full", non_exhaustive)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Phases {
     /// Two-phase commit (Gray): vote, then decision.
     Two,
@@ -53,7 +53,7 @@ pub enum Phases {
     ThreeWithTermination,
     /// Deliberate bug: like [`Phases::ThreeWithTermination`], but the backup coordinator decides on reports that may be
     /// stale.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     ThreeWithStaleReports,
 }
 

@@ -90,14 +90,14 @@ rules! {
     /// Every node has restarted without a decision, so the transaction commits.
     CommitAfterTotalFailure {} = "commit-after-total-failure";
     /// The newly elected backup coordinator asks for the current states.
-    PollAfresh {} = "poll-afresh" if "full";
+    PollAfresh {} = "poll-afresh" if "additions";
     /// A node that has reported READY asks an earlier coordinator to repeat its pre-commit.
-    DoubtPreCommit { from: Node(NodeId) } = "doubt-pre-commit" if "full";
+    DoubtPreCommit { from: Node(NodeId) } = "doubt-pre-commit" if "additions";
     /// A coordinator repeats its pre-commit.
-    RepeatPreCommit { from: Node(NodeId) } = "repeat-pre-commit" if "full";
+    RepeatPreCommit { from: Node(NodeId) } = "repeat-pre-commit" if "additions";
 }
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 impl Rule {
     pub(super) fn poll_afresh() -> Self {
         Rule::PollAfresh {}
@@ -113,7 +113,7 @@ impl Rule {
 }
 
 /// The closest released rules.
-#[cfg(not(feature = "full"))]
+#[cfg(not(feature = "additions"))]
 impl Rule {
     pub(super) fn poll_afresh() -> Self {
         Rule::PollStates {}

@@ -123,7 +123,7 @@ impl Config {
 }
 
 impl Cluster for Config {
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     fn written_operation(&self, command: &Value) -> Option<&str> {
         Config::written_operation(self, command)
     }

@@ -95,112 +95,112 @@ rules! {
     /// The new leader resends a reported entry.
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
     /// The deliberate bug: a server replaces the command of an executed slot.
-    OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "full";
+    OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "additions";
     /// A new leader fills a gap with a no-op.
-    FillGap { slot: Count(u32) } = "fill-gap" if "full";
+    FillGap { slot: Count(u32) } = "fill-gap" if "additions";
     /// A server passes a slot that holds a no-op.
-    SkipNoOp { slot: Count(u32) } = "pass-no-op" if "full";
+    SkipNoOp { slot: Count(u32) } = "pass-no-op" if "additions";
     /// The leader has a quorum of votes for its proposal.
-    KnowChosen { value: Value(Value), slot: Count(u32), commit: Count(u32) } = "leader-knows-chosen" if "full";
+    KnowChosen { value: Value(Value), slot: Count(u32), commit: Count(u32) } = "leader-knows-chosen" if "additions";
     /// The leader sends its commit index.
-    SendHeartbeat { commit: Count(u32) } = "send-commit-index" if "full";
+    SendHeartbeat { commit: Count(u32) } = "send-commit-index" if "additions";
     /// A server receives a heartbeat from the current leader.
-    FollowLeader { leader: Node(NodeId), round: Ballot(Ballot) } = "follow-leader" if "full";
+    FollowLeader { leader: Node(NodeId), round: Ballot(Ballot) } = "follow-leader" if "additions";
     /// A server ignores a heartbeat from an old leader.
-    IgnoreHeartbeat { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-heartbeat" if "full";
+    IgnoreHeartbeat { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-heartbeat" if "additions";
     /// A follower marks its vote in the leader's ballot as chosen.
-    MarkChosen { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-chosen" if "full";
+    MarkChosen { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-chosen" if "additions";
     /// The deliberate bug: a follower marks its vote in another ballot as chosen.
-    MarkUnchecked { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-unchecked" if "full";
+    MarkUnchecked { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-unchecked" if "additions";
     /// A follower asks for a chosen slot in which its vote has another ballot.
-    DoubtVote { value: Value(Value), slot: Count(u32), round: Ballot(Ballot), leader: Node(NodeId) } = "doubt-vote" if "full";
+    DoubtVote { value: Value(Value), slot: Count(u32), round: Ballot(Ballot), leader: Node(NodeId) } = "doubt-vote" if "additions";
     /// A follower asks for a chosen slot in which it has no vote.
-    AskForSlot { slot: Count(u32), leader: Node(NodeId) } = "ask-for-slot" if "full";
+    AskForSlot { slot: Count(u32), leader: Node(NodeId) } = "ask-for-slot" if "additions";
     /// A server outside the configuration asks every server for a slot.
-    AskEveryone { slot: Count(u32) } = "ask-everyone" if "full";
+    AskEveryone { slot: Count(u32) } = "ask-everyone" if "additions";
     /// A server answers with a chosen command.
-    SendChosen { value: Value(Value), slot: Count(u32), to: Node(NodeId) } = "send-chosen" if "full";
+    SendChosen { value: Value(Value), slot: Count(u32), to: Node(NodeId) } = "send-chosen" if "additions";
     /// A server does not know the command that it is asked for.
-    CannotAnswer { slot: Count(u32), to: Node(NodeId) } = "cannot-answer" if "full";
+    CannotAnswer { slot: Count(u32), to: Node(NodeId) } = "cannot-answer" if "additions";
     /// A server learns a chosen command that it has asked for.
-    LearnSlot { value: Value(Value), slot: Count(u32) } = "learn-slot" if "full";
+    LearnSlot { value: Value(Value), slot: Count(u32) } = "learn-slot" if "additions";
     /// A server ignores a message about a slot whose command it knows.
-    KnowSlot { slot: Count(u32) } = "know-slot" if "full";
+    KnowSlot { slot: Count(u32) } = "know-slot" if "additions";
     /// A server executes the chosen command of its next slot.
-    ExecuteChosen { value: Value(Value) } = "execute-chosen" if "full";
+    ExecuteChosen { value: Value(Value) } = "execute-chosen" if "additions";
     /// A server learns where the new configuration starts.
-    ScheduleMembers { slot: Count(u32) } = "schedule-members" if "full";
+    ScheduleMembers { slot: Count(u32) } = "schedule-members" if "additions";
     /// A server has executed the last slot of the old configuration.
-    ChangeMembers { slot: Count(u32) } = "change-members" if "full";
+    ChangeMembers { slot: Count(u32) } = "change-members" if "additions";
     /// The old configuration's leader steps down.
-    StepDown {} = "leave-leadership" if "full";
+    StepDown {} = "leave-leadership" if "additions";
     /// The deliberate bug: an old server switches itself off.
-    Retire {} = "retire-early" if "full";
+    Retire {} = "retire-early" if "additions";
     /// A retired server ignores a message.
-    IgnoreRetired {} = "ignore-retired" if "full";
+    IgnoreRetired {} = "ignore-retired" if "additions";
     /// The deliberate bug: a server answers a read from its own state.
-    ReadOwnState { value: Value(Value), result: Value(Value) } = "read-own-state" if "full";
+    ReadOwnState { value: Value(Value), result: Value(Value) } = "read-own-state" if "additions";
     /// A client sends a request to the server that it takes for the leader.
-    SendRequest { value: Value(Value), to: Node(NodeId) } = "send-request" if "full";
+    SendRequest { value: Value(Value), to: Node(NodeId) } = "send-request" if "additions";
     /// A client sends its request again, to every server.
-    RetryRequest { value: Value(Value) } = "retry-request" if "full";
+    RetryRequest { value: Value(Value) } = "retry-request" if "additions";
     /// A server sends a request's result.
-    SendResult { value: Value(Value), to: Node(NodeId) } = "send-result" if "full";
+    SendResult { value: Value(Value), to: Node(NodeId) } = "send-result" if "additions";
     /// A client receives the result of its request.
-    TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply" if "full";
+    TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply" if "additions";
     /// A client ignores a reply to a request that is no longer pending.
-    IgnoreReply { from: Node(NodeId) } = "ignore-reply" if "full";
+    IgnoreReply { from: Node(NodeId) } = "ignore-reply" if "additions";
     /// A server that does not lead ignores a read.
-    IgnoreRead { value: Value(Value) } = "ignore-read" if "full";
+    IgnoreRead { value: Value(Value) } = "ignore-read" if "additions";
     /// The leader notes its commit index for a read.
-    NoteRead { value: Value(Value), commit: Count(u32) } = "note-read" if "full";
+    NoteRead { value: Value(Value), commit: Count(u32) } = "note-read" if "additions";
     /// A read must wait until the new leader has executed the slots that it recovered.
-    AwaitRecovery { value: Value(Value), slot: Count(u32) } = "await-recovery" if "full";
+    AwaitRecovery { value: Value(Value), slot: Count(u32) } = "await-recovery" if "additions";
     /// The leader asks the others to confirm its ballot.
-    AskToConfirm { ballot: Ballot(Ballot) } = "ask-to-confirm" if "full";
+    AskToConfirm { ballot: Ballot(Ballot) } = "ask-to-confirm" if "additions";
     /// A server confirms that it has promised no higher ballot.
-    Confirm { ballot: Ballot(Ballot) } = "confirm-ballot" if "full";
+    Confirm { ballot: Ballot(Ballot) } = "confirm-ballot" if "additions";
     /// A server that has promised a higher ballot neither confirms nor grants.
-    RefuseToConfirm { ballot: Ballot(Ballot), promised: Ballot(Ballot) } = "refuse-to-confirm" if "full";
+    RefuseToConfirm { ballot: Ballot(Ballot), promised: Ballot(Ballot) } = "refuse-to-confirm" if "additions";
     /// The leader counts a confirmation.
-    CountConfirmation { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-confirmation" if "full";
+    CountConfirmation { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-confirmation" if "additions";
     /// The leader ignores a reply to an earlier round.
-    IgnoreOldRound { from: Node(NodeId), round: Count(u32), latest: Count(u32) } = "ignore-old-round" if "full";
+    IgnoreOldRound { from: Node(NodeId), round: Count(u32), latest: Count(u32) } = "ignore-old-round" if "additions";
     /// A server ignores a confirmation or a grant that it no longer needs.
-    IgnoreUnneeded { from: Node(NodeId) } = "ignore-unneeded" if "full";
+    IgnoreUnneeded { from: Node(NodeId) } = "ignore-unneeded" if "additions";
     /// The leader answers a read after a quorum has confirmed its ballot.
-    AnswerConfirmed { value: Value(Value), result: Value(Value) } = "answer-confirmed" if "full";
+    AnswerConfirmed { value: Value(Value), result: Value(Value) } = "answer-confirmed" if "additions";
     /// The leader answers a read while it holds a lease.
-    AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease" if "full";
+    AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease" if "additions";
     /// The leader starts its lease timer, and asks for grants.
-    AskForLease {} = "ask-for-lease" if "full";
+    AskForLease {} = "ask-for-lease" if "additions";
     /// A server grants the leader a lease.
-    GrantLease { leader: Node(NodeId) } = "grant-lease" if "full";
+    GrantLease { leader: Node(NodeId) } = "grant-lease" if "additions";
     /// The leader counts a grant.
-    CountGrant { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-grant" if "full";
+    CountGrant { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-grant" if "additions";
     /// The leader has a quorum's grants.
-    HoldLease {} = "hold-lease" if "full";
+    HoldLease {} = "hold-lease" if "additions";
     /// The deliberate bug: the leader has a quorum's grants, and only now starts to count.
-    RestartLease {} = "restart-lease" if "full";
+    RestartLease {} = "restart-lease" if "additions";
     /// A server refuses a rival's prepare during its grant.
-    KeepGrant { ballot: Ballot(Ballot), leader: Node(NodeId) } = "keep-grant" if "full";
+    KeepGrant { ballot: Ballot(Ballot), leader: Node(NodeId) } = "keep-grant" if "additions";
     /// A server refuses a rival's prepare during its own lease.
-    KeepLease { ballot: Ballot(Ballot) } = "keep-lease" if "full";
+    KeepLease { ballot: Ballot(Ballot) } = "keep-lease" if "additions";
     /// A server refuses a prepare during the period after a restart.
-    KeepForgottenGrant { ballot: Ballot(Ballot) } = "keep-forgotten-grant" if "full";
+    KeepForgottenGrant { ballot: Ballot(Ballot) } = "keep-forgotten-grant" if "additions";
     /// A server does not stand while its lease timer runs.
-    WaitForGrant {} = "wait-for-grant" if "full";
+    WaitForGrant {} = "wait-for-grant" if "additions";
     /// A restarted server starts its lease timer.
-    WaitAfterRestart {} = "wait-after-restart" if "full";
+    WaitAfterRestart {} = "wait-after-restart" if "additions";
     /// A server's grant ends.
-    EndGrant {} = "end-grant" if "full";
+    EndGrant {} = "end-grant" if "additions";
     /// A server's own lease ends.
-    EndLease {} = "end-lease" if "full";
+    EndLease {} = "end-lease" if "additions";
     /// The leader steps down at the end of its lease, because it has seen a higher ballot.
-    YieldToRival { ballot: Ballot(Ballot) } = "yield-to-rival" if "full";
+    YieldToRival { ballot: Ballot(Ballot) } = "yield-to-rival" if "additions";
 }
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 impl Rule {
     pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
         Rule::OverwriteExecuted { value, slot, holds }
@@ -223,7 +223,7 @@ impl Rule {
 }
 
 /// The closest released rules.
-#[cfg(not(feature = "full"))]
+#[cfg(not(feature = "additions"))]
 impl Rule {
     pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
         Rule::ReplaceOrder { value, slot, holds }

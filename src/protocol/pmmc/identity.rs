@@ -74,7 +74,7 @@ impl Replica {
     }
 }
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 impl Replica {
     pub(super) fn numbered(&self) -> u32 {
         self.numbered
@@ -86,7 +86,7 @@ impl Replica {
 }
 
 /// The released `Replica` has no counter, so a command number may be reused after a crash.
-#[cfg(not(feature = "full"))]
+#[cfg(not(feature = "additions"))]
 #[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
 impl Replica {
     pub(super) fn numbered(&self) -> u32 {

@@ -32,7 +32,7 @@ pub struct Replica {
     /// Whether the retransmission timer is set.
     pub retransmits: bool,
     /// The number of direct requests that the replica has numbered, kept on stable storage.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     pub(super) numbered: u32,
 }
 
@@ -49,7 +49,7 @@ impl Replica {
             answers: Map::default(),
             configurations: vec![(config.first_slot, 0)],
             retransmits: false,
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             numbered: 0,
         }
     }

@@ -3,14 +3,17 @@
 //!
 //! The host assigns ballots, routes messages and keeps `this.disk` across a crash. It judges the code only by what it
 //! sends and decides. The protocol is in the registry only with the feature `full`.
-#![cfg_attr(starter, expect(dead_code, reason = "the interpreter is missing"))]
+#![cfg_attr(
+    all(feature = "additions", not(feature = "full")),
+    expect(dead_code, reason = "the interpreter is missing")
+)]
 
 mod call;
 mod cluster;
 mod data;
 mod error;
 mod handler;
-#[cfg_attr(any(starter, not(feature = "full")), path = "no_interpreter.rs")]
+#[cfg_attr(not(feature = "full"), path = "no_interpreter.rs")]
 mod interpreter;
 mod message;
 mod node;

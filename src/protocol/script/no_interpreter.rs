@@ -1,4 +1,4 @@
-//! Replaces `interpreter/` without the feature `full` and in the starter page, so that neither depends on Rhai.
+//! Replaces `interpreter/` without the feature `full`, so that the library and the starter page do not depend on Rhai.
 //! No script compiles.
 
 use super::call::{Call, Reaction};

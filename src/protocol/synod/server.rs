@@ -5,14 +5,14 @@ use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Phase, Value};
 
 /// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "full", non_exhaustive)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub struct Server {
     /// The proposer state.
     pub proposer: Proposer,
     /// The acceptor state.
     pub acceptor: Acceptor,
     /// The value that another server has announced.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     announced: Option<Value>,
 }
 
@@ -22,7 +22,7 @@ impl Server {
         Server {
             proposer: Proposer::new(wants),
             acceptor: Acceptor::default(),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             announced: None,
         }
     }
@@ -74,7 +74,7 @@ impl Server {
     }
 }
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 impl Server {
     fn announced(&self) -> Option<&Value> {
         self.announced.as_ref()
@@ -86,7 +86,7 @@ impl Server {
 }
 
 /// The released `Server` has no field for an announcement, so it reports the value and then forgets it.
-#[cfg(not(feature = "full"))]
+#[cfg(not(feature = "additions"))]
 #[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
 impl Server {
     fn announced(&self) -> Option<&Value> {

@@ -40,7 +40,7 @@ pub(super) const VERSION_KEY: &str = "paxoscope";
 /// An error from parsing a run file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
-#[cfg_attr(feature = "full", non_exhaustive)]
+#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum FileError {
     /// The size in bytes exceeds [`FILE_MAX`].
     TooLarge(usize),
@@ -66,15 +66,15 @@ pub enum FileError {
     /// The run cannot be replayed.
     Run(RunError),
     /// The file has so many JSON values that parsing it would exhaust the memory.
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     TooDense,
 }
 
 /// Refuses a file that is too dense to parse. Without the feature `full`, it is reported as not being a run.
 pub(super) fn check_density(text: &str) -> Result<(), FileError> {
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     let error = FileError::TooDense;
-    #[cfg(not(feature = "full"))]
+    #[cfg(not(feature = "additions"))]
     let error = FileError::NotOurs;
     if json::is_too_dense(text) { Err(error) } else { Ok(()) }
 }

@@ -262,9 +262,9 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
             ("groups", groups.iter().map(|group| group.iter().map(node).collect::<Json>()).collect())
         }
         Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Wipe(_) => return json,
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Clock(event) => match event {
             ClockEvent::Set(timing) => ("timing", json!(timing.changes_from(&Timing::default(), setup))),
             ClockEvent::Wait(duration) => ("duration", json!(format!("{duration} ms"))),
@@ -303,9 +303,9 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
         Event::Mend(_) => "mend",
         Event::Partition(_) => "partition",
         Event::Heal => "heal",
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Wipe(_) => "wipe",
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Clock(event) => match event {
             ClockEvent::Set(_) => "set-timing",
             ClockEvent::Wait(_) => "wait",

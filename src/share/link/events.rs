@@ -91,9 +91,9 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
         Event::Partition(groups) if has_clients(world.setup(), groups) => kind(kind::PARTITION_WITH_CLIENTS),
         Event::Partition(_) => kind(kind::PARTITION),
         Event::Heal => kind(kind::HEAL),
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Wipe(_) => kind(kind::WIPE),
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Clock(_) => kind(kind::CLOCK),
     }
     if let Some(id) = event.message() {
@@ -123,7 +123,7 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
             bits.number(timer_code(*timer), 0);
         }
         Event::Crash(id) | Event::Restart(id) => node(bits, *id),
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Event::Wipe(id) => node(bits, *id),
         Event::Cut(link) | Event::Mend(link) => {
             node(bits, link.low);

@@ -181,7 +181,7 @@ fn handle(state: &mut AppState, request: Request, context: &str) {
 }
 
 #[test]
-fn random_requests_keep_the_state_consistent() {
+fn random_requests_keep_the_state_consistent_in_ci() {
     let mut findings = 0;
     for seed in seeds::of(0..150) {
         let mut monkey = Monkey::new(seed);
@@ -196,7 +196,7 @@ fn random_requests_keep_the_state_consistent() {
 }
 
 #[test]
-fn random_requests_keep_the_lab_consistent() {
+fn random_requests_keep_the_lab_consistent_in_ci() {
     let mut failures = 0;
     for seed in seeds::of(0..100) {
         let mut monkey = Monkey::new(seed);

@@ -155,7 +155,7 @@ fn multi_paxos_is_safe_under_all_faults_with_five_servers() {
 
 /// A single instance has no order, so this checks only that the servers execute the same request.
 #[test]
-fn paxos_is_safe_under_all_faults() {
+fn paxos_is_safe_under_all_faults_in_ci() {
     let detects = FaultProfile { detect: 120, ..ALL_FAULTS };
     let tally = random_runs(&with_requests("paxos", ""), &detects, 0..100_000, 40);
     assert!(tally.replied > tally.runs / 20 && tally.ordered == 0, "{tally:?}");

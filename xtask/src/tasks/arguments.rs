@@ -95,7 +95,7 @@ pub struct Test {
     /// Continue after a stage fails
     #[arg(long)]
     pub keep_going: bool,
-    /// The tenth of the random tests' seeds to run, from 0 to 9 [default: derived from the commit]
+    /// The tenth of the random tests' seeds to run, from 0 to 9 [default: 0; in `ci`, derived from the commit]
     #[arg(long, value_name = "N", conflicts_with = "full", value_parser = clap::value_parser!(u32).range(0..i64::from(SAMPLES)))]
     pub sample: Option<u32>,
     /// Ignored

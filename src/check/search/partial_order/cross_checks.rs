@@ -78,14 +78,14 @@ fn preset(key: &str) -> (Preset, World) {
     (preset, root)
 }
 
-pub fn reduction_preserves_distances_for_every_preset() {
+pub fn reduction_preserves_distances_for_every_preset_in_ci() {
     for key in Setup::keys() {
         let (preset, root) = preset(key);
         assert_same_distances(key, &root, preset.bounds, 100_000);
     }
 }
 
-pub fn reduction_preserves_distances_with_faults_and_mid_run() {
+pub fn reduction_preserves_distances_with_faults_and_mid_run_in_ci() {
     for (key, seed) in Setup::keys().zip(0..) {
         let mut root = preset(key).1;
         let schedule = Schedule::Random(RandomSchedule::calm(seed));
@@ -106,7 +106,7 @@ pub fn reduction_preserves_distances_with_faults_and_mid_run() {
     }
 }
 
-pub fn reduction_preserves_distances_with_changed_rules() {
+pub fn reduction_preserves_distances_with_changed_rules_in_ci() {
     for experiment in Experiment::all() {
         let root = World::clone(experiment.start().expect("the cluster is valid").world());
         assert_same_distances(experiment.key, &root, experiment.bounds(), 50_000);
@@ -151,7 +151,7 @@ pub fn reduction_preserves_distances_for_every_pmmc_option() {
 }
 
 /// Some variants need their protocol's abstraction to fit in memory, so this searches for the last 12 steps.
-pub fn unsafe_experiments_yield_shortest_counterexamples() {
+pub fn unsafe_experiments_yield_shortest_counterexamples_in_ci() {
     let play = |root: World, events: &[Event]| {
         events.iter().fold(root, |world, event| world.step(event).expect("the event is enabled").0)
     };

@@ -1,7 +1,7 @@
 //! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
 
 mod logs;
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 mod raft;
 mod votes;
 
@@ -58,7 +58,7 @@ pub struct AcceptorStates(Box<States>);
 enum States {
     Votes(votes::Votes),
     Logs(logs::Logs),
-    #[cfg(feature = "full")]
+    #[cfg(feature = "additions")]
     Raft(raft::RaftLogs),
 }
 
@@ -72,7 +72,7 @@ pub(in crate::lesson) fn parse<'a>(
         Setup::Synod(config) if votes::is_standard(config) => {
             States::Votes(votes::parse(notation, config, lists)?)
         }
-        #[cfg(feature = "full")]
+        #[cfg(feature = "additions")]
         Setup::Raft(config) => States::Raft(raft::parse(notation, config, place, lists)?),
         setup => {
             logs::check_support(setup, place)?;
@@ -112,7 +112,7 @@ impl AcceptorStates {
         match &*self.0 {
             States::Votes(votes) => votes.search(),
             States::Logs(logs) => logs.search(),
-            #[cfg(feature = "full")]
+            #[cfg(feature = "additions")]
             States::Raft(logs) => logs.search(),
         }
     }

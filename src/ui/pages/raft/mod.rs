@@ -1,6 +1,6 @@
 //! The pages on Raft.
 
-#[cfg(feature = "full")]
+#[cfg(feature = "additions")]
 mod problems;
 
 use super::learn::{PRACTICE, Record, raft_lessons};
@@ -11,7 +11,7 @@ use crate::ui::components::common::words::localized;
 use yew::prelude::*;
 
 /// Without the protocol, no address leads to the pages that run it.
-pub const IS_AVAILABLE: bool = cfg!(feature = "full");
+pub const IS_AVAILABLE: bool = cfg!(feature = "additions");
 pub const LOGS_MAX: usize = crate::protocol::raft::Config::SERVERS_MAX;
 
 /// Renders the introduction, with its lessons and a table of both protocols' terms.
@@ -53,14 +53,14 @@ pub fn introduction(record: Record<'_>) -> Html {
 pub fn answer(logs: &[String]) -> Result<ReachView, String> {
     cfg_select! {
         // A final semicolon keeps a single log with spaces in one piece.
-        feature = "full" => crate::scene::raft_reach_view(&(logs.join(" / ") + ";")),
+        feature = "additions" => crate::scene::raft_reach_view(&(logs.join(" / ") + ";")),
         _ => Err(String::new()),
     }
 }
 
 pub fn problem_sheet(seed: u32) -> Html {
     cfg_select! {
-        feature = "full" => html! { <problems::RaftProblemSheet {seed} /> },
+        feature = "additions" => html! { <problems::RaftProblemSheet {seed} /> },
         _ => Html::default(),
     }
 }

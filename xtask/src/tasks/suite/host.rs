@@ -4,9 +4,8 @@
 //! optimized build, because they run complete searches.
 
 use super::Suite;
-use super::slow::SLOW;
 use crate::process::{Running, executable, run, with_low_priority};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::num::NonZero;
 use std::process::Command;
 
@@ -15,6 +14,9 @@ pub const WORKSPACE: &[&str] = &["--workspace", "--no-default-features"];
 
 /// With [`WORKSPACE`], this selects all code for the host.
 pub const ALL_TARGETS: &[&str] = &["--all-targets", "--features=xtask/tasks,xtask/class,xtask/page"];
+
+/// The names of the slow searches and sweeps end with this. `cargo xtask test` leaves them to `cargo xtask ci`.
+const SLOW: &str = "_in_ci";
 
 /// The library's settings in Cargo.toml.
 const LIBRARY_PROFILE: &str = "profile.dev.package.paxoscope";
@@ -80,7 +82,7 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
     let mut inline = with_low_priority(inline_tests(suite));
     count_while_building(suite, inline.arg("--").args(soak_tests), &mut build)?;
     let mut others = tests(suite, &targets);
-    others.args(SLOW.iter().map(|name| format!("--skip={name}")));
+    others.args(["--skip", SLOW]);
     suite
         .count_part(others.args(["--skip=external::", "--skip=lessons_command_accepts"]).args(soak_tests))?;
     suite.count(&mut tests(suite, &["--doc"]))
@@ -97,16 +99,17 @@ fn count_while_building(suite: &mut Suite, tests: &mut Command, build: &mut Comm
     tested.and(compiled)
 }
 
-/// Starts [`SLOW`] at a low priority. These tests then use the time in which the browsers wait for their next frame.
+/// Starts the [`SLOW`] tests at a low priority. These tests then use the time in which the browsers wait for their next frame.
 pub fn start_slow(suite: &mut Suite) {
     let mut command = with_low_priority(tests(suite, &["--test=all"]));
-    suite.slow_tests = Some(Running::start(command.args(SLOW)));
+    suite.slow_tests = Some(Running::start(command.arg(SLOW)));
 }
 
 pub fn finish_slow(suite: &mut Suite) -> Result<()> {
     let tests = suite.slow_tests.take().context("the tests were not started")??;
     tests.finish(|line| suite.read(line))?;
-    suite.require_each(SLOW)
+    ensure!(suite.tally.passed > 0, "no test's name ends with {SLOW}");
+    Ok(())
 }
 
 pub fn lessons(suite: &mut Suite) -> Result<()> {

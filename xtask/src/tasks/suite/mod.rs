@@ -6,7 +6,6 @@ mod install;
 mod pages;
 mod planted;
 mod seeds;
-mod slow;
 mod stages;
 mod systems;
 mod tally;
@@ -54,7 +53,7 @@ impl<'a> Suite<'a> {
             workspace,
             options,
             is_strict: is_ci || options.full,
-            seeds: Seeds::choose(workspace, options),
+            seeds: Seeds::fixed(options),
             build: None,
             slow_tests: None,
             tally: Tally::default(),
@@ -140,7 +139,8 @@ pub fn test(workspace: &Workspace, options: &Test) -> Result<ExitCode> {
 /// `cargo xtask ci`.
 pub fn ci(workspace: &Workspace, options: &Ci) -> Result<ExitCode> {
     let first = if options.skip_test { Tier::Ci } else { Tier::Test };
-    run(Suite::new(workspace, &options.test, true), first..=Tier::Ci)
+    let seeds = Seeds::of_commit(workspace, &options.test);
+    run(Suite { seeds, ..Suite::new(workspace, &options.test, true) }, first..=Tier::Ci)
 }
 
 #[expect(clippy::disallowed_methods, reason = "durations are only reported")]
@@ -270,6 +270,16 @@ mod tests {
         let expected =
             "format licenses lint-js lint lint-wasm lint-default docs page chromium firefox unit-slow";
         assert_eq!(names_in(Tier::Ci, &Test::default()).join(" "), expected);
+    }
+
+    #[test]
+    fn github_workflow_runs_every_stage_of_ci() {
+        let workflow = include_str!("../../../../.github/workflows/test.yml");
+        let named = workflow.split("--only ").skip(1).filter_map(|rest| rest.split_whitespace().next());
+        let options = Test { only: named.map(str::to_owned).collect(), ..Test::default() };
+        let mut missing = names_in(Tier::Ci, &Test::default());
+        missing.retain(|name| !names(&options).contains(name));
+        assert_eq!(missing, [""; 0]);
     }
 
     /// Returns the tally and the report of a run that has one stage.

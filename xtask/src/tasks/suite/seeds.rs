@@ -16,14 +16,21 @@ pub enum Seeds {
 }
 
 impl Seeds {
-    /// One commit always gets the same sample, and successive commits cover them all.
-    pub fn choose(workspace: &Workspace, options: &Test) -> Self {
+    /// `cargo xtask test` always gets the first sample, so that it cannot fail by chance.
+    pub fn fixed(options: &Test) -> Self {
         if options.full || std::env::var_os("PAXOSCOPE_ALL_SEEDS").is_some() {
             return Seeds::All;
         }
+        Seeds::Sample(options.sample.unwrap_or(0))
+    }
+
+    /// In `cargo xtask ci`, one commit always gets the same sample, and successive commits cover them all.
+    pub fn of_commit(workspace: &Workspace, options: &Test) -> Self {
         let commit = output(Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&workspace.root));
-        let of_commit = commit.as_deref().and_then(sample_of);
-        Seeds::Sample(options.sample.or(of_commit).unwrap_or(0))
+        match (Seeds::fixed(options), commit.as_deref().and_then(sample_of)) {
+            (Seeds::Sample(_), Some(index)) if options.sample.is_none() => Seeds::Sample(index),
+            (seeds, _) => seeds,
+        }
     }
 
     /// The environment variable for the tests.

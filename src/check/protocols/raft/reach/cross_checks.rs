@@ -98,7 +98,7 @@ fn assert_same_verdicts(servers: u8, last_term: Term, length: usize) {
     assert!(undecided.len() <= allowed, "{undecided:?}");
 }
 
-pub fn raft_verdicts_match_the_enumeration() {
+pub fn raft_verdicts_match_the_enumeration_in_ci() {
     for (servers, last_term, length) in [(2, 3, 3), (3, 3, 3), (4, 3, 2), (5, 3, 2)] {
         assert_same_verdicts(servers, last_term, length);
     }
@@ -110,7 +110,7 @@ pub fn raft_verdicts_match_the_enumeration_of_larger_tables() {
     }
 }
 
-pub fn safe_entries_are_those_of_all_later_leaders() {
+pub fn safe_entries_are_those_of_all_later_leaders_in_ci() {
     for (servers, length) in [(3, 3), (5, 2)] {
         for logs in after_terms(vec![Vec::new(); servers], 1..=4, length) {
             let future = after_terms(logs.clone(), 5..=6, length);

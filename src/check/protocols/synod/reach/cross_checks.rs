@@ -57,7 +57,7 @@ fn all_reachable(
     tables
 }
 
-pub fn vote_search_agrees_with_unpruned_enumeration() {
+pub fn vote_search_agrees_with_unpruned_enumeration_in_ci() {
     let majorities = [
         ([3, 2], 7, 3, false),
         ([4, 3], 5, 3, false),
