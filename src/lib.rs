@@ -130,6 +130,3 @@ mod compat;
 #[cfg(feature = "ui")]
 #[doc(hidden)]
 pub use ui::main;
-
-/// Whether this is the first page of `cargo xtask serve`, which lacks only the lab.
-const IS_STARTER: bool = cfg!(all(feature = "starter", not(feature = "full")));

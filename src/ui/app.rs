@@ -45,6 +45,7 @@ use crate::app::{
     AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
     PreferenceChange, Request, Scores, Screen,
 };
+use crate::protocol::script::IS_STARTER;
 use crate::scene::causes::Why;
 use crate::sim::Restrictions;
 use crate::text::spoken;
@@ -212,14 +213,14 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         Screen::Ladder => deck::ladder(&state.progress, state.construction_places()),
         Screen::Glossary(term) => html! { <GlossaryPage at={term.to_owned()} /> },
         // `static/reload.js` looks for this class.
-        Screen::Lab(_) if crate::IS_STARTER => {
+        Screen::Lab(_) if IS_STARTER => {
             leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
         }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Screen::Article(_) => html! { <NotePage state={state.clone()} /> },
-        Screen::Lab(_) if !crate::IS_STARTER => {
+        Screen::Lab(_) if !IS_STARTER => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Screen::Lesson(_) | Screen::Sandbox(_) | Screen::Lab(_) => {

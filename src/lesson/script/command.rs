@@ -279,16 +279,7 @@ impl Command {
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
             #[cfg(feature = "additions")]
             Command::Sending(command, kind, text) => {
-                let event = command.event(notation, world)?;
-                // If the event is not enabled, the caller gets the reason when it applies the event.
-                let Ok((_, step)) = world.step(&event) else { return Ok(event) };
-                match step.sent.iter().chain(&step.lost).find(|packet| packet.message.kind() == *kind) {
-                    Some(packet) if !is_described(notation, packet, *kind, text) => {
-                        let message = crate::text::in_english(|| notation.message(&packet.message));
-                        Err(say("lesson-sends-another", &[("message", message.into())]))
-                    }
-                    _ => Ok(event),
-                }
+                sending_only(notation, world, command.event(notation, world)?, *kind, text)
             }
             #[cfg(feature = "additions")]
             Command::Together
@@ -307,30 +298,7 @@ impl Command {
                 // Without a next ballot, the simulator rejects any prepare and gives the reason.
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }
-            Command::Act(node, about, value) => {
-                let value_of = |act| request_name(world, *node, act);
-                let adopts = *about == About::Propose && world.setup().cluster().proposes_adopted_commands();
-                let is_meant =
-                    |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
-                let acts: Vec<Act> = world.acts(*node).into_iter().filter(is_meant).collect();
-                match acts.iter().find(|act| value_of(**act).as_deref() == Some(value.as_str())) {
-                    Some(act) => Ok(Event::Act(*node, *act)),
-                    None if world.is_down(*node) => Err(say("refused-node-is-down", &[])),
-                    None if acts.is_empty() => {
-                        Err(say(about.unmet(), &[("node", notation.setup.name(*node).into())]))
-                    }
-                    None => {
-                        let values: Vec<String> = acts.into_iter().filter_map(value_of).collect();
-                        Err(say(
-                            "lesson-no-such-step",
-                            &[
-                                ("node", notation.setup.name(*node).into()),
-                                ("values", values.join(", ").into()),
-                            ],
-                        ))
-                    }
-                }
-            }
+            Command::Act(node, about, value) => local_step(notation, world, *node, *about, value),
             Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
@@ -340,6 +308,50 @@ impl Command {
                 }
             },
         }
+    }
+}
+
+/// Finds the step of a kind that a node can take for a request.
+fn local_step(
+    notation: &Notation<'_>,
+    world: &World,
+    node: NodeId,
+    about: About,
+    value: &Value,
+) -> Result<Event, String> {
+    let value_of = |act| request_name(world, node, act);
+    let adopts = about == About::Propose && world.setup().cluster().proposes_adopted_commands();
+    let is_meant = |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
+    let acts: Vec<Act> = world.acts(node).into_iter().filter(is_meant).collect();
+    let name = ("node", notation.setup.name(node).into());
+    match acts.iter().find(|act| value_of(**act).as_deref() == Some(value.as_str())) {
+        Some(act) => Ok(Event::Act(node, *act)),
+        None if world.is_down(node) => Err(say("refused-node-is-down", &[])),
+        None if acts.is_empty() => Err(say(about.unmet(), &[name])),
+        None => {
+            let values: Vec<String> = acts.into_iter().filter_map(value_of).collect();
+            Err(say("lesson-no-such-step", &[name, ("values", values.join(", ").into())]))
+        }
+    }
+}
+
+/// Returns the event, unless it would send a message of this kind with other arguments.
+#[cfg(feature = "additions")]
+fn sending_only(
+    notation: &Notation<'_>,
+    world: &World,
+    event: Event,
+    kind: MessageKind,
+    text: &Value,
+) -> Result<Event, String> {
+    // If the event is not enabled, the caller gets the reason when it applies the event.
+    let Ok((_, step)) = world.step(&event) else { return Ok(event) };
+    match step.sent.iter().chain(&step.lost).find(|packet| packet.message.kind() == kind) {
+        Some(packet) if !is_described(notation, packet, kind, text) => {
+            let message = crate::text::in_english(|| notation.message(&packet.message));
+            Err(say("lesson-sends-another", &[("message", message.into())]))
+        }
+        _ => Ok(event),
     }
 }
 

@@ -59,3 +59,6 @@ pub mod limits {
     /// The printed lines that are kept of one step.
     pub const PRINTS: usize = 4;
 }
+
+/// Whether this is the first page of `cargo xtask serve`, which lacks only the lab's interpreter.
+pub(crate) const IS_STARTER: bool = cfg!(all(feature = "starter", not(feature = "full")));

@@ -153,7 +153,7 @@ pub async fn add(mut pictures: Vec<(String, Blob)>, total: Limit) -> Result<(), 
     }
     // Writing a picture again would need its room twice.
     KNOWN.with_borrow(|known| {
-        pictures.retain(|(name, _)| known.get(name).is_none_or(|picture| !picture.is_saved))
+        pictures.retain(|(name, _)| known.get(name).is_none_or(|picture| !picture.is_saved));
     });
     let mut is_saved =
         sizes.values().sum::<usize>() <= TOTAL_MAX && picture_database::write(&pictures).await.is_ok();

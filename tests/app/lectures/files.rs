@@ -149,15 +149,14 @@ fn folder_gives_each_lecture_its_own_pictures_and_names_a_faulty_one() {
 
 #[test]
 fn copy_of_a_courses_lecture_keeps_its_pictures_and_links() {
-    let mut listing = CourseFile::default();
-    listing.destinations = [
+    let destinations = [
         ("fig.svg".to_owned(), Destination::Picture("week 6/fig.svg".to_owned())),
         ("notes.md".to_owned(), Destination::Link("#/lesson/duel".to_owned())),
     ]
     .into();
     let mut syllabus = Syllabus::default();
     syllabus.lectures = vec![("week6".to_owned(), lecture("## Map\n\n![A map](fig.svg) [a](notes.md)\n"))];
-    syllabus.files.insert("week6".to_owned(), listing);
+    syllabus.files.insert("week6".to_owned(), CourseFile { destinations, ..CourseFile::default() });
     syllabus.addresses.insert("week 6/fig.svg".to_owned(), "paxoscope-picture-1.svg".to_owned());
     syllabus.install();
     let mut state = at("#/lectures/week6");

@@ -5,6 +5,7 @@ ladder-above = Darüber: { $title }
 ladder-below = Darunter: { $title }
 ladder-refused = Schritt { $step }: { $event }
 ladder-all-apply = Jeder Schritt ist auch dort möglich.
+ladder-all = Alle Sprossen der Leiter
 ladder-some-apply = { $count ->
     [one] Ein Schritt ist dort nicht möglich:
    *[other] { $count } Schritte sind dort nicht möglich:

@@ -5,6 +5,7 @@ ladder-above = Above: { $title }
 ladder-below = Below: { $title }
 ladder-refused = Step { $step }: { $event }
 ladder-all-apply = Every step is also possible on that rung.
+ladder-all = All rungs of the ladder
 ladder-some-apply = { $count ->
     [one] One step is not possible there:
    *[other] { $count } steps are not possible there:
