@@ -41,7 +41,8 @@ impl Compilation {
         );
         let profile_name = match profile {
             Profile::Web => "web",
-            Profile::Quick | Profile::Starter => "quick",
+            Profile::Quick => "quick",
+            Profile::Starter => "starter",
         };
         // Panic messages contain source paths, which must not reveal the builder's folders.
         let cargo_home =
