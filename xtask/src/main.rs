@@ -99,7 +99,7 @@ fn ensure_port_is_free(port: u16) -> Result<()> {
 
 /// Compiling the library keeps only one core busy, so the server is built in the time that the page leaves.
 fn build_page_and_server(workspace: &Workspace, server: Program, profile: Profile) -> Result<()> {
-    let minutes = if profile == Profile::Web { 10 } else { 4 };
+    let minutes = if profile == Profile::Web { 10 } else { 3 };
     println!(
         "Building the page and its server. That takes about {minutes} minutes on two cores, the first time only."
     );
