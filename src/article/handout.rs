@@ -155,7 +155,9 @@ fn words(state: &AppState, slide: &Slide, is_asking: bool) -> Vec<Element> {
         match shown {
             SlideCard::Question(item, _) if !is_asking => {
                 let right = page.right_answer(item).filter(|_| page.is_revealed(item));
-                words.extend(right.map(answer));
+                // Two questions may have the same answer, and equal words are printed once.
+                let question = format!("{}.{item}", page.at().part);
+                words.extend(right.map(|right| answer(right).attribute("data-question", &question)));
             }
             _ => words.extend(card(prose, page, shown)),
         }

@@ -215,7 +215,11 @@ async fn handout_is_short_and_legible_and_has_answers_only_on_request_in_chromiu
                 page.click("button", "PDF").await?;
                 press(page, &format!("dialog .tile:nth-child({choice})")).await?;
                 page.wait_for(".printed-handout .printed-question").await?;
-                assert_eq!(page.holds("document.querySelector('.printed-answer')").await?, has_answers);
+                let count = async |class: &str| {
+                    page.evaluate(&format!("document.querySelectorAll('.printed-{class}').length")).await
+                };
+                let questions = count("question").await?;
+                assert_eq!(count("answer").await?, if has_answers { questions } else { 0.into() });
                 ensure!(
                     page.holds(&format!("{SIZES}.every(size => size >= 8.99)")).await?,
                     "{}",
