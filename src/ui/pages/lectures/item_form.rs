@@ -87,16 +87,16 @@ pub fn fields(dispatch: &Dispatch, lecture: &PlayedLecture, index: usize) -> Htm
     let minutes = field(Field::Minutes, "lecture-field-minutes", &lecture.minutes(index).to_string());
     Html::from_iter(vec![
         group("title-and-time", vec![field(Field::Title, "lecture-field-title", &item.title), minutes]),
+        group("stacked", vec![super::pictures::descriptions(lecture, index)]),
+        group("stacked", extent),
+        group("stacked", own_words),
+        view(dispatch, played),
         html! {
             <label class="rule">
                 <input type="checkbox" checked={item.is_optional} onchange={send(dispatch, LectureEdit::ToggleOptional)} />
                 { leaf("span", "", localized("lecture-field-optional")) }
             </label>
         },
-        group("stacked", vec![super::pictures::descriptions(lecture, index)]),
-        group("stacked", extent),
-        group("stacked", own_words),
-        view(dispatch, played),
         field(Field::Notes, "lecture-field-notes", &item.notes),
     ])
 }

@@ -42,6 +42,7 @@ async fn build(page: &Visit) -> Result<String> {
     page.click("button", "New lecture").await?;
     page.click("button", "Slide").await?;
     type_into(page, ".title-and-time input", "Why <img src=x> agree?\t4\t- Machines crash.").await?;
+    assert_eq!(page.eval_text("document.activeElement.value").await?, "- Machines crash.");
     add_lesson(page, "one proposer", "To", 1).await?;
     add_lesson(page, "duel", "From", 8).await?;
     page.click("button", "Question").await?;
