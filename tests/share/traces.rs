@@ -267,8 +267,10 @@ fn every_lesson_trace_reopens_without_its_events_in_ci() {
     for (slug, source) in paxoscope::lesson::BUILT_IN {
         let lesson = paxoscope::lesson::parse(slug, source).expect("valid");
         let mut history = History::new(Rc::clone(&lesson.setup));
+        let mut has_clock = false;
         for event in &paxoscope::lesson::run(&lesson).expect("valid").events {
             history.act(event).expect("enabled");
+            has_clock |= history.world().time().is_some();
         }
         let json = |run: &Run| write_itf(run).parse::<serde_json::Value>().expect("JSON");
         let mut trace = json(&Run::of_line(&history, lesson.terms, None));
@@ -276,7 +278,7 @@ fn every_lesson_trace_reopens_without_its_events_in_ci() {
         // A step of the clock changes no node or message, so it cannot be recovered.
         let states = |mut trace: serde_json::Value| {
             let mut states = std::mem::take(trace["states"].as_array_mut().expect("a list"));
-            if history.world().time().is_some() {
+            if has_clock {
                 for state in &mut states {
                     state
                         .as_object_mut()
