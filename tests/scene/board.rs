@@ -5,7 +5,7 @@ use crate::common::lessons::played;
 use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
-use paxoscope::app::{Playback, Simulation};
+use paxoscope::app::{Jump, Playback, Simulation};
 use paxoscope::protocol::{Ballot, NodeId, Timer};
 use paxoscope::scene::board::{Board, Form, Handle, Page, Story, Subject, Window};
 use paxoscope::scene::{Lanes, Rect, Size, Stretch};
@@ -144,6 +144,28 @@ fn planted_faults_are_found() {
         plant(&mut faulty);
         assert!(fault(&faulty, &history).is_some());
     }
+}
+
+#[test]
+fn word_lost_stays_beside_its_loss_in_a_crowded_round() {
+    let mut state = at("#/lesson/multi-paxos-read-log");
+    state.handle(Jump::Last);
+    let history = &state.session().expect("a run").history;
+    let mut words = 0;
+    for width in [700.0, 1000.0, 1280.0, 1366.0] {
+        let board = drawn(history, window(width, 440.0, Form::Full));
+        let losses = board.handles.iter().filter(|handle| handle.name.contains("lost"));
+        let ends: Vec<_> = losses.map(|handle| handle.rect.centre()).collect();
+        for word in places(&board, "lost") {
+            let reach = Rect::around(word.centre(), word.width + 1.4 * word.height, 2.4 * word.height);
+            assert!(
+                ends.iter().any(|&end| reach.overlap(&Rect::around(end, 1.0, 1.0)) > 0.0),
+                "{width}: {word:?}"
+            );
+            words += 1;
+        }
+    }
+    assert!(words > 0);
 }
 
 #[test]

@@ -92,7 +92,7 @@ impl Pen<'_> {
             self.begin(step);
             self.canvas.is_unknown = self.layout.story.knowledge.is_some();
             if !labelled.contains(&column)
-                && self.canvas.note(rect, &word, Font::STAGE, Tone::Muted).is_some()
+                && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
             {
                 labelled.push(column);
             }

@@ -16,6 +16,28 @@ pub(super) fn point(x: f32, y: f32) -> Point {
     Point { x, y }
 }
 
+fn note_width(text: &str, font: Font) -> f32 {
+    font.width(text) + 2.0
+}
+
+/// The places for a note that touch a rectangle. The first is on its right.
+fn spots_around(near: Rect, width: f32) -> Vec<Rect> {
+    let half = LINE_HEIGHT / 2.0;
+    let xs =
+        [near.centre().x, near.x + width / 2.0, near.right() - width / 2.0, near.right() + width / 2.0 + 2.0];
+    let ys = [
+        near.bottom() + half,
+        near.y - half,
+        near.centre().y,
+        near.centre().y + half + 1.0,
+        near.centre().y - half - 1.0,
+    ];
+    let spots = ys.into_iter().flat_map(|y| xs.map(|x| Rect::around(point(x, y), width, LINE_HEIGHT)));
+    // Beside a tall outline, text cannot be taken for another lane's.
+    let beside = Rect { x: near.right() + 3.0, ..Rect::around(near.centre(), width, LINE_HEIGHT) };
+    [beside].into_iter().chain(spots).collect()
+}
+
 pub(super) struct Canvas {
     board: Board,
     pub placer: Placer,
@@ -167,30 +189,27 @@ impl Canvas {
         self.board.outlines.push((title.to_owned(), self.scaled_rect(rect)));
     }
 
-    /// Writes text next to a rectangle, between the lanes. Returns its place, if it found one.
+    /// Writes text next to a rectangle, or else past the arrows on its right. Returns its place, if it found one.
     pub fn note(&mut self, near: Rect, text: &str, font: Font, tone: Tone) -> Option<Rect> {
-        let width = font.width(text) + 2.0;
-        let half = LINE_HEIGHT / 2.0;
-        let xs = [
-            near.centre().x,
-            near.x + width / 2.0,
-            near.right() - width / 2.0,
-            near.right() + width / 2.0 + 2.0,
-        ];
-        let ys = [
-            near.bottom() + half,
-            near.y - half,
-            near.centre().y,
-            near.centre().y + half + 1.0,
-            near.centre().y - half - 1.0,
-        ];
-        let spots = ys.into_iter().flat_map(|y| xs.map(|x| Rect::around(point(x, y), width, LINE_HEIGHT)));
-        // Beside a tall outline, text cannot be taken for another lane's.
-        let beside = Rect { x: near.right() + 3.0, ..Rect::around(near.centre(), width, LINE_HEIGHT) };
+        let spots = spots_around(near, note_width(text, font));
+        let beside = spots[0];
         let past_arrows = [15.0, 30.0, 45.0].into_iter().flat_map(|dx| {
-            [0.0, -half - 1.0].map(|dy| Rect { x: beside.x + dx, y: beside.y + dy, ..beside })
+            [0.0, -LINE_HEIGHT / 2.0 - 1.0].map(|dy| Rect { x: beside.x + dx, y: beside.y + dy, ..beside })
         });
-        let spot = self.placer.place_among([beside].into_iter().chain(spots).chain(past_arrows));
+        let spot = self.placer.place_among(spots.into_iter().chain(past_arrows));
+        spot.inspect(|spot| self.text(spot.centre(), text, font, tone))
+    }
+
+    /// Writes text that must touch its subject, because past an arrow it would seem to be about that arrow.
+    pub fn close_note(&mut self, near: Rect, text: &str, font: Font, tone: Tone) -> Option<Rect> {
+        let spots = spots_around(near, note_width(text, font));
+        let beside = spots[0];
+        let left = [0.0, LINE_HEIGHT / 2.0].map(|dy| Rect {
+            x: near.x - beside.width - 1.0,
+            y: beside.y + dy,
+            ..beside
+        });
+        let spot = self.placer.place_among(spots.into_iter().chain(left));
         spot.inspect(|spot| self.text(spot.centre(), text, font, tone))
     }
 
