@@ -52,6 +52,14 @@ impl Player {
         self.pages[self.place.item].as_deref()
     }
 
+    /// The runs that the class has made in the live sandboxes of other items.
+    pub(in crate::app) fn other_live_runs(&self) -> impl Iterator<Item = (usize, &Session)> {
+        let others = self.pages.iter().enumerate().filter(|(item, _)| *item != self.place.item);
+        others.filter_map(|(item, page)| {
+            Some((item, page.as_deref().filter(|page| page.has_changes())?.session()?))
+        })
+    }
+
     /// The run of the nearest earlier item with Paxos or Multi-Paxos: as the class left it, or else at its end.
     fn earlier_run(&self) -> Option<Session> {
         let earlier = self.lecture.items.iter().zip(&self.pages).take(self.place.item).rev();
@@ -164,6 +172,24 @@ impl Lectures {
         pages.resize(lecture.items.len(), None);
         self.player = Some(Player { lecture, place, pages });
         self.show_bookmark(place)
+    }
+
+    /// Puts the class's runs back into their live sandboxes after a reload.
+    pub(in crate::app) fn restore_live_runs(
+        &mut self,
+        runs: impl Iterator<Item = (usize, Session)>,
+    ) -> Vec<Effect> {
+        let Some(player) = &mut self.player else { return Vec::new() };
+        for (item, session) in runs {
+            if let Some(Venue::Sandbox(sandbox)) = player.lecture.items.get(item).map(|item| &item.venue) {
+                let mut sandbox = Sandbox::clone(sandbox);
+                sandbox.session = session;
+                player.pages[item] = Some(Rc::new(Page::Sandbox(sandbox)));
+            }
+        }
+        // A proof is about an earlier item's run.
+        let place = player.place;
+        if matches!(player.item().material, Material::Proof) { self.show_bookmark(place) } else { Vec::new() }
     }
 
     pub(super) fn show_bookmark(&mut self, place: Bookmark) -> Vec<Effect> {

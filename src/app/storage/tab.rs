@@ -28,6 +28,9 @@ struct LecturePlace {
     /// The stage of a construction that this sandbox runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     attempt: Option<usize>,
+    /// The links to the runs of the other live sandboxes, by item.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    other_runs: Vec<(usize, String)>,
 }
 
 /// The place in a sandbox that was opened from a custom lesson. Its address holds only the lesson's steps.
@@ -105,10 +108,13 @@ impl AppState {
         let kept = self.player()?.kept_page().filter(|page| page.has_changes());
         let live = attempt.map(|_| &self.page).or(kept);
         let session = live.and_then(Page::session).filter(|session| !session.is_playing);
+        let other_runs = self.player()?.other_live_runs();
+        let other_runs = other_runs.filter_map(|(item, session)| Some((item, session.link().ok()?)));
         Some(LecturePlace {
             slide: self.player()?.route().to_string(),
             run: session.and_then(|session| session.link().ok()),
             attempt,
+            other_runs: other_runs.collect(),
         })
     }
 
@@ -122,14 +128,18 @@ impl AppState {
         matches!(self.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
     }
 
-    fn restore_live_run(&mut self, LecturePlace { slide, run, attempt }: LecturePlace) {
+    fn restore_live_run(&mut self, LecturePlace { slide, run, attempt, other_runs }: LecturePlace) {
         if self.player().is_none_or(|player| player.route().to_string() != slide) {
             return;
         }
-        let session = match run.as_deref().map(parse_route) {
-            Some(Ok(Route::Run(run))) => Session::of_run(&run).ok(),
+        let open = |link: &str| match parse_route(link) {
+            Ok(Route::Run(run)) => Session::of_run(&run).ok(),
             _ => None,
         };
+        let other_runs = other_runs.iter().filter_map(|(item, link)| Some((*item, open(link)?)));
+        let effects = self.lectures_mut().restore_live_runs(other_runs);
+        self.perform(effects);
+        let session = run.as_deref().and_then(open);
         if let Some(stage) = attempt {
             let effect = self.lectures_mut().begin_attempt(stage, session.map(|session| session.history));
             self.perform(effect);

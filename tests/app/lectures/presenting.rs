@@ -99,6 +99,23 @@ fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
 }
 
 #[test]
+fn reload_on_a_later_slide_keeps_the_live_run_and_its_proof() {
+    for (lecture, live) in [("multi-paxos", 32), ("paxos", 29)] {
+        let mut state = at(&format!("#/lecture/{lecture}/{live}"));
+        fetch(&mut state);
+        state.handle(PresentationAction::Stay);
+        for key in ["1", "1", "PageDown"] {
+            press(&mut state, key);
+        }
+        let steps = |state: &AppState| state.session().expect("a run").history.position();
+        let mut after = reloaded(&reloaded(&state));
+        assert_eq!((steps(&after), report(&after)), (2, report(&state)), "{lecture}");
+        press(&mut after, "PageUp");
+        assert_eq!(steps(&after), 2, "{lecture}");
+    }
+}
+
+#[test]
 fn arrows_go_through_the_moves_of_a_live_sandbox_before_they_leave_it() {
     let mut state = presented(&outlined(WEEK), "4");
     let slide = state.address();
