@@ -1,7 +1,7 @@
 //! A lecture as a handout: its text in order, with one figure for each idea.
 //!
-//! An idea is an item. Without the answers, it also ends at each question. What follows a question is left out, unless it
-//! is in a later part and leads to another question.
+//! An idea ends with its item, and at each question, whose figure must show what is asked about. Without the answers, what
+//! follows a question is left out, unless it is in a later part and leads to another question.
 
 use super::beat::{protocol, recap, repairs};
 use super::html::{Element, Node, element};
@@ -39,6 +39,8 @@ struct Handout {
     words: Vec<Element>,
     pictures: Vec<Element>,
     latest: Option<AppState>,
+    /// The words of the item's earlier ideas. An answer's slide repeats those of its question.
+    earlier_words: Vec<Element>,
     /// The part whose question has been printed without its answer.
     withheld: Option<Passage>,
     /// The figures and listings so far. None is printed twice.
@@ -53,6 +55,7 @@ pub(super) fn handout(state: &AppState, answers: Answers) -> Element {
         words: Vec::new(),
         pictures: Vec::new(),
         latest: None,
+        earlier_words: Vec::new(),
         withheld: None,
         printed: Vec::new(),
     };
@@ -77,16 +80,20 @@ fn is_asking(state: &AppState, slide: &Slide) -> bool {
     })
 }
 
+/// Whether a slide shows a run that the class has yet to make, or the proof on that run.
+fn awaits_class(state: &AppState) -> bool {
+    let is_live = matches!(state.page, Page::Sandbox(_)) && state.section().is_none();
+    let is_proof = state.player().is_some_and(|player| matches!(player.item().material, Material::Proof));
+    (is_live || is_proof) && state.session().is_some_and(|session| session.history.position() == 0)
+}
+
 impl Handout {
     fn add(&mut self, state: &AppState) {
         let Some((item, part)) = passage(state) else { return };
         if self.latest.as_ref().and_then(passage).is_some_and(|(latest, _)| latest != item) {
             self.end_item();
         }
-        // The class makes a live run, so there is nothing to print.
-        if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.session.history.position() == 0)
-            && state.section().is_none()
-        {
+        if awaits_class(state) {
             return;
         }
         let slide = state.slide();
@@ -95,14 +102,14 @@ impl Handout {
             return;
         }
         for words in words(state, &slide, is_asking) {
-            if !self.words.contains(&words) {
+            if !self.words.contains(&words) && !self.earlier_words.contains(&words) {
                 self.words.push(words);
             }
         }
         self.add_pictures(state);
         self.latest = Some(state.clone());
-        if is_asking && self.answers == Answers::Omitted {
-            self.withheld = Some((item, part));
+        if is_asking {
+            self.withheld = Some((item, part)).filter(|_| self.answers == Answers::Omitted);
             self.end_idea();
         }
     }
@@ -123,6 +130,7 @@ impl Handout {
             (self.words, self.pictures, self.latest) = Default::default();
         }
         self.end_idea();
+        self.earlier_words.clear();
     }
 
     fn end_idea(&mut self) {
@@ -144,6 +152,7 @@ impl Handout {
         let has_heading = is_first && !matches!(player.item().material, Material::Picture);
         let heading = has_heading.then(|| element(if item == 0 { "h1" } else { "h2" }).children(title));
         let opening = element("header").children(heading).children(warning(&state)).children(figures);
+        self.earlier_words.extend(self.words.iter().cloned());
         self.sections.push(element("section").child(opening).children(std::mem::take(&mut self.words)));
     }
 }

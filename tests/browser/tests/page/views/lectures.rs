@@ -208,7 +208,7 @@ async fn handout_is_short_and_legible_and_has_answers_only_on_request_in_chromiu
         const sizes = [...svg.querySelectorAll('text')].map(text => text.getAttribute('font-size'));
         return 0.75 * Math.min(...sizes) * Math.min(1.1, 719 / svg.viewBox.baseVal.width);
     })";
-    for (lecture, pages_max) in [("paxos", 12), ("multi-paxos", 18)] {
+    for (lecture, pages_max) in [("paxos", 16), ("multi-paxos", 18)] {
         first_visit(&format!("#/lectures/{lecture}"), async |page| {
             page.wait_for(".outline .item-row").await?;
             page.evaluate("void (window.print = () => {})").await?;
