@@ -78,6 +78,18 @@ impl Backup {
         text.rmatch_indices(KEY).map(|(at, _)| at).find(lists_strings).filter(|_| Self::is_meant(text))
     }
 
+    fn import_notice(&self) -> String {
+        let count = |count: usize| saturating_u32(count).into();
+        let (drafts, lessons) = (self.drafts.len(), self.progress.lessons.iter().count());
+        let lectures = say("backup-lectures", &[("count", count(self.lectures.len()))]);
+        let others = say("backup-imported", &[("drafts", count(drafts)), ("lessons", count(lessons))]);
+        match (self.lectures.len(), drafts + lessons) {
+            (0, _) => others,
+            (_, 0) => lectures,
+            _ => format!("{lectures} {others}"),
+        }
+    }
+
     fn parse(text: &str) -> Result<Self, String> {
         match serde_json::from_str::<Backup>(text.trim_start_matches('\u{feff}')) {
             Ok(backup) if backup.version > VERSION => Err(say("backup-newer", &[])),
@@ -110,15 +122,7 @@ impl AppState {
         match Backup::parse(text) {
             Ok(backup) => {
                 self.add_backup(&backup);
-                let count = |count: usize| saturating_u32(count).into();
-                let args = [
-                    ("drafts", count(backup.drafts.len())),
-                    ("lessons", count(backup.progress.lessons.iter().count())),
-                ];
-                let mut notice = say("backup-imported", &args);
-                if !backup.lectures.is_empty() {
-                    notice.extend([" ", &say("backup-lectures", &[("count", count(backup.lectures.len()))])]);
-                }
+                let notice = backup.import_notice();
                 self.extension_mut().import_notice = Some(notice.clone());
                 self.extension_mut().notice = Some(notice);
             }

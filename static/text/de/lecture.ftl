@@ -123,10 +123,10 @@ lecture-handout-hint = Der Text mit einer Abbildung je Gedanke. Fragen bleiben o
 lecture-handout-answers = Handout mit Antworten
 lecture-handout-answers-hint = Dasselbe mit jeder Antwort und dem, was aus ihr folgt.
 handout-answer = Antwort: { $number }
-backup-lectures = Die Sicherung enthält auch { $count ->
+backup-lectures = { $count ->
     [one] { $count } Vorlesung
    *[other] { $count } Vorlesungen
-}.
+} importiert.
 
 # Fehler.
 lecture-error = Zeile { $line }: { $message }

@@ -123,7 +123,7 @@ lecture-handout-hint = The text, with a figure for each idea. Questions have no 
 lecture-handout-answers = Handout with answers
 lecture-handout-answers-hint = The same, with each answer and what follows from it.
 handout-answer = Answer: { $number }
-backup-lectures = It also has { $count ->
+backup-lectures = Imported { $count ->
     [one] { $count } lecture
    *[other] { $count } lectures
 }.

@@ -6,6 +6,7 @@ use crate::lesson::lecture::Lecture;
 use crate::lesson::{Catalogue, decks};
 use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
+use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::components::shell::share::open_file;
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
@@ -34,6 +35,7 @@ pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> H
             </p>
             { group("lectures-course", named(&catalogue.course_lectures())) }
             { group("lectures-own", own) }
+            if !lectures.saved.list().is_empty() { <div class="backup">{ backup_controls(dispatch) }</div> }
             { group("lectures-ready", named(&ours)) }
             { group("lectures-decks", named(&of_decks)) }
         </>
