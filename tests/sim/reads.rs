@@ -185,4 +185,6 @@ fn reconfiguration_and_idle_bugs_are_refused() {
     }
     let error = play(CLUSTER, "reads: lease\nservers: 4\nnew-servers: 1", "").unwrap_err();
     assert!(error.contains("cannot be combined with a reconfiguration"), "{error}");
+    let error = play(CLUSTER, "servers: 3\nnew-servers: 2", "").unwrap_err();
+    assert!(error.contains("At most half of the servers can be new"), "{error}");
 }

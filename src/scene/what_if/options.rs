@@ -170,7 +170,7 @@ fn rules(run: &History, setup: &Setup, current: &Changes) -> Vec<OptionRow> {
     let row = |(key, now): (&str, String)| {
         let option = |option: &&str| {
             let change = Change::Settings(vec![(key.to_owned(), (*option).to_owned())]);
-            current.with(&change).cluster(run).map(|_| (option_name(setup, key, option), Some(change)))
+            current.with(&change).cluster(run).map(|_| (option_button(setup, key, option), Some(change)))
         };
         let options = setup.cluster().options(key).iter().filter(|option| **option != now);
         OptionRow { label: setting_name(setup, key), options: options.filter_map(option).collect() }
@@ -196,13 +196,26 @@ pub(super) fn setting_name(setup: &Setup, key: &str) -> String {
     rule_name(setup, key).unwrap_or_else(|| say(&format!("cluster-{key}"), &[]))
 }
 
-pub(super) fn option_name(setup: &Setup, key: &str, option: &str) -> String {
+fn option_key(setup: &Setup, key: &str, option: &str) -> String {
     let options = setup.cluster().options(key);
-    let text_key = match rule_name(setup, key) {
+    match rule_name(setup, key) {
         Some(_) if options.first() == Some(&option) => "what-if-on".to_owned(),
         Some(_) if options.len() == 2 => "what-if-off".to_owned(),
         Some(_) => format!("option-switch-{key}-{option}"),
         None => format!("option-{key}-{option}"),
-    };
+    }
+}
+
+pub(super) fn option_name(setup: &Setup, key: &str, option: &str) -> String {
+    let text_key = option_key(setup, key, option);
     if has(&text_key) { say(&text_key, &[]) } else { option.to_owned() }
+}
+
+/// A bare "off" beside a rule would read as its present state, so the button has a verb.
+fn option_button(setup: &Setup, key: &str, option: &str) -> String {
+    match option_key(setup, key, option).as_str() {
+        "what-if-on" => say("what-if-on-button", &[]),
+        "what-if-off" => say("what-if-off-button", &[]),
+        _ => option_name(setup, key, option),
+    }
 }

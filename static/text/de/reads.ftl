@@ -31,6 +31,7 @@ cluster-switch-grants = Kein Versprechen an einen Rivalen während eines Grants
 cluster-why-grants = der alte Leader beantwortet noch Lesezugriffe
 cluster-switch-lease-start = Ein Lease zählt ab dem Moment vor der Anfrage
 cluster-why-lease-start = so endet er vor den Grants
+config-conflict-new-servers = Höchstens die Hälfte der Server kann neu sein, denn jeder ersetzt einen alten. Nimm mehr Server oder weniger neue.
 config-conflict-reads = Bestätigte Lesezugriffe und Leases lassen sich nicht mit einer Rekonfiguration kombinieren. Nimm keine neuen Server, oder lies über das Log.
 config-conflict-read-recovery = Die Regel „read-recovery“ lässt sich nur mit „reads: confirmed“ oder „reads: lease“ abschalten.
 config-conflict-read-replies = Die Regel „read-replies“ lässt sich nur mit „reads: confirmed“ oder „reads: lease“ abschalten.

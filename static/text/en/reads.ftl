@@ -31,6 +31,7 @@ cluster-switch-grants = No promise to a rival during a grant
 cluster-why-grants = the old leader is still answering reads
 cluster-switch-lease-start = A lease counts from before the request
 cluster-why-lease-start = so it ends before the grants do
+config-conflict-new-servers = At most half of the servers can be new, because each one replaces an old one. Add servers, or use fewer new ones.
 config-conflict-reads = Confirmed reads and leases cannot be combined with a reconfiguration. Use no new servers, or send reads through the log.
 config-conflict-read-recovery = The rule “read-recovery” can be off only with “reads: confirmed” or “reads: lease”.
 config-conflict-read-replies = The rule “read-replies” can be off only with “reads: confirmed” or “reads: lease”.
