@@ -19,6 +19,7 @@ mod notation;
 mod places;
 mod pvalues;
 pub(crate) mod quote;
+pub(crate) mod readable;
 mod script;
 mod states;
 mod vocabulary;

@@ -152,6 +152,22 @@ fn tables_of_votes_are_read_cell_by_cell() {
 }
 
 #[test]
+fn address_of_a_table_keeps_its_capitals_and_brackets() {
+    use paxoscope::app::Section;
+    let rows = |rows: [&str; 2]| rows.map(str::to_owned).to_vec();
+    for section in [
+        Section::Reach(rows(["none", "((1,B),X)"])),
+        Section::Logs(rows(["1:X 1:x", "((2, A), y) ((2,A),Y)"])),
+        Section::RaftLogs(rows(["1 1", "[1 12]"])),
+    ] {
+        let address = section.address();
+        for pasted in [address.clone(), format!("{address})."), format!("{address}%29")] {
+            assert_eq!(Section::parse(&pasted).as_ref(), Some(&section), "{pasted}");
+        }
+    }
+}
+
+#[test]
 fn misspelt_version_of_a_run_file_is_named() {
     for version in ["\"1\"", "1.0", "-1"] {
         let error = paxoscope::share::parse_file(&format!("{{\"paxoscope\": {version}}}")).unwrap_err();

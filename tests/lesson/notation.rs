@@ -129,6 +129,40 @@ fn table_may_have_the_fields_that_errors_print() {
 }
 
 #[test]
+fn table_may_have_the_votes_that_the_inspector_the_grid_and_the_diagram_print() {
+    let read = |table: &str| reach_view(table).map(|view| view.table);
+    let logs = read("2:x - 2:z / 1:w - - / - - -").expect("a table");
+    for table in [
+        "slot 1: x (ballot 2) slot 3: z (ballot 2) / slot 1: w (ballot 1) / none",
+        "Slot 1: x (Ballot 2), Slot 3: z (Ballot 2)\nSlot 1: w (Ballot 1)\n-",
+        "S1: slot 1: x (ballot 2), slot 3: z (ballot 2)\nS2: slot 1: w (ballot 1)\nS3: none",
+        "x² - z² / w¹ / -",
+    ] {
+        assert_eq!(read(table).as_ref(), Ok(&logs), "{table}");
+    }
+    assert_eq!(read("slot 1: x (ballot (2,S₁)) / slot 1: w (ballot (1,S₂)) / -"), read("2.1:x / 1.2:w / -"));
+    assert_eq!(read("accepted (1, x), voted (12, y), none"), read("x¹ y¹² -"));
+    assert_eq!(read("1:x² - -").expect("a table")[0].1, ["1:x²"]);
+    // These may be two servers or one.
+    assert!(read("slot 1: x (ballot 2)\nslot 3: z (ballot 2)\nslot 1: w (ballot 1)").is_err());
+    let terms = |table: &str| raft_reach_view(table).map(|view| view.table).expect(table);
+    assert_eq!(terms("index 1: a (term 1), index 2: b (term 2) / index 1: a (term 1) / -"), terms("12 1 -"));
+}
+
+#[test]
+fn expectation_may_quote_the_inspector() {
+    let script = "S1 wants x; S1 proposes x; S1 wants y; S1 proposes y";
+    for (field, right, wrong) in [
+        ("accepted", "slot 1: x (ballot 1), slot 2: y (ballot 1)", "slot 1: x (ballot 1)"),
+        ("accepted", "slot 1: x (ballot 1) slot 2: y (ballot 1)", "none"),
+        ("executed", "none", "x"),
+    ] {
+        assert_holds(LOG, &format!("{script}; expect S1: {field} = {right}"));
+        assert_eq!(failures(LOG, &format!("{script}; expect S1: {field} = {wrong}")).len(), 1, "{wrong}");
+    }
+}
+
+#[test]
 fn impossible_line_names_the_nearest_possible_one() {
     let cases = [
         ("protocol: raft", "", "fire timeout S2", "fire election S2"),

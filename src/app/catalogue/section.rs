@@ -70,12 +70,23 @@ fn table_segment(cells: &str) -> String {
     escaped(cells).replace("%3A", ":").replace("%2C", ",").replace('.', "%2E")
 }
 
+/// Splits a row into cells. A vote such as `((2,A), x)` stays whole.
+fn split_cells(row: &str, separator: char) -> Vec<&str> {
+    let mut depth = 0_usize;
+    let ends_cell = |c: char| {
+        depth = (depth + usize::from(c == '(')).saturating_sub(usize::from(c == ')'));
+        depth == 0 && c == separator
+    };
+    row.split(ends_cell).collect()
+}
+
 fn parse_rows(rows: &[&str]) -> Option<Vec<String>> {
-    rows.iter().take(CELLS_MAX).map(|row| Some(unescaped(row)?.replace(',', " "))).collect()
+    rows.iter().take(CELLS_MAX).map(|row| Some(split_cells(&unescaped(row)?, ',').join(" "))).collect()
 }
 
 fn with_rows(page: &str, rows: &[String]) -> String {
-    rows.iter().fold(page.to_owned(), |path, row| format!("{path}/{}", table_segment(&row.replace(' ', ","))))
+    let segment = |row: &str| table_segment(&split_cells(row, ' ').join(","));
+    rows.iter().fold(page.to_owned(), |path, row| format!("{path}/{}", segment(row)))
 }
 
 impl Section {
@@ -96,8 +107,8 @@ impl Section {
             ["experiments"] => Section::Experiments,
             ["reach"] => Section::Reach(Vec::new()),
             ["reach", cells] => Section::Reach(
-                unescaped(cells)?
-                    .split(',')
+                split_cells(&unescaped(cells)?, ',')
+                    .into_iter()
                     .flat_map(|field| field.split_whitespace().chain(field.trim().is_empty().then_some("-")))
                     .take(CELLS_MAX)
                     .map(str::to_owned)

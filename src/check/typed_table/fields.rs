@@ -1,8 +1,73 @@
 //! Rewrites nodes' fields, as the page and a lesson's errors print them, as the cells of a table.
 
-/// Removes each `accepted =` and `log =`.
-pub(crate) fn without_names(text: &str) -> String {
-    ["accepted =", "log ="].iter().fold(text.to_owned(), |text, name| text.replace(name, ""))
+/// Rewrites the fields of Paxos as votes, `(1,x)`, and as logs, `{1:(1,x)}`.
+pub(crate) fn as_votes(text: &str) -> String {
+    pvalues_as_logs(&plain(text))
+}
+
+/// Rewrites the fields of Raft as lists of terms, `[1,3]`.
+pub(crate) fn as_terms(text: &str) -> String {
+    logs_as_terms(&plain(text))
+}
+
+/// Removes the fields' names, and rewrites the inspector's logs.
+fn plain(text: &str) -> String {
+    let names = [("accepted =", ""), ("log =", ""), ("accepted (", "("), ("voted (", "(")];
+    let text = names.iter().fold(text.to_owned(), |text, (name, rest)| text.replace(name, rest));
+    inspected_as_logs(&text)
+}
+
+/// An entry of a log as the inspector lists it: `slot 1: x (ballot 2)`, or in Raft `index 1: x (term 2)`.
+pub(crate) struct Inspected<'a> {
+    slot: u32,
+    value: &'a str,
+    ballot: &'a str,
+    /// The text after the entry.
+    rest: &'a str,
+}
+
+impl<'a> Inspected<'a> {
+    pub(crate) fn at_start(text: &'a str) -> Option<Self> {
+        let after_word = |text: &'a str, words: [&str; 2]| {
+            let (word, rest) = text.split_once(' ')?;
+            words.iter().any(|known| known.eq_ignore_ascii_case(word)).then_some(rest)
+        };
+        let (slot, rest) = after_word(text, ["slot", "index"])?.split_once(':')?;
+        let (value, rest) = rest.split_once(" (")?;
+        let rest = after_word(rest, ["ballot", "term"])?;
+        // A ballot such as `(2,A)` has parentheses of its own.
+        let (end, _) = rest.match_indices(')').nth(usize::from(rest.starts_with('(')))?;
+        let entry = Inspected {
+            slot: slot.parse().ok()?,
+            value: value.trim(),
+            ballot: &rest[..end],
+            rest: &rest[end + 1..],
+        };
+        (!value.contains(['\n', ':'])).then_some(entry)
+    }
+}
+
+/// Rewrites each run of the inspector's entries as one log. Stops at a line that may continue a log or begin the next one.
+fn inspected_as_logs(mut text: &str) -> String {
+    let mut result = String::new();
+    while let Some(first) = text.chars().next() {
+        let entries: Vec<_> = std::iter::successors(Inspected::at_start(text), |entry| {
+            Inspected::at_start(entry.rest.trim_start_matches([' ', ',']))
+        })
+        .collect();
+        let Some(last) = entries.last() else {
+            result.push(first);
+            text = &text[first.len_utf8()..];
+            continue;
+        };
+        if Inspected::at_start(last.rest.trim_start()).is_some_and(|next| next.slot > last.slot) {
+            break;
+        }
+        let vote = |entry: &Inspected<'_>| format!("{}:({},{})", entry.slot, entry.ballot, entry.value);
+        result.extend(["{", &entries.iter().map(vote).collect::<Vec<_>>().join(", "), "}"]);
+        text = last.rest;
+    }
+    result + text
 }
 
 /// Replaces each passage between two brackets, unless `rewrite` leaves it alone.
@@ -19,7 +84,7 @@ fn rewritten(mut text: &str, [open, close]: [char; 2], rewrite: impl Fn(&str) ->
 }
 
 /// Rewrites lists of pvalues, `[<(0,L0), 1, x>]` or `[<0.0, 1, x>]`, as logs: `{1:((0,L0),x)}`.
-pub(crate) fn pvalues_as_logs(text: &str) -> String {
+fn pvalues_as_logs(text: &str) -> String {
     let vote = |pvalue: &str| {
         let (rest, value) = pvalue.trim_start_matches([',', ' ']).strip_prefix('<')?.rsplit_once(',')?;
         let (ballot, slot) = rest.rsplit_once(',')?;
@@ -36,7 +101,7 @@ pub(crate) fn pvalues_as_logs(text: &str) -> String {
 }
 
 /// Rewrites Raft's logs, `{1:(1,x), 2:(3,y)}`, as their terms: `[1,3]`.
-pub(crate) fn logs_as_terms(text: &str) -> String {
+fn logs_as_terms(text: &str) -> String {
     let term = |(position, entry): (usize, &str)| {
         let (index, rest) = entry.trim_start_matches([',', ' ']).split_once(":(")?;
         let (term, _) = rest.split_once(',')?;

@@ -33,6 +33,11 @@ fn pairs(text: &str) -> Vec<Pair<'_>> {
     text.match_indices('(').filter_map(pair_at).collect()
 }
 
+#[cfg(feature = "ui")]
+pub(crate) fn has_pairs(text: &str) -> bool {
+    !pairs(text).is_empty()
+}
+
 /// A name's place in the order of ballots, if the name tells: its last number, or its only letter.
 fn rank(name: &str) -> Option<u32> {
     let digit = |c: char| c.to_digit(10).or_else(|| ('₀'..='₉').position(|it| it == c)?.try_into().ok());

@@ -17,6 +17,7 @@ use crate::lesson::source::{Place, Span};
 use crate::protocol::saturating_u32;
 use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup, SlotEntry};
 use crate::sim::{Step, World};
+use crate::text::readable::readable;
 use crate::text::{Notation, Terms, in_english, say};
 
 /// An assertion about the state at one line of a lesson.
@@ -239,6 +240,9 @@ impl Evidence<'_> {
             {
                 return true;
             }
+            if is_as_inspected(&self.notation, &field.value, text) {
+                return true;
+            }
             let is_keyword = matches!(
                 field.value,
                 FieldValue::Phase(_) | FieldValue::State(_) | FieldValue::Record(_) | FieldValue::Flag(_)
@@ -429,6 +433,12 @@ fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonErr
     let fields = if is_single { vec![state] } else { state.split(',') }.into_iter();
     let fields = fields.map(|field| field_expectation(notation, node, field));
     Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
+}
+
+/// Whether a text lists a collection as the inspector does, with commas or spaces for its line breaks.
+fn is_as_inspected(notation: &Notation<'_>, value: &FieldValue, text: &str) -> bool {
+    let Some(lines) = in_english(|| readable(notation, value)) else { return false };
+    [",", " "].iter().any(|separator| normalized(&lines.replace('\n', separator)) == normalized(text))
 }
 
 fn field_expectation(

@@ -4,7 +4,6 @@ pub(super) mod caveats;
 pub(super) mod departures;
 pub(crate) mod costs;
 pub(crate) mod knowledge;
-mod readable;
 pub(crate) mod rules;
 pub(crate) mod safety;
 
@@ -16,6 +15,7 @@ use super::{View, spoken};
 use crate::protocol::{Content, MessageKind, NodeId, Role};
 use crate::sim::{Event, MsgId};
 use crate::text::Label as _;
+use crate::text::readable::readable;
 use crate::text::{Arg, say};
 
 /// The "In flight" panel. Its entries are numbered consecutively: local steps, then messages, then timers.
@@ -132,7 +132,7 @@ pub fn node_panel(view: &View<'_>, node: NodeId) -> NodePanel {
         }
     }
     for (row, field) in fields.iter_mut().zip(view.world.fields(node)) {
-        if let Some(text) = readable::readable(&notation, &field.value) {
+        if let Some(text) = readable(&notation, &field.value) {
             row.value = text;
         }
     }

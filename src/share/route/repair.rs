@@ -15,11 +15,25 @@ pub(crate) fn unwrapped(hash: &str) -> String {
         let trimmed = text.trim_end_matches(|c: char| c.is_whitespace() || ".,;:!?)]>/\"'".contains(c));
         let escapes =
             ["%20", "%3E", "%3e", "%22", "%29", "%5D", "%0A", "%0D", "%C2%A0", "%E2%80%9D", "%E2%80%8B"];
-        match escapes.into_iter().find_map(|end| trimmed.strip_suffix(end)) {
+        match escapes
+            .into_iter()
+            .filter(|end| !is_matched(trimmed, end))
+            .find_map(|end| trimmed.strip_suffix(end))
+        {
             Some(shorter) => text = shorter,
             None => return trimmed.to_owned(),
         }
     }
+}
+
+/// Whether a closing bracket has its opening one, as in a table's last vote. It is then part of the address.
+fn is_matched(text: &str, end: &str) -> bool {
+    let start = match end {
+        "%29" => "%28",
+        "%5D" => "%5B",
+        _ => return false,
+    };
+    text.matches(start).count() >= text.matches(end).count()
 }
 
 fn decoded(hash: &str) -> String {
@@ -36,7 +50,7 @@ pub(super) fn without_tracking(hash: &str) -> String {
     };
     let path = unwrapped(path);
     // Encoded runs, lessons, lectures and measurements, and the values of a table, are case-sensitive.
-    let has_data = ["run/", "own/", "reach/", "lecture/", "lectures/", "simulate/"]
+    let has_data = ["run/", "own/", "reach/", "logs/", "lecture/", "lectures/", "simulate/"]
         .iter()
         .any(|start| path.trim_start_matches(['#', '/']).starts_with(start));
     let query = query.split(['?', '&']).filter(is_ours).collect::<Vec<_>>().join("&");

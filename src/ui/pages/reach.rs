@@ -4,6 +4,8 @@ use super::raft;
 use super::section::link;
 use crate::app::{Location, Navigation, Section};
 use crate::check::LogTable;
+use crate::check::typed_table::fields::{Inspected, as_terms, as_votes};
+use crate::check::typed_table::pairs::has_pairs;
 use crate::check::typed_table::{Layout, without_label};
 use crate::protocol::synod::Config;
 use crate::scene::{ReachView, reach_view};
@@ -39,18 +41,33 @@ impl TableKind {
 
     /// Returns the page that answers the question for these typed fields.
     fn section(self, typed: &[String]) -> Section {
-        let typed = typed.iter().map(|line| without_label(line.trim_matches(' ')));
+        let rewrite = if self == Self::Terms { as_terms } else { as_votes };
+        let field = |typed: &String| {
+            let text = rewrite(typed);
+            let text = without_label(text.trim_matches(' '));
+            match self {
+                // Only the whole table tells the order of ballots such as `(2,A)`, so they stay as they are.
+                Self::Votes if has_pairs(text) => text.replace(' ', ""),
+                Self::Logs if has_pairs(text) => text.to_owned(),
+                Self::Votes => cell(text),
+                Self::Logs => LogTable::normalized_row(text),
+                Self::Terms => if text.is_empty() { "-" } else { text }.to_owned(),
+            }
+        };
+        let fields = typed.iter().map(field).collect();
         match self {
-            Self::Votes => Section::Reach(typed.map(cell).collect()),
-            Self::Logs => Section::Logs(typed.map(LogTable::normalized_row).collect()),
-            Self::Terms => Section::RaftLogs(
-                typed.map(|log| if log.is_empty() { "-" } else { log }.to_owned()).collect(),
-            ),
+            Self::Votes => Section::Reach(fields),
+            Self::Logs => Section::Logs(fields),
+            Self::Terms => Section::RaftLogs(fields),
         }
     }
 
     /// Returns the fields for a pasted text, if that is a whole table.
     fn pasted(self, text: &str) -> Option<Vec<String>> {
+        // The inspector lists one server's log on several lines.
+        if Inspected::at_start(text.trim_start()).is_some() {
+            return None;
+        }
         let rows: Vec<String> = match (self, Layout::of(text)) {
             (_, Ok(Layout::Rows(rows))) => rows.iter().map(|cells| cells.join(" ")).collect(),
             (Self::Votes, Ok(Layout::List(cells))) if text.contains([':', '(']) => cells,

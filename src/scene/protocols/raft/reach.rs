@@ -2,7 +2,7 @@
 
 use crate::check::VoteTable;
 use crate::check::raft_reach::{Reign, TermTable, TooHard, witness};
-use crate::check::typed_table::fields::{logs_as_terms, without_names};
+use crate::check::typed_table::fields::as_terms;
 use crate::protocol::raft::Config;
 use crate::protocol::{NodeId, Setup, saturating_u32};
 use crate::scene::ReachView;
@@ -17,8 +17,7 @@ pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {
     (config.servers, config.clients) = (u8::try_from(Config::SERVERS_MAX).expect("it is 7"), 0);
     let notation = Notation { setup: &Setup::Raft(config.clone()), terms: Terms::Standard };
     let word = |(key, facts): (&str, Vec<_>)| notation.with_facts(key, &facts);
-    let table =
-        TermTable::parse(&logs_as_terms(&without_names(text))).map_err(|error| word(error.reason()))?;
+    let table = TermTable::parse(&as_terms(text)).map_err(|error| word(error.reason()))?;
     let rows = SERVERS.label(table.cells());
     let too_hard = |TooHard| say("terms-too-hard", &[("max", VoteTable::STATES_MAX.into())]);
     let plan = match table.plan(&mut { VoteTable::STATES_MAX }).map_err(too_hard)? {

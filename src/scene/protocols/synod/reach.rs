@@ -1,7 +1,7 @@
 //! Explains the answer to "Can this state happen?".
 
 use crate::check::logs::LogTarget;
-use crate::check::typed_table::fields::{pvalues_as_logs, without_names};
+use crate::check::typed_table::fields::as_votes;
 use crate::check::typed_table::pairs::{Dotted, dotted};
 use crate::check::typed_table::{EMPTY, Layout, split_at_slashes, written};
 use crate::check::{Impossibility, LastVote, LogTable, Obstacle, ReachError, Reachability, VoteTable, reach};
@@ -27,10 +27,9 @@ pub struct ReachView {
 /// Checks whether a vote table such as `1:x - 3:y` is reachable, or a table of logs such as `1:x 1:y / 1:x - / - 2:z`. The
 /// error is a message for the user.
 pub fn reach_view(text: &str) -> Result<ReachView, String> {
-    let Dotted { text, pairs } =
-        dotted(&pvalues_as_logs(&without_names(text))).map_err(|[first, second]| {
-            say("reach-tied-ballots", &[("first", first.into()), ("second", second.into())])
-        })?;
+    let Dotted { text, pairs } = dotted(&as_votes(text)).map_err(|[first, second]| {
+        say("reach-tied-ballots", &[("first", first.into()), ("second", second.into())])
+    })?;
     let text = &standard_form(&text)?;
     let answer = if LogTable::is_meant(text) {
         LogTable::parse(text).and_then(|(table, renumbered)| Ok((log_view(&table)?, renumbered)))

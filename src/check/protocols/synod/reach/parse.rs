@@ -133,12 +133,22 @@ fn without_pairs(mut text: &str) -> String {
     (result + text).trim_matches(' ').to_owned()
 }
 
+/// Splits a cell of the log grid, such as `x²`, into its ballot and value.
+fn raised_ballot(cell: &str) -> Option<(String, &str)> {
+    const RAISED: [char; 10] = ['⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹'];
+    let value = cell.trim_end_matches(RAISED);
+    let digit =
+        |raised: char| ('0'..='9').zip(RAISED).find(|(_, other)| *other == raised).map(|(digit, _)| digit);
+    Some((cell[value.len()..].chars().map(digit).collect::<Option<_>>()?, value))
+}
+
 fn vote(cell: &str) -> Option<Written> {
-    let (ballot, text) = cell.split_once(':')?;
+    let with_colon = cell.split_once(':').map(|(ballot, text)| (ballot.to_owned(), text));
+    let (ballot, text) = with_colon.or_else(|| raised_ballot(cell))?;
     let number = |digits: &str, max| digits.parse().ok().filter(|number: &u32| *number <= max);
     let (round, server) = match ballot.split_once('.') {
         Some((round, server)) => (round, Some(number(server, 99).filter(|server| *server > 0)?)),
-        None => (ballot, None),
+        None => (ballot.as_str(), None),
     };
     // `x.` and `"x"` would silently differ from `x`.
     let is_stray = text.ends_with(['.', '!', '?'])

@@ -31,6 +31,38 @@ async fn table_of_logs_gets_a_verdict_and_an_address() -> Result<()> {
 }
 
 #[tokio::test]
+async fn fields_take_what_the_page_prints_and_keep_it_over_a_reload() -> Result<()> {
+    const AS_READ: &str = "[...document.querySelectorAll('.as-read tr')].map(row => row.textContent)";
+    let cases = [
+        ("#/reach", ["((1,A), foo)", "none", "accepted = ((1,B), bar)"], ["A₁1:foo", "A₂-", "A₃2:bar"]),
+        ("#/reach", ["accepted (1, x)", "y²", ""], ["A₁1:x", "A₂2:y", "A₃-"]),
+        (
+            "#/logs",
+            ["slot 1: x (ballot 2) slot 2: z (ballot 2)", "w¹", "none"],
+            ["S₁2:x2:z", "S₂1:w-", "S₃--"],
+        ),
+        ("#/logs", ["[<0.0, 1, x>, <0.1, 2, y>]", "[<(0,L0), 1, x>]", ""], ["S₁1:x2:y", "S₂1:x-", "S₃--"]),
+        ("#/raft-logs", ["{1:(1,a), 2:(2,b)}", "index 1: a (term 1)", "1"], ["S₁12", "S₂1", "S₃1"]),
+    ];
+    for (address, fields, rows) in cases {
+        first_visit(address, async |page| {
+            for (number, text) in (1..).zip(fields) {
+                let field = page.wait_for(&format!(".votes label:nth-child({number}) input")).await?;
+                page.fill_element(&field, text).await?;
+            }
+            press(page, "form .solid").await?;
+            page.wait_until("location.hash.split('/').length > 2").await?;
+            page.client.refresh().await?;
+            page.wait_for(".feedback > *").await?;
+            assert_eq!(page.list(AS_READ).await?, rows, "{fields:?}");
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
 async fn pasted_table_fills_every_field_and_is_shown_as_read() -> Result<()> {
     const PASTE: &str = r#"(() => {
         const paste = new ClipboardEvent("paste", { bubbles: true, cancelable: true, clipboardData: new DataTransfer() });
