@@ -107,7 +107,7 @@ impl AppState {
         let attempt = self.lectures().open_attempt(self.context()).map(|attempt| attempt.stage);
         let kept = self.player()?.kept_page().filter(|page| page.has_changes());
         let live = attempt.map(|_| &self.page).or(kept);
-        let session = live.and_then(Page::session).filter(|session| !session.is_playing);
+        let session = live.and_then(Page::session);
         let other_runs = self.player()?.other_live_runs();
         let other_runs = other_runs.filter_map(|(item, session)| Some((item, session.link().ok()?)));
         Some(LecturePlace {

@@ -2,7 +2,7 @@
 
 use crate::app::Alert;
 use crate::app::{
-    AppState, AuthorAction, CourseAction, LabAction, LabRecord, Problem, Progress, Scores, Transfer,
+    AppState, AuthorAction, CourseAction, LabAction, LabRecord, Page, Problem, Progress, Scores, Transfer,
     ViewChange, eviction_notice,
 };
 use crate::ui::components::common::words::{button, localized};
@@ -208,6 +208,28 @@ pub fn load_tab(key: &str) -> String {
     if url::is_framed() { String::new() } else { saved::load_for_tab(key) }
 }
 
+/// The tab's state is saved whenever this changes.
+#[derive(PartialEq)]
+enum TabVersion {
+    Text(String),
+    /// The step of a playing sandbox. It is rounded, because a long run takes too long to write after every step.
+    Playing(usize),
+}
+
+impl TabVersion {
+    fn of(state: &AppState) -> Self {
+        const EXACT_STEPS: usize = 200;
+        match &state.page {
+            Page::Sandbox(sandbox) if sandbox.session.is_playing => {
+                let step = sandbox.session.history.position();
+                let interval = (step / EXACT_STEPS + 1).next_power_of_two();
+                TabVersion::Playing(step.next_multiple_of(interval))
+            }
+            _ => TabVersion::Text(state.tab_state()),
+        }
+    }
+}
+
 /// Saves the state that survives a reload of this tab.
 #[hook]
 pub fn use_tab_state(state: &Store) {
@@ -216,7 +238,11 @@ pub fn use_tab_state(state: &Store) {
             saved::save_for_tab(key, text);
         }
     };
-    use_effect_with(state.tab_state(), move |tab| save(TAB_KEY, tab));
+    let latest = state.clone();
+    use_effect_with(TabVersion::of(state), move |version| match version {
+        TabVersion::Text(text) => save(TAB_KEY, text),
+        TabVersion::Playing(_) => save(TAB_KEY, &latest.tab_state()),
+    });
     let latest = state.clone();
     use_effect_with((Rc::clone(&state.author.source), state.author.is_open), move |_| {
         save(TAB_LESSON_KEY, &latest.custom_lesson_state());

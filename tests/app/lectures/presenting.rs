@@ -99,6 +99,18 @@ fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
 }
 
 #[test]
+fn reload_during_playback_keeps_the_live_run() {
+    let mut state = presented(&outlined(WEEK), "4");
+    for key in ["1", "1"] {
+        press(&mut state, key);
+    }
+    state.handle(paxoscope::app::Playback::Play);
+    let session = state.session().expect("a run");
+    assert!(session.is_playing && session.history.position() >= 2);
+    assert_eq!(reloaded(&state).session().expect("a run").history.position(), session.history.position());
+}
+
+#[test]
 fn reload_on_a_later_slide_keeps_the_live_run_and_its_proof() {
     for (lecture, live) in [("multi-paxos", 32), ("paxos", 29)] {
         let mut state = at(&format!("#/lecture/{lecture}/{live}"));
