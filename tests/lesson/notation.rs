@@ -143,10 +143,19 @@ fn table_may_have_the_votes_that_the_inspector_the_grid_and_the_diagram_print() 
     assert_eq!(read("slot 1: x (ballot (2,S₁)) / slot 1: w (ballot (1,S₂)) / -"), read("2.1:x / 1.2:w / -"));
     assert_eq!(read("accepted (1, x), voted (12, y), none"), read("x¹ y¹² -"));
     assert_eq!(read("1:x² - -").expect("a table")[0].1, ["1:x²"]);
+    assert_eq!(read("1:gap nothing keins Lücke gap"), read("1:gap - - - -"));
     // These may be two servers or one.
     assert!(read("slot 1: x (ballot 2)\nslot 3: z (ballot 2)\nslot 1: w (ballot 1)").is_err());
     let terms = |table: &str| raft_reach_view(table).map(|view| view.table).expect(table);
     assert_eq!(terms("index 1: a (term 1), index 2: b (term 2) / index 1: a (term 1) / -"), terms("12 1 -"));
+}
+
+#[test]
+fn raft_entries_that_differ_only_in_their_commands_are_not_called_reachable() {
+    for table in ["{1:(1,a)} / {1:(1,b)} / {}", "index 1: a (term 1) / - / index 1: b (term 1)"] {
+        assert!(raft_reach_view(table).is_err_and(|error| error.contains("1:(1,a) and 1:(1,b)")), "{table}");
+    }
+    assert!(raft_reach_view("{1:(1,a)} / {1:(2,b)} / {1:(1, a)}").is_ok());
 }
 
 #[test]

@@ -1,24 +1,38 @@
 //! Rewrites nodes' fields, as the page and a lesson's errors print them, as the cells of a table.
 
+use std::collections::BTreeMap;
+
 /// Rewrites the fields of Paxos as votes, `(1,x)`, and as logs, `{1:(1,x)}`.
 pub(crate) fn as_votes(text: &str) -> String {
     pvalues_as_logs(&plain(text))
 }
 
-/// Rewrites the fields of Raft as lists of terms, `[1,3]`.
-pub(crate) fn as_terms(text: &str) -> String {
-    logs_as_terms(&plain(text))
+/// Rewrites the fields of Raft as lists of terms, `[1,3]`. Fails with two entries that differ only in their commands.
+pub(crate) fn as_terms(text: &str) -> Result<String, [String; 2]> {
+    let text = plain(text);
+    let logs = text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0));
+    let entries = logs.flat_map(|log| log.split_inclusive(')'));
+    let mut earlier = BTreeMap::new();
+    for entry in entries.map(|entry| entry.trim_start_matches([',', ' ']).replace(", ", ",")) {
+        let Some((index_and_term, _)) = entry.split_once(',') else { continue };
+        if let Some(other) = earlier.insert(index_and_term.to_owned(), entry.clone())
+            && other != entry
+        {
+            return Err([other, entry]);
+        }
+    }
+    Ok(logs_as_terms(&text))
 }
 
 /// Removes the fields' names, and rewrites the inspector's logs.
-fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     let names = [("accepted =", ""), ("log =", ""), ("accepted (", "("), ("voted (", "(")];
     let text = names.iter().fold(text.to_owned(), |text, (name, rest)| text.replace(name, rest));
     inspected_as_logs(&text)
 }
 
 /// An entry of a log as the inspector lists it: `slot 1: x (ballot 2)`, or in Raft `index 1: x (term 2)`.
-pub(crate) struct Inspected<'a> {
+struct Inspected<'a> {
     slot: u32,
     value: &'a str,
     ballot: &'a str,
@@ -27,7 +41,7 @@ pub(crate) struct Inspected<'a> {
 }
 
 impl<'a> Inspected<'a> {
-    pub(crate) fn at_start(text: &'a str) -> Option<Self> {
+    fn at_start(text: &'a str) -> Option<Self> {
         let after_word = |text: &'a str, words: [&str; 2]| {
             let (word, rest) = text.split_once(' ')?;
             words.iter().any(|known| known.eq_ignore_ascii_case(word)).then_some(rest)
@@ -45,6 +59,15 @@ impl<'a> Inspected<'a> {
         };
         (!value.contains(['\n', ':'])).then_some(entry)
     }
+}
+
+/// Whether a text is one log as it is copied from the inspector, with an entry on each line.
+#[cfg(feature = "ui")]
+pub(crate) fn is_one_inspected_log(text: &str) -> bool {
+    let slot =
+        |line: &str| Some(Inspected::at_start(line.trim()).filter(|entry| entry.rest.is_empty())?.slot);
+    let slots: Option<Vec<u32>> = text.trim().lines().map(slot).collect();
+    slots.is_some_and(|slots| slots.is_sorted_by(|earlier, later| earlier < later))
 }
 
 /// Rewrites each run of the inspector's entries as one log. Stops at a line that may continue a log or begin the next one.
@@ -97,7 +120,11 @@ fn pvalues_as_logs(text: &str) -> String {
         let votes = list.trim().split_terminator('>').map(vote).collect::<Option<Vec<_>>>()?;
         Some(format!("{{{}}}", votes.join(", ")))
     };
-    if text.contains("[<") { rewritten(text, ['[', ']'], log) } else { text.to_owned() }
+    if text.contains("[<") || text.trim() == "[]" {
+        rewritten(text, ['[', ']'], log)
+    } else {
+        text.to_owned()
+    }
 }
 
 /// Rewrites Raft's logs, `{1:(1,x), 2:(3,y)}`, as their terms: `[1,3]`.

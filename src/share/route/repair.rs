@@ -50,7 +50,7 @@ pub(super) fn without_tracking(hash: &str) -> String {
     };
     let path = unwrapped(path);
     // Encoded runs, lessons, lectures and measurements, and the values of a table, are case-sensitive.
-    let has_data = ["run/", "own/", "reach/", "logs/", "lecture/", "lectures/", "simulate/"]
+    let has_data = ["run/", "own/", "reach/", "logs/", "raft-logs/", "lecture/", "lectures/", "simulate/"]
         .iter()
         .any(|start| path.trim_start_matches(['#', '/']).starts_with(start));
     let query = query.split(['?', '&']).filter(is_ours).collect::<Vec<_>>().join("&");

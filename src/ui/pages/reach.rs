@@ -4,7 +4,7 @@ use super::raft;
 use super::section::link;
 use crate::app::{Location, Navigation, Section};
 use crate::check::LogTable;
-use crate::check::typed_table::fields::{Inspected, as_terms, as_votes};
+use crate::check::typed_table::fields::{as_votes, is_one_inspected_log, plain};
 use crate::check::typed_table::pairs::has_pairs;
 use crate::check::typed_table::{Layout, without_label};
 use crate::protocol::synod::Config;
@@ -41,13 +41,13 @@ impl TableKind {
 
     /// Returns the page that answers the question for these typed fields.
     fn section(self, typed: &[String]) -> Section {
-        let rewrite = if self == Self::Terms { as_terms } else { as_votes };
+        let rewrite = if self == Self::Terms { plain } else { as_votes };
         let field = |typed: &String| {
             let text = rewrite(typed);
             let text = without_label(text.trim_matches(' '));
             match self {
                 // Only the whole table tells the order of ballots such as `(2,A)`, so they stay as they are.
-                Self::Votes if has_pairs(text) => text.replace(' ', ""),
+                Self::Votes if has_pairs(text) => text.replace(", ", ","),
                 Self::Logs if has_pairs(text) => text.to_owned(),
                 Self::Votes => cell(text),
                 Self::Logs => LogTable::normalized_row(text),
@@ -64,11 +64,10 @@ impl TableKind {
 
     /// Returns the fields for a pasted text, if that is a whole table.
     fn pasted(self, text: &str) -> Option<Vec<String>> {
-        // The inspector lists one server's log on several lines.
-        if Inspected::at_start(text.trim_start()).is_some() {
+        if is_one_inspected_log(text) {
             return None;
         }
-        let rows: Vec<String> = match (self, Layout::of(text)) {
+        let rows: Vec<String> = match (self, Layout::of(&plain(text))) {
             (_, Ok(Layout::Rows(rows))) => rows.iter().map(|cells| cells.join(" ")).collect(),
             (Self::Votes, Ok(Layout::List(cells))) if text.contains([':', '(']) => cells,
             (Self::Terms, Ok(Layout::List(cells))) if cells.iter().any(|log| log.len() > 2) => cells,

@@ -73,6 +73,7 @@ terms-leader-log = Der Leader von Term { $term } wurde mit { $length ->
    *[other] dem Log { $log } gewählt, denn darauf folgt der erste Eintrag dieses Terms.
 }
 terms-ahead = Mit seinen Einträgen aus früheren Terms, { $log }, ist { $node } aktueller und verweigert die Stimme.
+terms-two-commands = Raft kann nicht sowohl { $first } als auch { $second } erzeugen: Ein Leader legt in seinem Term nur einen Eintrag je Index an.
 terms-too-hard = Keine Antwort: Die Suche überschreitet ihre Grenze von { $max } Zwischentabellen. Nimm weniger Server oder Terms, die näher beieinander liegen
 terms-no-election = Damit bleiben weniger als { $need } Stimmen. Ein Server könnte erst abstimmen und seine alten Einträge von einem späteren Leader bekommen, aber die Suche über alle solchen Reihenfolgen hat keine gefunden, die mit diesen Logs endet.
 terms-no-order = Jeder dieser Leader braucht { $need } Stimmen, also müssen manche Server erst abstimmen und ihre alten Einträge von einem späteren Leader bekommen. Die Suche über alle solchen Reihenfolgen hat keine gefunden, die mit diesen Logs endet.

@@ -73,6 +73,7 @@ terms-leader-log = The leader of term { $term } was elected with { $length ->
    *[other] the log { $log }, because the first entry of that term comes next.
 }
 terms-ahead = With its entries from earlier terms, { $log }, { $node } is more up-to-date and refuses its vote.
+terms-two-commands = Raft cannot produce both { $first } and { $second }: a leader creates only one entry for an index in its term.
 terms-too-hard = No answer: the search exceeds its limit of { $max } intermediate tables. Use fewer servers, or terms that are closer together
 terms-no-election = That leaves fewer than { $need } votes. A server could vote first and get its old entries from a later leader, but a search of all such orders found none that ends with these logs.
 terms-no-order = Each of these leaders needs { $need } votes, so some servers must vote first and get their old entries from a later leader. A search of all such orders found none that ends with these logs.

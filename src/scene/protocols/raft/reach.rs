@@ -17,7 +17,10 @@ pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {
     (config.servers, config.clients) = (u8::try_from(Config::SERVERS_MAX).expect("it is 7"), 0);
     let notation = Notation { setup: &Setup::Raft(config.clone()), terms: Terms::Standard };
     let word = |(key, facts): (&str, Vec<_>)| notation.with_facts(key, &facts);
-    let table = TermTable::parse(&as_terms(text)).map_err(|error| word(error.reason()))?;
+    let text = as_terms(text).map_err(|[first, second]| {
+        say("terms-two-commands", &[("first", first.into()), ("second", second.into())])
+    })?;
+    let table = TermTable::parse(&text).map_err(|error| word(error.reason()))?;
     let rows = SERVERS.label(table.cells());
     let too_hard = |TooHard| say("terms-too-hard", &[("max", VoteTable::STATES_MAX.into())]);
     let plan = match table.plan(&mut { VoteTable::STATES_MAX }).map_err(too_hard)? {

@@ -8,6 +8,9 @@ use std::str::FromStr;
 /// The ways to write that an acceptor has no vote.
 const NO_VOTE: [&str; 9] = ["", "-", "–", "—", "⊥", "∅", "none", "nil", "null"];
 
+/// The page's other words for no vote.
+const PRINTED_NO_VOTE: [&str; 5] = ["nothing", "gap", "nichts", "keins", "lücke"];
+
 /// Further words that cannot be a value. With a ballot, as in `(2, empty)`, they describe a promise and no vote.
 const NO_VALUE: [&str; 13] = [
     "empty",
@@ -65,7 +68,8 @@ pub(crate) fn votes(
 ) -> Result<(Vec<Option<LastVote>>, Renumbering), ReachError> {
     let invalid = |cell: &str| ReachError::Cell(cell.chars().take(40).collect());
     let read = |cell: &String| {
-        let is_empty = NO_VOTE.contains(&cell.to_lowercase().as_str());
+        let word = cell.to_lowercase();
+        let is_empty = NO_VOTE.contains(&word.as_str()) || PRINTED_NO_VOTE.contains(&word.as_str());
         if is_empty { Ok(None) } else { vote(cell).map(Some).ok_or_else(|| invalid(cell)) }
     };
     let written: Vec<_> = cells.iter().map(read).collect::<Result<_, _>>()?;

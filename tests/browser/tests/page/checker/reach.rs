@@ -41,7 +41,7 @@ async fn fields_take_what_the_page_prints_and_keep_it_over_a_reload() -> Result<
             ["slot 1: x (ballot 2) slot 2: z (ballot 2)", "w¹", "none"],
             ["S₁2:x2:z", "S₂1:w-", "S₃--"],
         ),
-        ("#/logs", ["[<0.0, 1, x>, <0.1, 2, y>]", "[<(0,L0), 1, x>]", ""], ["S₁1:x2:y", "S₂1:x-", "S₃--"]),
+        ("#/logs", ["[<0.0, 1, x>, <0.1, 2, y>]", "[<(0,L0), 1, x>]", "[]"], ["S₁1:x2:y", "S₂1:x-", "S₃--"]),
         ("#/raft-logs", ["{1:(1,a), 2:(2,b)}", "index 1: a (term 1)", "1"], ["S₁12", "S₂1", "S₃1"]),
     ];
     for (address, fields, rows) in cases {
@@ -55,6 +55,36 @@ async fn fields_take_what_the_page_prints_and_keep_it_over_a_reload() -> Result<
             page.client.refresh().await?;
             page.wait_for(".feedback > *").await?;
             assert_eq!(page.list(AS_READ).await?, rows, "{fields:?}");
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn lines_from_the_inspector_are_one_log_only_if_their_slots_ascend() -> Result<()> {
+    for (text, fields) in [
+        // The browser pastes this into the focused field.
+        ("slot 1: x (ballot 1)\nslot 2: y (ballot 2)", None),
+        ("slot 1: x (ballot 1)\nslot 1: y (ballot 2)", Some(2)),
+        ("slot 1: x (ballot 1)\nslot 2: y (ballot 2)\nnone", Some(3)),
+        ("slot 1: x (ballot 1) slot 2: y (ballot 1)\nslot 2: z (ballot 2)\nnone\nnone", Some(4)),
+    ] {
+        let paste = format!(
+            "(() => {{
+            const paste = new ClipboardEvent('paste', {{ bubbles: true, cancelable: true, clipboardData: new DataTransfer() }});
+            paste.clipboardData.setData('text/plain', {text:?});
+            return !document.querySelector('.votes input').dispatchEvent(paste);
+        }})()"
+        );
+        first_visit("#/logs", async |page| {
+            assert_eq!(page.holds(&paste).await?, fields.is_some(), "{text}");
+            if let Some(fields) = fields {
+                press(page, "form .solid").await?;
+                page.wait_until(&format!("document.querySelectorAll('.as-read tr').length === {fields}"))
+                    .await?;
+            }
             Ok(())
         })
         .await?;
