@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Context;
 use anyhow::Result;
 use fantoccini::Locator;
-use paxoscope_browser::{PageServer, Scheme, Session, Viewport};
+use paxoscope_browser::{Browser, PageServer, Scheme, Session, Viewport};
 use serde_json::json;
 
 async fn open_home() -> Result<(PageServer, Session)> {
@@ -58,6 +58,10 @@ async fn cross_origin_requests_are_recorded() -> Result<()> {
     let url = elsewhere.url("/index.html");
     let script = "fetch(arguments[0], { mode: 'no-cors' }).finally(() => arguments[1]())";
     session.client.execute_async(script, vec![json!(url)]).await?;
+    // WebKit lists a request only when it has ended, which can be after the promise has settled.
+    if session.browser == Browser::WebKit {
+        session.wait_until(&format!("performance.getEntriesByName('{url}').length")).await?;
+    }
     assert_eq!(session.requests_outside(&server.origin).await?, [url]);
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Running a duel on the board, and changing its past there.
 
 use anyhow::{Context, Result, ensure};
+use paxoscope_browser::Viewport;
 
 use super::overview::{press, wait_for_text};
 use super::projector::PROJECTOR;
@@ -65,6 +66,8 @@ async fn duel_with_a_drop_and_a_crash_takes_twelve_clicks() -> Result<()> {
 async fn dragged_arrival_turns_bar_into_foo() -> Result<()> {
     first_visit(SANDBOX, async |page| {
         tell(page, OVERTAKEN).await?;
+        // On the projector the first round only just fits, and WebKit scrolls it out of view.
+        page.resize(Viewport { width: 1500, ..PROJECTOR }).await?;
         drag_before(page, "prepare 1, A to A₂").await?;
         wait_for_text(page, ".board-verdict", "A had not sent it yet").await?;
         page.let_go().await?;

@@ -1,5 +1,7 @@
 //! Stepping by hand in front of a class: the controls stay put, and the usual stories take few clicks.
 
+use std::time::Duration;
+
 use anyhow::{Result, ensure};
 use paxoscope::protocol::Setup;
 use serde_json::json;
@@ -104,6 +106,7 @@ async fn presentation_defers_an_eviction_notice_but_not_a_storage_failure() -> R
 
 /// Makes the clicks of a story, which are separated by semicolons. A node's name alone stands for its card.
 pub async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
+    const DOUBLE_CLICK_TIME: Duration = Duration::from_millis(500);
     page.resize(PROJECTOR).await?;
     ensure!(story.split(';').count() <= clicks_max, "the story takes too many clicks");
     for click in story.split(';').map(str::trim) {
@@ -113,6 +116,10 @@ pub async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
             page.click_on_stage(&page.card(click).await?).await?;
         } else {
             press(page, &format!(".network [aria-label='{click}']:not([aria-disabled])")).await?;
+        }
+        // Another action takes the place of Restart, and the page ignores the second half of a double click on it.
+        if click.ends_with("Restart") {
+            tokio::time::sleep(DOUBLE_CLICK_TIME).await;
         }
     }
     Ok(())
