@@ -55,7 +55,7 @@ fn rival_value_comes_from_the_rival_proposer() {
 }
 
 #[test]
-fn every_lost_disk_in_the_lesson_is_shown_to_be_unsafe() {
+fn every_lost_disk_in_the_lesson_is_shown_to_be_unsafe_in_ci() {
     for node in 0..=4 {
         for step in 1..=12 {
             let mut state = at("#/lesson/paxos-run/13");
