@@ -91,3 +91,25 @@ fn empty_promises_do_not_hide_one_that_reports_a_vote() {
     );
     assert_says(&captions[8], "reports its accepted proposal");
 }
+
+#[test]
+fn round_over_many_slots_is_told_to_its_end() {
+    for slots in 2..=8 {
+        let proposals: String =
+            (1..=slots).map(|slot| format!("S1 wants c{slot}; S1 proposes c{slot}; ")).collect();
+        let captions = captions(
+            "protocol: textbook-multi-paxos\nservers: 3\nclients: 0",
+            &format!("{proposals}deliver every accept; deliver every accepted"),
+        );
+        let last = captions.last().expect("a caption");
+        assert_says(last, &format!("learns c{slots} for slot {slots}. Its commit index is {slots}."));
+    }
+    assert_says(&at("#/lesson/multi-paxos-five/37").caption(60.0), "learns z for slot 8");
+}
+
+#[test]
+fn summary_says_when_it_leaves_out_reactions() {
+    let is_abridged =
+        |step| at(&format!("#/lesson/multi-paxos-five/{step}")).describe_step().contains("left out");
+    assert_eq!([35, 36, 37].map(is_abridged), [false, true, true]);
+}

@@ -167,8 +167,12 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
             }
         }
     }
-    keep_most_important(notation, &mut applied);
+    drop_aftereffects_if_crowded(notation, &mut applied);
     let mut sentences = Vec::new();
+    if applied.len() > RULES_MAX {
+        keep_most_important(&mut applied);
+        sentences.push(Weight::Implied.of(say("step-abridged", &[])));
+    }
     for run in applied.chunk_by(|a, b| (a.first, a.others, a.weight) == (b.first, b.others, b.weight)) {
         let Applied { first, others, weight, .. } = run[0];
         // The last rule is usually the point of a step. The sentence about the other nodes must follow all rules.
@@ -188,15 +192,27 @@ fn rules(notation: &Notation<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     sentences
 }
 
-/// Leaves at most [`RULES_MAX`] rules. It drops all aftereffects at once, because a partial list would look complete.
-fn keep_most_important(notation: &Notation<'_>, applied: &mut Vec<Applied<'_>>) {
+/// Drops all aftereffects at once, because a partial list would look complete.
+fn drop_aftereffects_if_crowded(notation: &Notation<'_>, applied: &mut Vec<Applied<'_>>) {
     if applied.len() > RULES_MAX {
         applied.retain(|known| !depiction(notation.setup).is_aftereffect(known.rule));
     }
+}
+
+/// Leaves at most [`RULES_MAX`] rules.
+fn keep_most_important(applied: &mut Vec<Applied<'_>>) {
     while applied.len() > RULES_MAX {
-        let least = (0..applied.len()).rev().min_by_key(|&index| applied[index].weight);
-        applied.remove(least.unwrap_or(0));
+        let lowest = applied.iter().map(|known| known.weight).min();
+        let mut candidates = (0..applied.len()).filter(|&index| Some(applied[index].weight) == lowest);
+        let repeated = candidates.clone().find(|&index| is_repeated_later(applied, index));
+        applied.remove(repeated.or(candidates.next_back()).unwrap_or(0));
     }
+}
+
+/// Whether the same nodes apply this kind of rule again, as for the next slot. The picture shows the last application.
+fn is_repeated_later(applied: &[Applied<'_>], index: usize) -> bool {
+    let kind = |known: &Applied<'_>| (known.rule.key(), known.first, known.others);
+    applied[index + 1..].iter().any(|later| kind(later) == kind(&applied[index]))
 }
 
 /// Says why nodes ignored surplus replies, with one sentence for all replies that a node ignored for the same reason.

@@ -9,7 +9,7 @@ use crate::text::Notation;
 /// How much a sentence adds to the picture, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Weight {
-    /// A delivery, which the sentence about the receiver's reaction implies.
+    /// Of no use in a caption, like a delivery, which the sentence about the receiver's reaction implies.
     Implied,
     /// One of several reactions of a node, and not the main one.
     Detail,

@@ -128,6 +128,7 @@ step-likewise = Dasselbe gilt für { $nodes }
 caption-violated = Die Sicherheit ist verletzt: { $reason }
 step-likewise-brief = { $rule } (ebenso { $nodes })
 step-more = Es folgen { $count } weitere Schritte
+step-abridged = Einige Reaktionen sind hier ausgelassen
 notice-lost-at-crashed-node = { $message } erreicht den ausgefallenen Knoten { $to } und geht verloren
 notice-dropped = { $message } von { $from } an { $to } geht verloren
 notice-unsent = { $from } schickt { $message } nicht an { $to }

@@ -128,6 +128,7 @@ step-likewise = The same holds for { $nodes }
 caption-violated = Safety is violated: { $reason }
 step-likewise-brief = { $rule } (likewise { $nodes })
 step-more = { $count } more steps follow
+step-abridged = Some reactions are left out here
 notice-lost-at-crashed-node = { $message } reaches { $to }, which is down, and is lost
 notice-dropped = { $message } from { $from } to { $to } is lost
 notice-unsent = { $from } does not send { $message } to { $to }
