@@ -95,11 +95,11 @@ fn empty_promises_do_not_hide_one_that_reports_a_vote() {
 #[test]
 fn round_over_many_slots_is_told_to_its_end() {
     for slots in 2..=8 {
-        let proposals: String =
-            (1..=slots).map(|slot| format!("S1 wants c{slot}; S1 proposes c{slot}; ")).collect();
+        let proposals: Vec<_> =
+            (1..=slots).map(|slot| format!("S1 wants c{slot}; S1 proposes c{slot}")).collect();
         let captions = captions(
             "protocol: textbook-multi-paxos\nservers: 3\nclients: 0",
-            &format!("{proposals}deliver every accept; deliver every accepted"),
+            &format!("{}; deliver every accept; deliver every accepted", proposals.join("; ")),
         );
         let last = captions.last().expect("a caption");
         assert_says(last, &format!("learns c{slots} for slot {slots}. Its commit index is {slots}."));
