@@ -218,11 +218,11 @@ fn eight_slots_fit_beside_the_stage() {
             grid.rows[0].cells.iter().filter(|cell| cell.value.is_some()).count()
         };
         for _ in 0..20 {
-            if filled(&state) < 7 {
+            if filled(&state) < 8 {
                 state.handle(Simulation::Finish(Some(Event::Act(client, paxoscope::protocol::Act::Ask))));
             }
         }
-        assert_eq!(filled(&state), 7, "{address}");
+        assert_eq!(filled(&state), 8, "{address}");
     }
 }
 

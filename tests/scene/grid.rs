@@ -95,6 +95,22 @@ fn log_follows_the_active_slots() {
 }
 
 #[test]
+fn log_that_fills_the_window_exactly_keeps_its_first_slot() {
+    for length in [4, 8, 12] {
+        let cluster = format!("protocol: multi-paxos\nclients: 1\nrequests: {length}");
+        let mut history = played(&cluster, "expect chosen = none");
+        while let Some(event) = Schedule::InOrder.next(history.world()) {
+            history.act(&event).expect("enabled");
+        }
+        let mut window = GridWindow::default();
+        window.length = Some(length);
+        let log = grid(&history, &View::of(&history, Terms::default()), window).expect("a grid");
+        assert_eq!((log.earlier, log.later), (None, None), "{length} slots");
+        assert!(log.rows[0].cells.iter().all(|cell| cell.value.is_some()), "{length} slots");
+    }
+}
+
+#[test]
 fn lessons_show_gaps_and_conflicts_but_not_during_a_question() {
     let (mut gaps, mut conflicts) = (Vec::new(), Vec::new());
     for_every_step(|slug, history, view| {

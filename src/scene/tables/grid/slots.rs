@@ -24,9 +24,11 @@ pub(super) fn log_grid(
     let nodes: Vec<NodeId> = view.shown().filter(|&node| setup.role(node) != Role::Client).collect();
     let start = setup.first_slot()? as usize;
     let length = window.length.unwrap_or(SLOTS_SHOWN);
-    let spare = usize::from(!window.is_tight);
-    let end =
-        nodes.iter().map(|&node| view.world.node(node).last_slot() as usize + 1 + spare).max().unwrap_or(0);
+    let next_slot = nodes.iter().map(|&node| view.world.node(node).last_slot() + 1).max().unwrap_or(0);
+    let is_next_empty = nodes.iter().all(|&node| entry(view.world, node, next_slot).is_none());
+    // An empty column must not push the first slot of a log that fits out of view.
+    let is_tight = window.is_tight || (is_next_empty && next_slot as usize == start + length);
+    let end = next_slot as usize + usize::from(!is_tight);
     let change = depiction(setup).change_of_members(view.world);
     let end = end
         .max(change.as_ref().and_then(ChangeOfMembers::last_known_slot).map_or(0, |slot| slot as usize + 1));
