@@ -2,7 +2,9 @@
 
 use crate::common::lessons::{for_every_step, played};
 use paxoscope::picture::{Form, Subject, Theme, export_grid};
-use paxoscope::scene::{CellState, Emphasis, Grid, GridCell, GridKind, GridWindow, Lanes, View, grid};
+use paxoscope::scene::{
+    CellState, Emphasis, Grid, GridCell, GridKind, GridWindow, Lanes, View, grid, grid_beside_stage,
+};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
 
@@ -108,6 +110,25 @@ fn log_that_fills_the_window_exactly_keeps_its_first_slot() {
         assert_eq!((log.earlier, log.later), (None, None), "{length} slots");
         assert!(log.rows[0].cells.iter().all(|cell| cell.value.is_some()), "{length} slots");
     }
+}
+
+#[test]
+fn long_commands_leave_the_newest_slots_beside_the_stage() {
+    let shown_slots = |command: &str, count: usize| {
+        let round = |slot| {
+            format!(
+                "S1 wants {command}{slot}; S1 proposes {command}{slot}; deliver every accept; deliver every accepted"
+            )
+        };
+        let rounds: Vec<_> = (1..=count).map(round).collect();
+        let history = played("protocol: textbook-multi-paxos\nservers: 3\nclients: 0", &rounds.join("; "));
+        let view = View::of(&history, Terms::default());
+        let log = grid_beside_stage(&history, &view, GridWindow::default()).expect("a grid");
+        log.columns[1..].join(" ")
+    };
+    assert_eq!(shown_slots("c", 9), "2 3 4 5 6 7 8 9");
+    assert_eq!(shown_slots("withdrawal", 5), "2 3 4 5");
+    assert_eq!(shown_slots("transfer-to-savings-", 4), "3 4");
 }
 
 #[test]

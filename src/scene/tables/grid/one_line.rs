@@ -7,8 +7,6 @@ use crate::sim::History;
 use crate::text::say;
 
 pub(super) const SLOTS_WANTED: usize = 8;
-/// Long commands leave room for fewer slots.
-const SLOTS_MIN: usize = 4;
 /// The width of all slots together, the least width of one, and what a cell adds to its text. In em, as in `grid.css`.
 const SLOTS_WIDTH: f32 = 33.0;
 const SLOT_WIDTH_MIN: f32 = 2.2;
@@ -33,9 +31,10 @@ pub fn grid_beside_stage(history: &History, view: &View<'_>, window: GridWindow)
         let mut table =
             grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window })?;
         table.abbreviate();
-        if length == SLOTS_MIN || table.slots_width() <= SLOTS_WIDTH {
+        if length == 1 || table.slots_width() <= SLOTS_WIDTH {
             return Some(table);
         }
+        // Long commands leave room for fewer slots.
         length -= 1;
     }
 }

@@ -26,8 +26,9 @@ pub(super) fn log_grid(
     let length = window.length.unwrap_or(SLOTS_SHOWN);
     let next_slot = nodes.iter().map(|&node| view.world.node(node).last_slot() + 1).max().unwrap_or(0);
     let is_next_empty = nodes.iter().all(|&node| entry(view.world, node, next_slot).is_none());
-    // An empty column must not push the first slot of a log that fits out of view.
-    let is_tight = window.is_tight || (is_next_empty && next_slot as usize == start + length);
+    let fits_exactly = next_slot as usize == start + length;
+    // An empty column displaces neither the start of a log that fits, nor any slot beside the stage.
+    let is_tight = window.is_tight || (is_next_empty && (fits_exactly || window.is_one_line));
     let end = next_slot as usize + usize::from(!is_tight);
     let change = depiction(setup).change_of_members(view.world);
     let end = end
