@@ -40,6 +40,8 @@ pub(crate) struct GridFormat {
     pub has_second_line: bool,
     /// Whether a log's cells show their notes, and its columns only their numbers.
     pub is_one_line: bool,
+    /// Whether the format was chosen before the log's commands were known.
+    pub may_grow: bool,
     /// Whether a line below a ballot table explains its closed cells.
     pub has_legend: bool,
     /// The widths of the first column and of the others, in em of the table's font.
@@ -62,6 +64,11 @@ pub(crate) fn slots_used(world: &World) -> usize {
 }
 
 impl Grid {
+    /// The width of the widest cell on one line.
+    fn widest_cell(&self) -> f32 {
+        self.rows.iter().flat_map(|row| &row.cells).map(GridCell::one_line_width).fold(0.0, f32::max)
+    }
+
     /// Abbreviates the long values, unless two would then look the same.
     pub(crate) fn abbreviate(&mut self) {
         let mut pills: Vec<&mut ValuePill> = Vec::new();
@@ -112,16 +119,16 @@ impl GridFormat {
             GridWindow { length: Some(length), is_tight: true, is_one_line: true, ..GridWindow::default() };
         let mut table = grid(history, view, window)?;
         table.abbreviate();
-        let cells = table.rows.iter().flat_map(|row| &row.cells);
         let column = match (may_grow, table.is_by_term) {
             (true, true) => OPEN_INDEX_WIDTH,
             (true, false) => OPEN_SLOT_WIDTH,
-            (false, _) => cells.map(GridCell::one_line_width).fold(0.0, f32::max),
+            (false, _) => table.widest_cell(),
         };
         let names = ["cell-chosen", "takeover-plan"].map(|key| view.setup().say(key, &[]));
         let first = names.iter().map(|name| Font::EM_BOLD.width(name)).fold(0.0, f32::max) + PADDING;
         Some(GridFormat {
             is_one_line: true,
+            may_grow,
             ..Self::sized(&table, length, SCALE_SMALL, false, [first, column])
         })
     }
@@ -135,6 +142,22 @@ impl GridFormat {
             is_one_line: self.is_one_line,
             ..GridWindow::default()
         }
+    }
+
+    /// Returns the table in this format. A growing log keeps its size, and has fewer, wider slots for long commands.
+    #[cfg(feature = "ui")]
+    pub fn table(&self, history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+        let mut table = grid(history, view, window)?;
+        table.abbreviate();
+        let [_, slot_width] = self.columns;
+        let mut values = table.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.value.as_ref());
+        let has_long_command = values.any(|pill| Font::EM_BOLD.width(&pill.text) > slot_width);
+        if !(self.may_grow && has_long_command) {
+            return Some(table);
+        }
+        super::one_line::longest_grid(history, view, window, |table| {
+            table.widest_cell() * count(table.columns.len() - 1) <= slot_width * count(self.length)
+        })
     }
 
     fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool, has_takeover: bool) -> Self {
@@ -174,7 +197,16 @@ impl GridFormat {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
             height: scale * (HEADER + rows + MARGINS.height),
         };
-        GridFormat { length, scale, has_second_line, is_one_line: false, has_legend: false, columns, size }
+        GridFormat {
+            length,
+            scale,
+            has_second_line,
+            is_one_line: false,
+            may_grow: false,
+            has_legend: false,
+            columns,
+            size,
+        }
     }
 
     fn with_legend(self) -> Self {

@@ -27,11 +27,23 @@ pub fn grid_beside_stage(history: &History, view: &View<'_>, window: GridWindow)
         let used = view.setup().nodes().map(|node| view.world.node(node).last_slot() as usize).max();
         length = used.unwrap_or(0).clamp(SLOTS_WANTED, terms::INDICES_MAX);
     }
+    let window = GridWindow { length: Some(length), ..window };
+    longest_grid(history, view, window, |table| table.slots_width() <= SLOTS_WIDTH)
+}
+
+/// Returns the one-line grid with the most slots that `fits`, up to the window's length. It has at least one slot.
+pub(super) fn longest_grid(
+    history: &History,
+    view: &View<'_>,
+    window: GridWindow,
+    fits: impl Fn(&Grid) -> bool,
+) -> Option<Grid> {
+    let mut length = window.length?;
     loop {
         let mut table =
             grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window })?;
         table.abbreviate();
-        if length == 1 || table.slots_width() <= SLOTS_WIDTH {
+        if length == 1 || fits(&table) {
             return Some(table);
         }
         // Long commands leave room for fewer slots.

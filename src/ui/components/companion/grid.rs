@@ -45,11 +45,13 @@ pub fn GridView(GridProps { run, format, slot }: &GridProps) -> Html {
         slot: *slot,
         ..format.map(|fixed| fixed.window()).unwrap_or_default()
     };
-    let build = if format.is_some() { scene::grid } else { scene::grid_beside_stage };
-    let Some(mut grid) = build(&session.history, &view, window) else { return nothing() };
+    let grid = match format {
+        Some(fixed) => fixed.table(&session.history, &view, window),
+        None => scene::grid_beside_stage(&session.history, &view, window),
+    };
+    let Some(grid) = grid else { return nothing() };
     let mut style = format!("--rows:{};--columns:{}", grid.rows.len(), grid.columns.len());
     if let Some(GridFormat { scale, columns: [first, other], size, .. }) = *format {
-        grid.abbreviate();
         let lengths = [
             ("scale", scale),
             ("first", first),
