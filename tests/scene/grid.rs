@@ -132,6 +132,23 @@ fn long_commands_leave_the_newest_slots_beside_the_stage() {
 }
 
 #[test]
+fn grid_shows_the_slot_that_the_leader_has_just_learned() {
+    let proposals: Vec<_> =
+        (1..=6).map(|slot| format!("S1 wants deposit{slot}; S1 proposes deposit{slot}")).collect();
+    let script = format!("{}; deliver every accept; deliver every accepted", proposals.join("; "));
+    let mut history = played("protocol: textbook-multi-paxos\nservers: 3\nclients: 0", &script);
+    let replies_per_slot = 2;
+    let first_reply = history.len() - 6 * replies_per_slot;
+    for slot in 1..=6 {
+        history.seek(first_reply + (slot - 1) * replies_per_slot);
+        let view = View::of(&history, Terms::default());
+        let log = grid_beside_stage(&history, &view, GridWindow::default()).expect("a grid");
+        assert!(log.columns[1..].len() < 6, "the log must not fit");
+        assert!(log.columns.contains(&slot.to_string()), "slot {slot} is not in {:?}", log.columns);
+    }
+}
+
+#[test]
 fn lessons_show_gaps_and_conflicts_but_not_during_a_question() {
     let (mut gaps, mut conflicts) = (Vec::new(), Vec::new());
     for_every_step(|slug, history, view| {

@@ -14,7 +14,7 @@ const TWO_LINE_SLOTS_MAX: usize = 4;
 /// The scale of a small table, and the largest one of a table that has a slide to itself.
 const SCALE_SMALL: f32 = 0.8;
 const SCALE_MAX: f32 = 1.6;
-/// The width of a slot whose command is not yet known. It has room for "m10", and in Raft for a term too.
+/// The width of a slot whose command is not yet known. It has room for "m9" and a ballot or term.
 const OPEN_SLOT_WIDTH: f32 = 3.0;
 const OPEN_INDEX_WIDTH: f32 = 3.5;
 const NO_OP_SLOT_WIDTH: f32 = 4.6;
@@ -64,23 +64,43 @@ pub(crate) fn slots_used(world: &World) -> usize {
 }
 
 impl Grid {
-    /// The width of the widest cell on one line.
-    fn widest_cell(&self) -> f32 {
-        self.rows.iter().flat_map(|row| &row.cells).map(GridCell::one_line_width).fold(0.0, f32::max)
+    /// The texts of the values in the cells and in the rows' headers.
+    pub(super) fn values(&self) -> Vec<String> {
+        let cells = self.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.value.as_ref());
+        let headers = self.rows.iter().filter_map(|row| row.value.as_ref());
+        cells.chain(headers).map(|pill| pill.text.clone()).collect()
     }
 
     /// Abbreviates the long values, unless two would then look the same.
     pub(crate) fn abbreviate(&mut self) {
+        self.abbreviate_among(&self.values());
+    }
+
+    /// Abbreviates the long values, unless one would then look like another of `values`.
+    pub(super) fn abbreviate_among(&mut self, values: &[String]) {
         let mut pills: Vec<&mut ValuePill> = Vec::new();
         for row in &mut self.rows {
             pills.extend(row.cells.iter_mut().filter_map(|cell| cell.value.as_mut()).chain(&mut row.value));
         }
-        let values: Vec<String> = pills.iter().map(|pill| pill.text.clone()).collect();
         for pill in pills.into_iter().filter(|pill| pill.text.chars().count() > VALUE_CHARS_MAX) {
-            if let Some(short) = distinct_abbreviation(&pill.text, &values) {
+            if let Some(short) = distinct_abbreviation(&pill.text, values) {
                 pill.text = short;
             }
         }
+    }
+
+    /// The least width of a slide's slots at which no command is cut off.
+    #[cfg(feature = "ui")]
+    fn legible_slot_width(&self) -> f32 {
+        /// The spacing and borders of a one-line cell, and the gap before its note.
+        const FRAME: f32 = 0.6;
+        // A ballot keeps its room after it disappears, so that executing a command changes no column.
+        let ballot = if self.is_by_term { 0.0 } else { Font::EM.width("0") };
+        let width = |cell: &GridCell| {
+            let command = Font::EM_BOLD.width(&cell.value.as_ref()?.text);
+            Some(command + Font::EM.width(&cell.note).max(ballot) + FRAME)
+        };
+        self.rows.iter().flat_map(|row| &row.cells).filter_map(width).fold(0.0, f32::max)
     }
 }
 
@@ -119,10 +139,11 @@ impl GridFormat {
             GridWindow { length: Some(length), is_tight: true, is_one_line: true, ..GridWindow::default() };
         let mut table = grid(history, view, window)?;
         table.abbreviate();
+        let cells = table.rows.iter().flat_map(|row| &row.cells);
         let column = match (may_grow, table.is_by_term) {
             (true, true) => OPEN_INDEX_WIDTH,
             (true, false) => OPEN_SLOT_WIDTH,
-            (false, _) => table.widest_cell(),
+            (false, _) => cells.map(GridCell::one_line_width).fold(0.0, f32::max),
         };
         let names = ["cell-chosen", "takeover-plan"].map(|key| view.setup().say(key, &[]));
         let first = names.iter().map(|name| Font::EM_BOLD.width(name)).fold(0.0, f32::max) + PADDING;
@@ -147,17 +168,15 @@ impl GridFormat {
     /// Returns the table in this format. A growing log keeps its size, and has fewer, wider slots for long commands.
     #[cfg(feature = "ui")]
     pub fn table(&self, history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
+        if self.may_grow {
+            let [_, slot_width] = self.columns;
+            let room = slot_width * count(self.length);
+            let fits = |table: &Grid| table.legible_slot_width() * count(table.columns.len() - 1) <= room;
+            return super::one_line::longest_grid(history, view, window, fits);
+        }
         let mut table = grid(history, view, window)?;
         table.abbreviate();
-        let [_, slot_width] = self.columns;
-        let mut values = table.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.value.as_ref());
-        let has_long_command = values.any(|pill| Font::EM_BOLD.width(&pill.text) > slot_width);
-        if !(self.may_grow && has_long_command) {
-            return Some(table);
-        }
-        super::one_line::longest_grid(history, view, window, |table| {
-            table.widest_cell() * count(table.columns.len() - 1) <= slot_width * count(self.length)
-        })
+        Some(table)
     }
 
     fn new(table: &Grid, length: usize, scale: f32, has_second_line: bool, has_takeover: bool) -> Self {

@@ -38,16 +38,20 @@ pub(super) fn longest_grid(
     window: GridWindow,
     fits: impl Fn(&Grid) -> bool,
 ) -> Option<Grid> {
+    let with_length =
+        |length| grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window });
     let mut length = window.length?;
+    let mut table = with_length(length)?;
+    // An abbreviation must not suit a command that has only just left the view.
+    let commands = table.values();
     loop {
-        let mut table =
-            grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window })?;
-        table.abbreviate();
+        table.abbreviate_among(&commands);
         if length == 1 || fits(&table) {
             return Some(table);
         }
         // Long commands leave room for fewer slots.
         length -= 1;
+        table = with_length(length)?;
     }
 }
 

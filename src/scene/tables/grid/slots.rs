@@ -95,7 +95,7 @@ pub(super) fn log_grid(
 /// Returns the slot that the last step concerned.
 fn active_slot(view: &View<'_>) -> Option<usize> {
     let step = view.step?;
-    let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.index());
+    let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.slot());
     let executed = || {
         let done = |world: &World| Some(world.node(step.place()?).server()?.done);
         done(view.world).filter(|&now| view.before.and_then(done) != Some(now))
