@@ -325,7 +325,7 @@ impl Inputs {
             for format in formats {
                 let is_long = view.setup().first_slot().is_some() && format.length > SLOTS_BESIDE_STAGE_MAX;
                 let has_many_rows = view.setup().with_role(Role::Server).count() > SERVERS_BESIDE_STAGE_MAX;
-                let is_wide = is_long && (!format.is_one_line || has_many_rows);
+                let is_wide = is_long && (!format.is_one_line() || has_many_rows);
                 let places = grid_places(is_wide, page.part_has_task());
                 grids.extend(places.iter().map(|&place| Some((place, format))));
             }

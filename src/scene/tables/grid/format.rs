@@ -29,6 +29,16 @@ const ROWS: [f32; 2] = [1.85, 2.9];
 const PADDING: f32 = 1.0;
 const MARGINS: Size = Size { width: 1.0, height: 0.5 };
 
+/// How a table's cells are set.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum CellForm {
+    Full,
+    /// A log's cells show their notes, and its columns only their numbers.
+    OneLine,
+    /// Like `OneLine`, but sized before the log's commands are known.
+    Growing,
+}
+
 /// A way to set a table that holds all its rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct GridFormat {
@@ -38,10 +48,7 @@ pub(crate) struct GridFormat {
     pub scale: f32,
     /// Whether a log entry has its state or ballot below its value.
     pub has_second_line: bool,
-    /// Whether a log's cells show their notes, and its columns only their numbers.
-    pub is_one_line: bool,
-    /// Whether the format was chosen before the log's commands were known.
-    pub may_grow: bool,
+    pub cells: CellForm,
     /// Whether a line below a ballot table explains its closed cells.
     pub has_legend: bool,
     /// The widths of the first column and of the others, in em of the table's font.
@@ -148,10 +155,13 @@ impl GridFormat {
         let names = ["cell-chosen", "takeover-plan"].map(|key| view.setup().say(key, &[]));
         let first = names.iter().map(|name| Font::EM_BOLD.width(name)).fold(0.0, f32::max) + PADDING;
         Some(GridFormat {
-            is_one_line: true,
-            may_grow,
+            cells: if may_grow { CellForm::Growing } else { CellForm::OneLine },
             ..Self::sized(&table, length, SCALE_SMALL, false, [first, column])
         })
+    }
+
+    pub fn is_one_line(&self) -> bool {
+        self.cells != CellForm::Full
     }
 
     /// The part of a table that this format shows.
@@ -160,7 +170,7 @@ impl GridFormat {
         GridWindow {
             length: Some(self.length),
             is_tight: true,
-            is_one_line: self.is_one_line,
+            is_one_line: self.is_one_line(),
             ..GridWindow::default()
         }
     }
@@ -168,7 +178,7 @@ impl GridFormat {
     /// Returns the table in this format. A growing log keeps its size, and has fewer, wider slots for long commands.
     #[cfg(feature = "ui")]
     pub fn table(&self, history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
-        if self.may_grow {
+        if self.cells == CellForm::Growing {
             let [_, slot_width] = self.columns;
             let room = slot_width * count(self.length);
             let fits = |table: &Grid| table.legible_slot_width() * count(table.columns.len() - 1) <= room;
@@ -216,16 +226,7 @@ impl GridFormat {
             width: scale * (columns[0] + columns[1] * count(table.columns.len() - 1) + MARGINS.width),
             height: scale * (HEADER + rows + MARGINS.height),
         };
-        GridFormat {
-            length,
-            scale,
-            has_second_line,
-            is_one_line: false,
-            may_grow: false,
-            has_legend: false,
-            columns,
-            size,
-        }
+        GridFormat { length, scale, has_second_line, cells: CellForm::Full, has_legend: false, columns, size }
     }
 
     fn with_legend(self) -> Self {
