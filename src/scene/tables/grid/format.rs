@@ -104,8 +104,9 @@ impl Grid {
         // A ballot keeps its room after it disappears, so that executing a command changes no column.
         let ballot = if self.is_by_term { 0.0 } else { Font::EM.width("0") };
         let width = |cell: &GridCell| {
-            let command = Font::EM_BOLD.width(&cell.value.as_ref()?.text);
-            Some(command + Font::EM.width(&cell.note).max(ballot) + FRAME)
+            // A no-op is known by its grey, and must not push the other slots of a takeover out of view.
+            let command = cell.value.as_ref().filter(|pill| pill.text != crate::protocol::ladder::NO_OP)?;
+            Some(Font::EM_BOLD.width(&command.text) + Font::EM.width(&cell.note).max(ballot) + FRAME)
         };
         self.rows.iter().flat_map(|row| &row.cells).filter_map(width).fold(0.0, f32::max)
     }
