@@ -96,7 +96,7 @@ impl Grid {
         }
     }
 
-    /// The least width of a slide's slots at which no command is cut off.
+    /// The smallest slot width on a slide that shows every command in full. A no-op may be cut off.
     #[cfg(feature = "ui")]
     fn legible_slot_width(&self) -> f32 {
         /// The spacing and borders of a one-line cell, and the gap before its note.
@@ -104,7 +104,7 @@ impl Grid {
         // A ballot keeps its room after it disappears, so that executing a command changes no column.
         let ballot = if self.is_by_term { 0.0 } else { Font::EM.width("0") };
         let width = |cell: &GridCell| {
-            // A no-op is known by its grey, and must not push the other slots of a takeover out of view.
+            // A no-op is recognizable by its grey colour. Room for it would hide other slots of a takeover.
             let command = cell.value.as_ref().filter(|pill| pill.text != crate::protocol::ladder::NO_OP)?;
             Some(Font::EM_BOLD.width(&command.text) + Font::EM.width(&cell.note).max(ballot) + FRAME)
         };

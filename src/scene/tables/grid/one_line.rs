@@ -42,7 +42,7 @@ pub(super) fn longest_grid(
         |length| grid(history, view, GridWindow { length: Some(length), is_one_line: true, ..window });
     let mut length = window.length?;
     let mut table = with_length(length)?;
-    // An abbreviation must not suit a command that has only just left the view.
+    // Abbreviations must also be distinct from those of the commands that a narrower window hides.
     let commands = table.values();
     loop {
         table.abbreviate_among(&commands);
