@@ -58,6 +58,7 @@ function show(report) {
   at("blank").setAttribute("aria-pressed", String(report.blank));
   fill("next", report.next);
   fill("notes", report.notes);
+  at("no-notes").textContent = report.noNotes;
   at("question").hidden = !report.question;
   if (!report.question) return;
   at("asked").textContent = report.question;

@@ -16,8 +16,11 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
-      - if: hashFiles('course/**') != '' && !github.event.repository.private
-        run: echo "::warning::This repository is public, so anyone can read every file in course/. See docs/reference/hosting.md."
+      - name: Stop if the course's source is public
+        if: hashFiles('course/**') != '' && !github.event.repository.private
+        run: |
+          echo "::error::This repository is public, so anyone can read every file in course/, including notes and drafts. Move the course to a private repository, and publish only the built site: see docs/reference/hosting.md."
+          exit 1
       - run: rustup toolchain install
       - run: cargo xtask lessons
       - if: hashFiles('course/**') == ''

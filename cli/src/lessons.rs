@@ -57,6 +57,7 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
             notes.extend(course.check_lectures());
             errors += course.error_count();
             notes.extend(course.diagnostics.iter().map(|diagnostic| format!("{diagnostic}\n")));
+            notes.extend(course.signs().map(|signs| format!("warning: `dist` will stop here:\n{signs}\n")));
             sources.extend(
                 course
                     .files

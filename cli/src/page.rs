@@ -2,7 +2,7 @@
 
 use crate::arguments::{Dist, Serve};
 use crate::articles::with_articles;
-use crate::course::{self, CourseFolder};
+use crate::course::{self, Audience, CourseFolder};
 use anstream::{eprintln, println};
 use anyhow::{Result, ensure};
 use paxoscope::article::Edition;
@@ -52,7 +52,7 @@ pub fn dist(options: &Dist) -> Result<()> {
     Ok(())
 }
 
-/// Reads a course and plays its lessons. Any error stops the build before it touches the site's folder.
+/// Reads a course, plays its lessons and returns the students' edition. Any error stops the build before it touches the site's folder.
 fn checked(folder: &Path, options: &Dist) -> Result<CourseFolder> {
     let out = &options.folder;
     let mut course = CourseFolder::read(folder)?;
@@ -68,7 +68,9 @@ fn checked(folder: &Path, options: &Dist) -> Result<CourseFolder> {
             eprintln!("{diagnostic}");
         }
     }
-    course.public_notes().for_each(|note| eprintln!("{note}"));
+    let signs = course.signs();
+    let course = course.edition(folder, Audience::Students);
+    course.omitted_notes().iter().chain(&signs).for_each(|text| eprintln!("{text}"));
     if options.dry_run {
         println!("{}", course.inventory(folder));
         if out.exists() {
@@ -76,6 +78,7 @@ fn checked(folder: &Path, options: &Dist) -> Result<CourseFolder> {
         }
     }
     ensure!(course.error_count() == 0, "the course has errors, so {} was not changed", out.display());
+    ensure!(signs.is_none(), "some files need your decision, so {} was not changed", out.display());
     Ok(course)
 }
 

@@ -1,6 +1,7 @@
 //! Moves between pages, and between a lesson and the sandbox.
 
 use super::lab::Lab;
+use super::lecture::LectureRoute;
 use super::what_if::WhatIf;
 use super::{
     Alert, AppState, CheckAction, Effect, Jump, LessonPage, Location, Navigation, Page, Problem, Sandbox,
@@ -15,6 +16,12 @@ use std::rc::Rc;
 impl AppState {
     pub(super) fn navigate(&mut self, navigation: Navigation) {
         self.extension_mut().is_clock_open = false;
+        let navigation = match navigation {
+            Navigation::Go(Location::Section(Section::Lectures(route))) => {
+                self.lectures().own_route(route).into()
+            }
+            other => other,
+        };
         if let Some(effects) = self.lectures_mut().navigate(&navigation) {
             return self.perform(effects);
         }
@@ -163,12 +170,21 @@ impl AppState {
     pub fn location(&self) -> Location {
         match self.section() {
             _ if let Some(location) = self.what_if().location() => location,
-            _ if let Some(player) = self.shown_lecture() => {
-                Location::Section(Section::Lectures(player.route()))
+            _ if let Some(route) = self.lecture_route() => {
+                Location::Section(Section::Lectures(self.lectures().public_route(route)))
             }
             Some(section) => Location::Section(section.clone()),
             None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
             None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
+        }
+    }
+
+    /// The route of the slide or outline on the screen, which may contain the lecturer's notes.
+    pub(super) fn lecture_route(&self) -> Option<LectureRoute> {
+        match self.section() {
+            _ if let Some(player) = self.shown_lecture() => Some(player.route()),
+            Some(Section::Lectures(route)) => Some(route.clone()),
+            _ => None,
         }
     }
 

@@ -1,9 +1,9 @@
 //! A lesson file as the command sees it when it publishes a course.
 //!
-//! It gives the command the file's references, and the source that may be published. The command resolves
-//! each reference from the file's own folder, and the parser looks the results up in the syllabus.
+//! The command resolves each of the file's references from its own folder, and the parser looks the results up in the
+//! syllabus.
 
-use super::lecture::{VERSION_KEY, is_lecture};
+use super::lecture::is_lecture;
 use super::parsing::{comments, front, structure, yaml};
 use super::references::survey;
 use super::source::Span;
@@ -22,8 +22,6 @@ pub struct Manuscript {
     pub references: Vec<Reference>,
     /// The text of each heading that ends with `{#id}`, by its id.
     pub heading_ids: BTreeMap<String, String>,
-    /// The source without comments, and without the front matter that Paxoscope ignores. A site contains only this.
-    pub public_source: String,
 }
 
 impl Manuscript {
@@ -46,8 +44,6 @@ impl Manuscript {
         let front = front::parse(&source, &mut Vec::new()).ok();
         let found = survey(&source);
         let has_nodes = pairs.iter().any(|pair| ["proposers", "acceptors", "servers"].contains(&&*pair.key));
-        let version = pairs.iter().find(|pair| pair.key == VERSION_KEY).and_then(|pair| pair.value.as_ref());
-        let marker = version.map(|version| format!("{VERSION_KEY}: {version}\n")).unwrap_or_default();
         Manuscript {
             is_lecture: is_lecture(&source),
             metadata: pairs.into_iter().filter_map(|pair| Some((pair.key, pair.value?))).collect(),
@@ -56,10 +52,6 @@ impl Manuscript {
                 .map_or_else(|| !has_nodes && !structure::has_script(&body), |front| front.is_note),
             references: found.references,
             heading_ids: found.heading_ids,
-            public_source: format!(
-                "---\n{marker}{}---\n{body}",
-                front.map(|front| front.known).unwrap_or_default()
-            ),
         }
     }
 }

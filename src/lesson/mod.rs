@@ -22,6 +22,8 @@ mod parsing;
 mod playing;
 mod practice;
 pub(crate) mod prose;
+#[doc(hidden)]
+pub mod public;
 mod references;
 pub mod report;
 mod script;
@@ -46,8 +48,6 @@ pub use lecture::{Passage, is_lecture};
 pub use manuscript::Manuscript;
 pub use parsing::file::{LENGTH_MAX, is_lesson, warnings};
 pub(crate) use parsing::file::{could_be_repaired, parse_current};
-#[doc(hidden)]
-pub use parsing::mask::{OPTIONS as MARKDOWN_OPTIONS, mask};
 pub use parsing::structure::code_ranges;
 pub(crate) use playing::run::run_stored;
 pub use playing::run::{Run, Stop, examine, run};

@@ -9,6 +9,7 @@ mod keys;
 mod link;
 mod marked;
 mod migration;
+mod public;
 mod route;
 mod run;
 mod spreadsheet;
@@ -32,6 +33,7 @@ pub use link::qr::Qr;
 pub use link::{LINK_MAX, LinkError, LinkTooLong, parse_link, write_link};
 #[doc(hidden)]
 pub use marked::MarkedRun;
+pub use public::public_source;
 pub use route::cluster::{ClusterError, default_cluster, parse_cluster, write_cluster};
 pub use route::escape::escaped;
 pub use route::{

@@ -111,7 +111,7 @@ fn play_lesson(source: &str) -> Result<String, String> {
     let describe = |error| drafts::describe(&error, source);
     let lesson = lesson::parse(OWN, source).map_err(describe)?;
     let run = lesson::run(&lesson).map_err(describe)?;
-    Ok(format!("{}\n{}", drafts::code(source), crate::share::pack_own_lesson(&lesson, &run)))
+    Ok(format!("{}\n{}", drafts::public_code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }
 
 fn unpack(run: &str) -> Result<MarkedRun, String> {

@@ -1,8 +1,9 @@
 //! Operations on lessons that users write. Errors are sentences for the author.
 
+use crate::lesson::public::SpeakerNotes;
 use crate::lesson::{self, LessonError};
 use crate::protocol::saturating_u32;
-use crate::share::{OWN, OWN_LINK, parse_own_link, write_own_link};
+use crate::share::{OWN, OWN_LINK, parse_own_link, public_source, write_own_link};
 use crate::sim::History;
 use crate::text::{Terms, say};
 
@@ -23,6 +24,11 @@ pub fn link(source: &str) -> Result<String, String> {
 /// Returns the encoded lesson within its link, or an empty string if the lesson is too long for a link.
 pub fn code(source: &str) -> String {
     write_own_link(source).unwrap_or_default().trim_start_matches(OWN_LINK).to_owned()
+}
+
+/// Like [`code`], but without the author's notes and comments.
+pub fn public_code(source: &str) -> String {
+    code(&public_source(source, SpeakerNotes::Omitted))
 }
 
 /// Reverses [`code`].

@@ -256,7 +256,7 @@ fn dialog_html(state: &Store) -> Html {
             // instead.
             let address = state.address();
             let is_lesson = matches!(&state.page, Page::Lesson(page) if page.is_on_path())
-                && !address.starts_with("#/lesson/own/");
+                && !["#/lesson/own/", "#/lecture/saved."].iter().any(|local| address.starts_with(local));
             let link =
                 if is_lesson { Ok(address) } else { session.link().map(|hash| state.in_language(hash)) }
                     .map(|hash| [url::address_without_hash(), hash].concat());

@@ -20,18 +20,20 @@ function fail(text) {
 }
 
 /**
- * Opens the page if the relay accepts this key, and returns whether it does.
+ * Opens the page if the relay accepts this key, and returns its answer.
  * @param {string} key
+ * @returns {Promise<"accepted" | "needs-key" | "needs-link">}
  */
 async function signIn(key) {
   const headers = { "Content-Type": "application/json" };
   const response = await fetch("relay/pass", { method: "POST", headers, body: JSON.stringify({ key }) });
-  if (response.status === 401) return false;
-  // A server without a key has no pass. There, the printed link's key gets a room even when all others are taken.
-  const pass = (await response.json()) || given;
-  if (pass) localStorage.setItem(passEntry, pass);
+  if (!response.ok) return response.status === 403 ? "needs-link" : "needs-key";
+  // A server without a key has no pass. There, only the printed link's key opens a room.
+  localStorage.setItem(passEntry, (await response.json()) || key);
+  // With this cookie, the server includes the speaker notes.
+  if (key === given) document.cookie = `paxoscope-lecturer=${given}; path=${new URL(page).pathname}; samesite=strict`;
   location.replace(`${page}?present`);
-  return true;
+  return "accepted";
 }
 
 function askForKey() {
@@ -42,7 +44,7 @@ function askForKey() {
   element("form").addEventListener("submit", (event) => {
     event.preventDefault();
     fail("");
-    signIn(field.value).then((isAccepted) => isAccepted || fail(TEXTS.wrongKey), explain);
+    signIn(field.value).then((answer) => answer === "accepted" || fail(TEXTS.wrongKey), explain);
   });
   field.focus();
 }
@@ -54,8 +56,10 @@ function explain(error) {
 
 async function start() {
   sessionStorage.setItem(keyEntry, given || sessionStorage.getItem(keyEntry) || randomSecret());
-  if (given && (await signIn(given))) return;
-  if (!(await signIn(localStorage.getItem(passEntry) || ""))) askForKey();
+  if (given && (await signIn(given)) === "accepted") return;
+  const answer = await signIn(localStorage.getItem(passEntry) || "");
+  if (answer === "needs-key") askForKey();
+  if (answer === "needs-link") fail(TEXTS.lecturerOnly);
 }
 
 if (given && !/^[0-9a-f]{32}$/.test(given)) fail(TEXTS.brokenLink);

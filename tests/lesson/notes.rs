@@ -2,7 +2,9 @@
 
 use crate::common::seeds;
 use paxoscope::article::Edition;
-use paxoscope::lesson::{Manuscript, Syllabus, is_lesson, parse, run, warnings};
+use paxoscope::lesson::public::SpeakerNotes;
+use paxoscope::lesson::{Syllabus, is_lesson, parse, run, warnings};
+use paxoscope::share::public_source;
 use proptest::prelude::*;
 
 fn html(source: &str) -> String {
@@ -53,7 +55,7 @@ fn comments_are_neither_shown_nor_published() {
         "`%%` open `%%`\n\n```mermaid\n%% a\n```\n%%SECRET%%",
         "---\n# SECRET\nanswer: SECRET\ntitle: open\n---\n",
     ] {
-        for text in [html(source), Manuscript::read(source).public_source] {
+        for text in [html(source), public_source(source, SpeakerNotes::Omitted)] {
             assert!(!text.contains("SECRET") && text.contains("open"), "{source}\n{text}");
         }
     }
@@ -148,7 +150,12 @@ fn published_source_plays_like_the_original() {
                 .map(|it| (run(&it).ok().map(|run| run.stops), it.title, it.summary, it.setup))
         };
         if let Some(original) = read(&file.text) {
-            assert_eq!(read(&Manuscript::read(&file.text).public_source), Some(original), "{}", file.path);
+            assert_eq!(
+                read(&public_source(&file.text, SpeakerNotes::Omitted)),
+                Some(original),
+                "{}",
+                file.path
+            );
         }
     }
 }

@@ -19,7 +19,7 @@ Options:
       --class             Let students vote from their phones; this opens the server to the network
       --host <IP>         With --class: the IP address to listen on [default: 0.0.0.0]
       --public-url <URL>  With --class: the address of a proxy that forwards to this server
-      --server-key <KEY>  With --class: only lecturers who enter this key can open a room [default: `$PAXOSCOPE_SERVER_KEY`]
+      --server-key <KEY>  With --class: other lecturers who enter this key can open a room too [default: `$PAXOSCOPE_SERVER_KEY`]
       --release           Build only the optimized page that `dist` publishes; each rebuild takes minutes
       --quick             Build only the unoptimized page; checks stay slow
   -h, --help              Print help";

@@ -1,7 +1,7 @@
 //! Rewrites the Markdown extensions of Obsidian, kramdown and GitHub in the body of a note. They are looked for only in what the
 //! parser reports as text, so code, formulas and addresses stay as they are. Prose keeps its line numbers.
 
-use super::markdown::{Edit, Markdown, Ranges, TAG_FILLER, edited, line_end, regex};
+use paxoscope::lesson::public::markdown::{Edit, Markdown, Ranges, TAG_FILLER, edited, line_end, regex};
 use pulldown_cmark::{Event, LinkType, Tag};
 use regex_lite::Regex;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ static URL: LazyLock<Regex> = LazyLock::new(|| {
 static DROPPED: LazyLock<Regex> =
     LazyLock::new(|| regex(r"^(?: ?\^[A-Za-z0-9-]{3,}[ \t]*|\*\[[^\]]+\]:.*)$"));
 /// Code that is marked up as HTML, which the parser reports as text.
-static PREFORMATTED: LazyLock<Regex> = LazyLock::new(|| regex(r"(?is)<pre\b.*?</pre>|<code\b.*?</code>"));
+pub static PREFORMATTED: LazyLock<Regex> = LazyLock::new(|| regex(r"(?is)<pre\b.*?</pre>|<code\b.*?</code>"));
 
 pub fn rewrite(body: &str) -> String {
     // A footnote moves to the end, so its own text is rewritten first.

@@ -3,27 +3,30 @@
 use super::diagnostic::{Diagnostic, Severity};
 use super::generator::Generator;
 use super::lesson_files::LessonFile;
+use super::signs;
 use paxoscope::lesson::code_ranges;
 
-/// Returns a file's source without the directives that have a meaning here, and warns about the others.
-pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) -> String {
+/// Replaces the directives that have a meaning here. Any other is a sign.
+pub fn expand(file: &mut LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) {
     let source = &file.source;
     let code = code_ranges(&file.source);
     let mut text = String::new();
     let mut end = 0;
     let mut is_raw = false;
+    let mut interpreted = Vec::new();
     for (at, _) in source.match_indices('{') {
         let Some(directive) = directive(&source[at..]).filter(|_| at >= end) else { continue };
         let inner = directive[2..].trim_matches(['{', '}', '%', '-', ' ']);
         let is_code = code.iter().any(|range| range.contains(&at));
         let replacement = match &directive[..2] {
             "{%" if ["raw", "endraw"].contains(&inner) => {
+                interpreted.extend(is_raw.then_some(end..at));
                 is_raw = inner == "raw";
                 Some(String::new())
             }
             "{{" if inner.starts_with('#') && !is_raw => inner.starts_with("#title").then(String::new),
             _ if is_code || is_raw => continue,
-            // This is Hugo's `{{% … %}}`, about which `exposure.rs` warns.
+            // This is Hugo's `{{% … %}}`.
             "{%" if source[..at].ends_with('{') => continue,
             "{%" => tag(inner),
             "{{" if ["site.", "page.", "'", "\""].iter().any(|prefix| inner.starts_with(prefix)) => {
@@ -35,10 +38,13 @@ pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Di
             _ => continue,
         };
         let Some(replacement) = replacement else {
-            let message = format!(
-                "The directive {directive} is shown as text. Replace it with the text that it stands for."
-            );
-            diagnostics.push(Diagnostic::new(Severity::Warning, &file.name, message).at_offset(source, at));
+            if is_code {
+                let message = format!(
+                    "The directive {directive} is shown as text. Replace it with the text that it stands for."
+                );
+                diagnostics
+                    .push(Diagnostic::new(Severity::Warning, &file.name, message).at_offset(source, at));
+            }
             continue;
         };
         text.extend([&source[end..at], &replacement]);
@@ -48,8 +54,11 @@ pub fn expand(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Di
             text.replace_range(text[..item_end].rfind('\n').map_or(0, |at| at + 1)..item_end, "");
         }
         end = at + directive.len();
+        interpreted.push(at..end);
     }
-    text + &source[end..]
+    text += &source[end..];
+    file.signs.extend(signs::unknown_directives(source, &interpreted, generator.uses_liquid(&file.path)));
+    file.set_source(text);
 }
 
 /// Returns the directive that a text starts with.
@@ -64,6 +73,7 @@ fn tag(inner: &str) -> Option<String> {
     let (name, argument) = inner.split_once(' ').unwrap_or((inner, ""));
     let path = argument.trim().trim_start_matches('/').replace(' ', "%20");
     match name {
+        _ if name.starts_with('#') => Some(String::new()),
         "link" => Some(format!("/{path}")),
         "post_url" => Some(format!("/_posts/{path}.md")),
         "highlight" | "endhighlight" => Some("```".to_owned()),

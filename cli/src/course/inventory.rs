@@ -37,6 +37,18 @@ impl CourseFolder {
         if added.is_empty() { String::new() } else { section("Published for the first time", &added) }
     }
 
+    /// Says that speaker notes are left out, if any are.
+    pub fn omitted_notes(&self) -> Option<String> {
+        let count = self.files.iter().filter(|file| file.listing.lacks_notes).count();
+        (count > 0).then(|| {
+            format!(
+                "note: The speaker notes are left out (files with notes: {count}). `serve` shows them on your computer, and \
+                 publish-speaker-notes = true in {} publishes them.",
+                settings::FILE
+            )
+        })
+    }
+
     /// Lists the files that are published, and then the others with the reason.
     pub fn inventory(&self, folder: &Path) -> String {
         let published = self.published_since(&Syllabus::default());
@@ -70,7 +82,7 @@ impl CourseFolder {
         } else if paths::file_name_of(path) == summary::FILE {
             "it is the table of contents".to_owned()
         } else if paths::is_markdown(path) {
-            "it has an error".to_owned()
+            "it has an error or a sign of hidden text".to_owned()
         } else {
             "it is neither a lesson nor a picture".to_owned()
         }

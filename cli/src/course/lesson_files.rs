@@ -3,7 +3,8 @@
 use super::diagnostic::{Diagnostic, Severity};
 use super::paths::{folder_of, is_index};
 use super::selection::Selection;
-use super::{dialects, directives, exposure, hidden};
+use super::signs::{self, Sign};
+use super::{dialects, directives, hidden};
 use alphanumeric_sort::compare_str;
 use paxoscope::lesson::{CourseFile, LENGTH_MAX, Manuscript, parse};
 use paxoscope::share::OWN;
@@ -22,6 +23,9 @@ pub struct LessonFile {
     pub listing: CourseFile,
     /// The pictures that a lecture's file contains. `source` has their names instead.
     pub pictures: paxoscope::lesson::pictures::Pictures,
+    pub signs: Vec<Sign>,
+    /// Whether `course.toml` says that it is published despite any signs.
+    pub is_declared_public: bool,
 }
 
 impl LessonFile {
@@ -90,12 +94,18 @@ fn prepared(
         // The parser refuses it, so no time is spent on it.
         return ensure_opens(&file).map(|()| file);
     }
-    diagnostics.extend(exposure::conditional_comments(&file));
-    file.set_source(hidden::remove(&file, generator, diagnostics));
-    diagnostics.extend(exposure::unknown_directives(&file));
-    if is_note || selection.settings.has_subfolders() {
-        file.set_source(directives::expand(&file, generator, diagnostics));
-    }
+    let (front_matter, body) = Manuscript::split(&file.source);
+    file.source = front_matter + &body;
+    file.signs.extend(signs::conditional_comments(&file.source));
+    // The comments of a slide show that it is one, but a note within a comment is no sign.
+    let slide_notes = signs::speaker_notes(&file);
+    hidden::remove(&mut file, generator, diagnostics);
+    let lines: Vec<&str> = file.source.lines().collect();
+    let remains = |sign: &Sign| lines.get(sign.line - 1).is_some_and(|line| line.contains(':'));
+    file.signs.extend(slide_notes.into_iter().filter(remains));
+    directives::expand(&mut file, generator, diagnostics);
+    file.signs.sort();
+    file.signs.dedup_by_key(|sign| sign.line);
     if is_note {
         let (front_matter, body) = Manuscript::split(&file.source);
         file.set_source(front_matter + &dialects::rewrite(&body));

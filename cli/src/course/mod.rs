@@ -5,7 +5,6 @@ mod boundary;
 mod diagnostic;
 mod dialects;
 mod directives;
-mod exposure;
 mod front_matter;
 mod generator;
 mod hidden;
@@ -13,7 +12,6 @@ mod inventory;
 mod lab;
 mod lesson_files;
 mod lookup;
-mod markdown;
 mod paths;
 mod pictures;
 mod preview;
@@ -21,6 +19,7 @@ mod privacy;
 mod references;
 mod selection;
 mod settings;
+mod signs;
 mod summary;
 mod template;
 mod weights;
@@ -36,12 +35,15 @@ use generator::Generator;
 use lesson_files::LessonFile;
 use lookup::Lookup;
 use paxoscope::app::lecture::LectureChecker;
-use paxoscope::lesson::{self, CourseFile, Syllabus};
+use paxoscope::lesson::public::{SpeakerNotes, has_speaker_notes};
+use paxoscope::lesson::{self, CourseFile, Manuscript, Syllabus};
+use paxoscope::share::public_source;
 use paxoscope_site::Site;
 use privacy::Privacy;
 use references::Resolver;
 use selection::Selection;
 use settings::Settings;
+use signs::Configuration;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -60,6 +62,20 @@ pub struct CourseFolder {
     /// All files in the folder.
     paths: Vec<String>,
     privacy: Privacy,
+    /// Those of other generators.
+    configurations: Vec<Configuration>,
+    /// What students get.
+    speaker_notes: SpeakerNotes,
+    /// Whether `course.toml` has a mistake that may concern what is private.
+    has_doubtful_settings: bool,
+}
+
+/// Whom an edition of a course is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Audience {
+    /// They also get the speaker notes, and the files with signs.
+    Lecturer,
+    Students,
 }
 
 impl CourseFolder {
@@ -74,10 +90,12 @@ impl CourseFolder {
         let mut diagnostics = Vec::new();
         let paths = paths::list(folder, &mut diagnostics)?;
         let settings = Settings::read(folder, &mut diagnostics)?;
+        settings.check_names(&paths, &mut diagnostics);
+        let has_doubtful_settings =
+            diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Error);
         let boundary = Boundary::new(folder)?;
         let generator = Generator::detect(folder, &paths, &boundary, settings.has_subfolders())?;
-        diagnostics.extend(generator.warnings.clone());
-        let privacy = Privacy { boundary, generator };
+        let privacy = Privacy { boundary, generator, listed: settings.private_names() };
         let selection = Selection::new(folder, &paths, &settings, &privacy, &mut diagnostics)?;
         let files = lesson_files::read(&selection, &paths, &mut diagnostics);
         ensure!(
@@ -89,6 +107,9 @@ impl CourseFolder {
         let mut syllabus = settings.syllabus(&files, &mut diagnostics);
         syllabus.lab = lab::read(folder, &privacy, &mut diagnostics);
         Ok(CourseFolder {
+            configurations: signs::configurations(folder, &files),
+            speaker_notes: settings.speaker_notes(),
+            has_doubtful_settings,
             files,
             diagnostics,
             weights: settings.weights(),
@@ -153,23 +174,38 @@ impl CourseFolder {
         lines
     }
 
-    /// Names the files whose speaker notes a site would contain.
-    pub fn public_notes(&self) -> impl Iterator<Item = Diagnostic> {
-        self.files.iter().filter_map(exposure::speaker_notes)
+    /// Returns the course without what this audience must not see. A picture goes with the text that shows it.
+    pub fn edition(&self, folder: &Path, audience: Audience) -> Self {
+        let is_for_students = audience == Audience::Students;
+        let notes = if is_for_students { self.speaker_notes } else { SpeakerNotes::Included };
+        let mut edition = self.clone();
+        if is_for_students {
+            let is_withheld = |file: &mut LessonFile| self.has_doubtful_settings || self.is_undecided(file);
+            for file in edition.files.extract_if(.., is_withheld) {
+                edition.syllabus.order.retain(|slug| *slug != file.slug);
+            }
+            // Warnings name private files.
+            edition.syllabus.diagnostics.clear();
+        }
+        for file in &mut edition.files {
+            file.listing.lacks_notes = notes == SpeakerNotes::Omitted && has_speaker_notes(&file.source);
+            // The other front matter stays known, because links may use a file's aliases.
+            file.source = public_source(&file.source, notes);
+            file.manuscript.references = Manuscript::read(&file.source).references;
+        }
+        edition.resolve_references(folder);
+        edition.diagnostics.clone_from(&self.diagnostics);
+        edition
     }
 
     pub fn error_count(&self) -> usize {
         self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Error).count()
     }
 
-    /// The course as the page receives it.
+    /// The course as the page receives it. Call this on an [edition](Self::edition).
     pub fn syllabus(&self) -> Syllabus {
         let mut syllabus = self.syllabus.clone();
-        syllabus.sources = self
-            .files
-            .iter()
-            .map(|file| (file.slug.clone(), file.manuscript.public_source.clone()))
-            .collect();
+        syllabus.sources = self.files.iter().map(|file| (file.slug.clone(), file.source.clone())).collect();
         let is_lecture = |slug: &mut String| {
             self.files.iter().any(|file| file.slug == *slug && file.manuscript.is_lecture)
         };

@@ -1,26 +1,28 @@
 //! Publishing notes that were written for Obsidian, Jekyll and mdBook.
 
 use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
-use super::{CourseFolder, create};
+use super::{Audience, CourseFolder, create};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use paxoscope::app::lecture::LectureChecker;
 use paxoscope::article::Edition;
 use paxoscope::lesson::Syllabus;
 use paxoscope::share::{Route, parse_route, write_route};
 
-/// Runs `new` on some files, and returns the course with its diagnostics. Nothing in it may contain the word SECRET.
+/// Runs `new` on some files, and returns the course with its diagnostics and signs. Nothing in it may contain the word SECRET.
 pub(super) fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
     let folder = folder(files);
     std::fs::remove_file(folder.path().join("course.toml")).unwrap();
     create(folder.path()).unwrap();
     let mut course = CourseFolder::read(folder.path()).unwrap();
     course.play();
-    let json = serde_json::to_string(&course.syllabus()).unwrap();
+    let syllabus = course.edition(folder.path(), Audience::Students).syllabus();
+    let json = serde_json::to_string(&syllabus).unwrap();
     assert!(!json.contains("SECRET"), "{json}");
     let prefix = format!("{}{}", folder.path().display(), std::path::MAIN_SEPARATOR);
-    (
-        course.syllabus(),
-        course.diagnostics.iter().map(|diagnostic| diagnostic.to_string().replace(&prefix, "")).collect(),
-    )
+    let signs = course.signs().unwrap_or_default();
+    let signs = signs.lines().take_while(|line| !line.is_empty()).map(str::to_owned);
+    let found = course.diagnostics.iter().map(ToString::to_string).chain(signs);
+    (syllabus, found.map(|line| line.replace(&prefix, "")).collect())
 }
 
 #[track_caller]
@@ -92,7 +94,7 @@ fn obsidian_vault_is_published_without_its_private_parts() {
 fn jekyll_site_keeps_its_collections_and_links() {
     let index = "---\nlayout: home\ntitle: Welcome\n---\n* TOC\n{:toc}\n\n[a]({{ site.baseurl }}/about/) [b]({% link _lectures/b.md %}){: .btn}\n\
                  [c](/ds/lectures/a.html#why) [d]({% post_url 2024-01-31-news %})\n\n![e]({{ '/assets/e.gif' | relative_url }})\n\n\
-                 {% comment %}SECRET{% endcomment %}\n{% include footer.html %}\n";
+                 {% comment %}SECRET{% endcomment %}\n";
     let (course, found) = publish(&[
         (
             "_config.yml",
@@ -110,15 +112,7 @@ fn jekyll_site_keeps_its_collections_and_links() {
     ]);
     assert_eq!(course.title, "DS");
     assert_eq!(course.order, ["index", "course-info", "lectures-b", "lectures-a", "posts-2024-01-31-news"]);
-    assert_starts(
-        &found,
-        &[
-            "_drafts/next.md: note:",
-            "hw.key.md: note:",
-            "index.md:14:1: warning: The directive",
-            "staff/grades.md: note:",
-        ],
-    );
+    assert_starts(&found, &["_drafts/next.md: note:", "hw.key.md: note:", "staff/grades.md: note:"]);
     assert_article(
         &course,
         "index",
@@ -246,7 +240,12 @@ fn pages_that_jekyll_holds_back_are_left_out_and_named() {
 
 #[test]
 fn downloaded_lecture_brings_the_pictures_on_its_slides() {
-    let picture = |letter: &str| format!("![map](data:image/png;base64,{})", letter.repeat(200_000));
+    let picture = |letter: &str| {
+        format!(
+            "![map](data:image/gif;base64,{})",
+            BASE64_STANDARD.encode([GIF, &letter.repeat(200_000)].concat())
+        )
+    };
     let lecture =
         format!("---\npaxoscope-lecture: 1\n---\n## A\n{}\n\n<!-- {} -->\n", picture("A"), picture("B"));
     let (course, found) = publish(&[("week6.md", &lecture)]);

@@ -98,6 +98,13 @@ pub fn join(folder: &str, path: &str) -> Option<String> {
     Some(names.join("/"))
 }
 
+/// Whether a name in `course.toml` means this file or one of its folders. A note's extension may be left out.
+pub fn covers(name: &str, path: &str) -> bool {
+    let Some(name) = join("", name.trim()).filter(|_| !name.trim().is_empty()) else { return false };
+    let [name, path] = [&*name, path].map(folded);
+    name.is_empty() || name == path || name == stem(&path) || path.starts_with(&format!("{name}/"))
+}
+
 /// Makes paths equal that are the same file on Windows or macOS.
 pub fn folded(path: &str) -> String {
     path.nfc().flat_map(char::to_lowercase).collect()

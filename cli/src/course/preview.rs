@@ -1,8 +1,8 @@
 //! `serve --course`: rebuilds the site whenever a file is saved. Errors appear in the page, over the last version that worked.
 
-use super::CourseFolder;
 use super::diagnostic::Severity;
-use super::settings::default_title;
+use super::settings::{FILE, default_title};
+use super::{Audience, CourseFolder};
 use crate::articles::with_articles;
 use anstream::{eprintln, println};
 use anyhow::Result;
@@ -13,28 +13,34 @@ use paxoscope_site::serve::Server;
 use std::path::Path;
 
 pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
+    let has_class = server.lecturer_link().is_some();
     let show = |course: &CourseFolder| {
         for line in &course.syllabus.diagnostics {
             eprintln!("{line}");
         }
-        let mut edition = Edition::new(Some(course.syllabus()));
-        // The articles of all built-in lessons would delay every reload.
-        if server.lecturer_link().is_none() {
-            edition.slugs.retain(|slug| course.syllabus.order.iter().any(|listed| listed == slug));
+        if has_class && course.has_doubtful_settings {
+            eprintln!("Students get none of your files until {FILE} is corrected.");
         }
+        // The lecturer's page is on the projector, and warnings name private files.
         let mut course = course.clone();
-        // Warnings name private files, which a class must not see.
-        if server.lecturer_link().is_some() {
+        if has_class {
             course.syllabus.diagnostics.clear();
         }
-        let site = with_articles(course.add_to(page.clone())?, &edition)?;
-        // A hall of students must not poll the server, nor lose its place when a file is saved.
-        server.show(if server.lecturer_link().is_some() { site } else { site.with_live_reload()? })
+        let site = |audience| {
+            let course = course.edition(folder, audience);
+            let mut edition = Edition::new(Some(course.syllabus()));
+            // The articles of all built-in lessons would delay every reload.
+            if !has_class {
+                edition.slugs.retain(|slug| course.syllabus.order.iter().any(|listed| listed == slug));
+            }
+            let site = with_articles(course.add_to(page.clone())?, &edition)?;
+            // A hall of students must not poll the server, nor lose its place when a file is saved.
+            if has_class { Ok(site) } else { site.with_live_reload() }
+        };
+        server.show_with_private(site(Audience::Students)?, site(Audience::Lecturer)?)
     };
-    let change_notice = match server.lecturer_link() {
-        Some(_) => "The course has changed. Reload the page to see it.",
-        None => "Reloading.",
-    };
+    let change_notice =
+        if has_class { "The course has changed. Reload the page to see it." } else { "Reloading." };
     server.run_watching(&[folder.to_owned()], || {
         let mut shown = reread(folder, &CourseFolder::default());
         shown
@@ -45,7 +51,7 @@ pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
         show(&shown)?;
         Ok(move || {
             let next = reread(folder, &shown);
-            if next.syllabus() != shown.syllabus() {
+            if next.syllabus() != shown.syllabus() || next.speaker_notes != shown.speaker_notes {
                 println!("{change_notice}");
                 show(&next).unwrap_or_else(|error| eprintln!("error: {error:#}"));
                 shown = next;
@@ -72,6 +78,9 @@ pub(super) fn reread(folder: &Path, previous: &CourseFolder) -> CourseFolder {
     for file in course.files.iter_mut().filter(|file| failed.contains(&file.slug)) {
         let old = previous.files.iter().find(|old| old.slug == file.slug);
         file.set_source(old.map_or_else(|| without_errors(&file.source), |old| old.source.clone()));
+        file.signs.extend(old.into_iter().flat_map(|old| old.signs.clone()));
+        file.signs.sort();
+        file.signs.dedup();
     }
     course.resolve_references(folder);
     course.syllabus.diagnostics = course
@@ -79,6 +88,7 @@ pub(super) fn reread(folder: &Path, previous: &CourseFolder) -> CourseFolder {
         .iter()
         .filter(|diagnostic| diagnostic.severity != Severity::Note)
         .map(ToString::to_string)
+        .chain(course.signs())
         .collect();
     course
 }

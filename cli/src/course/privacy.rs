@@ -2,11 +2,15 @@
 
 use super::boundary::Boundary;
 use super::generator::Generator;
+use super::paths::covers;
+use super::settings;
 
 #[derive(Clone, Default)]
 pub struct Privacy {
     pub boundary: Boundary,
     pub generator: Generator,
+    /// The files and folders that `course.toml` calls private.
+    pub listed: Vec<String>,
 }
 
 impl Privacy {
@@ -19,8 +23,10 @@ impl Privacy {
     }
 
     fn withholds_name(&self, path: &str) -> Option<String> {
-        self.generator
-            .hides(path)
+        let is_listed = self.listed.iter().any(|name| covers(name, path));
+        is_listed
+            .then(|| format!("{} lists it as private", settings::FILE))
+            .or_else(|| self.generator.hides(path))
             .or_else(|| self.boundary.withholds(path))
             .or_else(|| self.generator.excludes(path))
     }

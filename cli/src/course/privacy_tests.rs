@@ -1,21 +1,22 @@
 //! What a course folder keeps private. Every private text here contains the word SECRET.
 
-use super::CourseFolder;
 #[cfg(unix)]
 use super::diagnostic::Diagnostic;
 use super::notes_tests::{assert_article, assert_starts, publish};
 use super::tests::{LESSON, SVG, diagnostics, folder};
+use super::{Audience, CourseFolder};
 use paxoscope_site::Site;
 use std::fs;
 
 const SUBFOLDERS_SETTING: &str = "subfolders = true";
 const SUBFOLDERS: (&str, &str) = ("course.toml", SUBFOLDERS_SETTING);
 
-/// Reads and plays a folder, which must have no errors and must publish no secret.
-fn read(folder: &std::path::Path) -> CourseFolder {
+/// Returns the students' edition of a folder, which must have no errors and must publish no secret.
+pub(super) fn read(folder: &std::path::Path) -> CourseFolder {
     let mut course = CourseFolder::read(folder).unwrap();
     course.play();
     assert_eq!(course.error_count(), 0, "{:#?}", course.diagnostics);
+    let course = course.edition(folder, Audience::Students);
     let json = serde_json::to_string(&course.syllabus()).unwrap();
     assert!(!json.contains("SECRET"), "{json}");
     course
@@ -44,19 +45,11 @@ const HIDDEN_TEXT: &[&str] = &[
     "<style>/* SECRET */ main .key, #b { display: none }</style>\n\n<p class=key>SECRET</p><p id=b>SECRET</p>",
     "<template><template></template>SECRET</template> <?php SECRET ?> <aside class=notes>SECRET</aside>",
     "SECRET\nSECRET\n{: .hidden}\n\n{: style=\"display:none\"}\n- SECRET\n\n- SECRET\n\na *SECRET*{: .d-none} [SECRET]{.hidden}",
-    "{% if a %}{% if b %}{% endif %}SECRET{% else %}SECRET{% endif %}",
-    "{%- unless a\n  and b -%}\n{% raw %}{% endunless %}{% endraw %}SECRET\n{%- endunless -%}",
-    "{% case a %}{% when 1 %}SECRET{% endcase %} {% for a in b %}SECRET{% endfor %}",
-    "{% capture a %}SECRET{% endcapture %} {% assign a = 'SECRET 5%' %} {%\n # SECRET\n%}",
-    "{% comment %}{% comment %}a{% endcomment %}SECRET{% endcomment %}",
     "$$\nx%SECRET\n$$\n\n$x %SECRET$ and \\( y % SECRET \\) and $$z \\\\%SECRET$$",
     "$$\nx % SECRET } $5\n\n% SECRET\n$$\n\n```math\nx % SECRET\n```",
     "???\nSECRET\n\n```\n---\n```\n\n## SECRET\n\n--\n\nb\n???\nSECRET\n\n---\nexclude: true\n\nSECRET\n\n---",
     "::: notes\n::: a\nb\n:::\nSECRET\n:::\n\n::: {.content-hidden}\nSECRET\n:::",
-    "::: {.content-visible when-profile=\"solutions\"}\n::: a\nb\n:::\nSECRET\n:::",
-    ":::: {.content-visible when-format=html unless-meta=student}\nSECRET\n::::\n\n:::{only} staff\nSECRET\n:::",
-    "> ::: {.content-visible when-format=\"pdf\"}\n> SECRET\n> :::",
-    "```ask\nWhy `<div hidden>`? <b hidden>SECRET</b>\n+ a\n- b\n= So. {% if a %}SECRET{% endif %}\n```",
+    "```ask\nWhy `<div hidden>`? <b hidden>SECRET</b>\n+ a\n- b\n= So.\n```",
 ];
 
 #[test]
@@ -64,59 +57,69 @@ fn hidden_text_and_its_pictures_are_left_out_and_lines_keep_their_numbers() {
     for hidden in HIDDEN_TEXT {
         for (start, newline) in [("# A\n\n", "\n"), ("# A\n\n", "\r\n"), (LESSON, "\n")] {
             let source = format!("{start}Before.\n\n{hidden}\n\nAfter.\n");
-            let folder = folder(&[("a.md", &source.replace('\n', newline)), ("SECRET.svg", SVG)]);
+            // An unclear end of a comment is a sign.
+            let settings = ("course.toml", if hidden.starts_with("[//]") { "public = ['.']" } else { "" });
+            let folder = folder(&[settings, ("a.md", &source.replace('\n', newline)), ("SECRET.svg", SVG)]);
             let course = read(folder.path());
-            assert!(course.pictures.is_empty(), "{hidden}");
+            assert!(course.pictures.is_empty() && course.files.len() == 1, "{hidden}");
             assert_article(&course.syllabus(), "a", &["Before.", "After."]);
             let last_line = |text: &str| text.lines().position(|line| line == "After.");
-            assert_eq!(last_line(&course.files[0].source), last_line(&source), "{hidden}");
+            let checked = CourseFolder::read(folder.path()).unwrap();
+            assert_eq!(last_line(&checked.files[0].source), last_line(&source), "{hidden}");
         }
     }
 }
 
 #[test]
-fn hidden_text_without_an_end_takes_the_rest_with_a_warning() {
-    for opening in ["<div hidden>", "<script>", "{% if a %}", "::: notes", "<!--"] {
-        let (_, found) = publish(&[("a.md", &format!("---\ntitle: A\n---\nText.\n\n{opening}\n\nSECRET"))]);
-        assert_starts(&found, &["a.md:6:1: warning:"]);
-    }
-}
-
-#[test]
-fn directive_that_is_not_understood_gets_a_warning() {
-    let directives = [
-        "::: solution\na\n:::",
-        "::: {.content-visible when-format=\"html\"}\na\n:::",
-        "{{% answer %}} a {{% /answer %}}",
-        "??? solution \"Answer\"",
-        "```{solution}\na\n```",
-        ".. only:: staff",
-        "Note:\na",
-        "{{ if .Params.answers }}\na\n{{ end }}",
-        "<!-- ifdef ANSWERS -->\na\n<!-- endif -->",
-        "```{.python .content-hidden}\na\n```",
-        "$if(answers)$\na\n$endif$",
-        "{# a #}",
-        "% a",
-    ];
-    for directive in directives {
-        let (_, found) = publish(&[("a.md", &format!("# A\n\n{directive}\n"))]);
-        assert_starts(&found, &["a.md:3:1: warning: Paxoscope does not understand"]);
-        let (_, found) = publish(&[("a.md", &format!("# A\n\n````text\n{directive}\n````\n"))]);
-        assert_starts(&found, &[]);
-    }
-}
-
-#[test]
-fn speaker_notes_are_said_to_be_public() {
-    let lecture =
-        "---\npaxoscope-lecture: 1\ntitle: W\n---\n## A\n\n```notes\na\n```\n\n## B\n\n~~~ Notes\nb\n~~~\n";
-    let course = read(folder(&[("a.md", lecture), ("b.md", "# B\n\n<!--\n```notes\na\n```\n-->")]).path());
-    let notes: Vec<String> = course.public_notes().map(|note| note.to_string()).collect();
-    assert!(
-        notes.len() == 1 && notes[0].contains("a.md:7:1: note: The speaker notes (2) become public"),
-        "{notes:?}"
+fn speaker_notes_are_published_only_on_request_and_comments_never() {
+    let script =
+        "```notes\nNOTES\n```\n\n```run\n# SECRET\nA prepares # SECRET\n// SECRET\ncrash x #SECRET\n```\n";
+    let lesson = format!("{LESSON}{script}<!-- SECRET -->");
+    let link = paxoscope::share::write_own_link(&lesson).unwrap();
+    let lecture = format!(
+        "---\npaxoscope-lecture: 1\ntitle: W\nplan: SECRET\n---\nNOTES ![](NOTES.svg)\n\n## A\n\n```show\n# SECRET\nlesson: {link}\n```\n\n\
+         ```reword notes of part 1\nNOTES\n```\n\n## B\n\n[More]({link})\n\n~~~ Notes\nNOTES\n~~~\n"
     );
+    for (settings, is_public) in [("", false), ("publish-speaker-notes = true", true)] {
+        let files = [("course.toml", settings), ("a.md", &lesson), ("b.md", &lecture), ("NOTES.svg", SVG)];
+        let course = read(folder(&files).path());
+        let json = serde_json::to_string(&course.syllabus()).unwrap();
+        let codes = json.split("#/own/").skip(1).filter_map(|rest| rest.split(['\\', ')']).next());
+        let linked: Vec<String> = codes.filter_map(paxoscope::share::parse_own_link).collect();
+        assert_eq!(linked.len(), 2);
+        for text in linked.iter().chain(course.files.iter().map(|file| &file.source)) {
+            assert!(!text.contains("SECRET") && text.contains("NOTES") == is_public, "{text}");
+        }
+        assert_eq!((json.contains("NOTES"), course.omitted_notes().is_none()), (is_public, is_public));
+    }
+}
+
+#[test]
+fn pictures_lose_their_metadata_but_not_their_orientation_or_colours() {
+    let cases = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases/metadata");
+    let has = |bytes: &[u8], text: &str| bytes.windows(text.len()).any(|window| window == text.as_bytes());
+    for (name, profile) in
+        [("a.jpg", "acsp"), ("a.png", "iCCP"), ("a.webp", "acsp"), ("a.avif", "acsp"), ("a.gif", "GIF")]
+    {
+        let folder = folder(&[("a.md", &format!("# A\n\n![]({name})"))]);
+        let original = fs::read(cases.join(name)).unwrap();
+        fs::write(folder.path().join(name), &original).unwrap();
+        let (_, published) = read(folder.path()).pictures.pop_first().unwrap();
+        assert!(has(&original, "SECRET") && !has(&published, "SECRET") && !has(&published, "zTXt"), "{name}");
+        assert!(has(&published, profile), "{name}");
+        assert_eq!(imagesize::blob_size(&published).unwrap(), imagesize::blob_size(&original).unwrap());
+        // AVIF has a box for the orientation, and GIF has none.
+        if !["a.avif", "a.gif"].contains(&name) {
+            let exif = exif::Reader::new().read_from_container(&mut std::io::Cursor::new(published)).unwrap();
+            let fields: Vec<_> = exif.fields().map(|field| (field.tag, field.value.get_uint(0))).collect();
+            assert_eq!(fields, [(exif::Tag::Orientation, Some(6))], "{name}");
+        }
+    }
+    let svg = r#"<!-- SECRET --><svg xmlns="http://www.w3.org/2000/svg" xmlns:e="urn:editor" e:file="SECRET" content="SECRET">
+        <title>SECRET</title><metadata>SECRET</metadata><e:page>SECRET</e:page><text x="1">shown</text></svg>"#;
+    let (_, published) =
+        read(folder(&[("a.md", "![](a.svg)"), ("a.svg", svg)]).path()).pictures.pop_first().unwrap();
+    assert!(!has(&published, "SECRET") && has(&published, r#"<text x="1">shown</text>"#));
 }
 
 #[test]
@@ -125,7 +128,7 @@ fn visible_text_is_published_unchanged() {
         "`<div hidden>` and\n\n```html\n<script>a</script>\n{% if a %}\n???\n```\n\n    <p hidden>b</p>\n\nc",
         "A <script> tag, <head>, and x <y when hidden z> w.",
         "<div style=\"overflow: hidden; opacity: 0.5\">a</div>",
-        "Why???\n\n??? note\n\n50% of $5 or 10% of $10",
+        "Why???\n\n50% of $5 or 10% of $10",
         "$$\n5\\% \\text{ or 6% of } x\n$$\n\n7% more\n\n$$\ny\n$$\n\n8% less",
         "$$ a +\nb\n$$\n\n7% more\n\n$$\ny\n$$",
         "a[^1] [b][Long  name]\n\n[^1]: c[^2]\n\n[^2]: d\n\n[long name]: https://example.org",
@@ -135,13 +138,6 @@ fn visible_text_is_published_unchanged() {
         let course = read(folder(&[("a.md", text)]).path());
         assert_eq!(course.files[0].source, text);
     }
-}
-
-#[test]
-fn liquid_hides_code_only_in_a_jekyll_site() {
-    let text = "```python\n{% if site.key %}SECRET{% endif %}\n{% raw %}{% if shown %}{% endraw %}\n```";
-    let (course, _) = publish(&[("_config.yml", ""), ("a.md", text)]);
-    assert_article(&course, "a", &["{% if shown %}"]);
 }
 
 #[test]
@@ -333,8 +329,9 @@ fn other_generator_is_named_within_and_around_the_course() {
         [("mkdocs.yml", "MkDocs"), ("config.toml", "Hugo"), (".vitepress/config.js", "VitePress")]
     {
         let site = folder(&[(sign, ""), ("content/a.md", "A")]);
+        fs::write(site.path().join("course.toml"), SUBFOLDERS_SETTING).unwrap();
         for course in [site.path(), &site.path().join("content")] {
-            assert!(read(course).diagnostics.iter().any(|found| found.to_string().contains(tool)), "{sign}");
+            assert!(CourseFolder::read(course).unwrap().signs().unwrap().contains(tool), "{sign}");
         }
     }
     assert_starts(&diagnostics(&[("config.toml", ""), ("a.md", "A")]), &[]);

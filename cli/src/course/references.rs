@@ -223,11 +223,14 @@ impl<'a> Resolver<'a> {
             .cloned()
     }
 
-    fn publish_picture(&mut self, path: &str, bytes: Vec<u8>) -> Destination {
+    fn publish_picture(&mut self, path: &str, bytes: Vec<u8>) -> Result<Destination, String> {
+        let bytes = pictures::without_metadata(bytes).map_err(|error| {
+            format!("Cannot remove the metadata of {path}: {error:#}. Export the picture again.")
+        })?;
         let name = picture_name(&extension(path), &bytes);
         self.addresses.insert(path.to_owned(), name.clone());
         self.pictures.insert(name, bytes);
-        Destination::Picture(path.to_owned())
+        Ok(Destination::Picture(path.to_owned()))
     }
 
     fn picture(&mut self, link: Link<'_>, written: &str, found: Option<&str>) -> Option<Destination> {
@@ -236,11 +239,17 @@ impl<'a> Resolver<'a> {
         let on_disk = candidates.iter().map(String::as_str).find(|path| self.folder.join(path).is_file());
         // Windows and macOS also open `EXAM/a.png`, but a rule for `exam` matches only the real name.
         let path = on_disk.filter(|path| found.is_none_or(|listed| folded(listed) != folded(path))).or(found);
-        if let Some(bytes) = link.file.pictures.get(written) {
-            return Some(self.publish_picture(written, bytes.clone()));
-        }
-        let read = match path {
-            Some(path) => pictures::read(self.folder, path).map(|bytes| (path, bytes)),
+        let published = match path {
+            _ if let Some(bytes) = link.file.pictures.get(written) => {
+                self.publish_picture(written, bytes.clone())
+            }
+            Some(path) => pictures::read(self.folder, path).and_then(|bytes| {
+                let Some(why) = self.privacy.withholds(path) else {
+                    return self.publish_picture(path, bytes);
+                };
+                self.report(link, Severity::Warning, format!("The picture {path} is not published: {why}."));
+                Ok(Destination::Missing)
+            }),
             None if candidates.is_empty() => {
                 Err(format!("The picture {written} is outside the course folder. Copy it there."))
             }
@@ -248,12 +257,8 @@ impl<'a> Resolver<'a> {
                 "Cannot read the picture {written}. Give its path within the course folder, as in pictures/map.png."
             )),
         };
-        match read {
-            Ok((path, _)) if let Some(why) = self.privacy.withholds(path) => {
-                self.report(link, Severity::Warning, format!("The picture {path} is not published: {why}."));
-                Some(Destination::Missing)
-            }
-            Ok((path, bytes)) => Some(self.publish_picture(path, bytes)),
+        match published {
+            Ok(destination) => Some(destination),
             Err(message) => {
                 // Notes that were written for another tool are published as far as possible.
                 let Reference { is_picture, syntax, .. } = *link.reference;

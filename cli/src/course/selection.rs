@@ -10,6 +10,7 @@ use super::lesson_files::LessonFile;
 use super::paths::{file_name_of, folded, is_index, is_markdown, slug_of, split, stem};
 use super::privacy::{Privacy, private_target};
 use super::settings::{self, Settings};
+use super::signs;
 use super::summary::{self, SummaryEntry};
 use anyhow::{Context, Result};
 use paxoscope::lesson::is_lecture;
@@ -105,6 +106,8 @@ impl<'a> Selection<'a> {
             slug: slug_of(inner),
             listing: self.listing(path, inner),
             pictures,
+            signs: signs::unknown_keys(&source),
+            is_declared_public: self.settings.declares_public(path),
             ..LessonFile::default()
         };
         file.set_source(source);

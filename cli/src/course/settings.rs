@@ -3,10 +3,11 @@
 
 use super::diagnostic::{Diagnostic, Severity, suggestion};
 use super::lesson_files::LessonFile;
-use super::paths::{folded, slug_of, stem, with_slashes};
+use super::paths::{covers, folded, slug_of, stem, with_slashes};
 use super::weights::Weights;
 use anyhow::{Result, anyhow};
 use paxoscope::app::{FIRST_LESSON, Progress, learning_path};
+use paxoscope::lesson::public::SpeakerNotes;
 use paxoscope::lesson::{Syllabus, decks, index};
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -20,7 +21,7 @@ pub const FILE: &str = "course.toml";
 const LEARN_PAXOS: &str = "learn-paxos";
 
 /// Each setting, with advice for a value that cannot be read.
-const KEYS: [(&str, &str); 8] = [
+const KEYS: [(&str, &str); 11] = [
     ("title", r#"Put text in quotes, as in title = "My course"."#),
     ("description", r#"Put text in quotes, as in description = "Three weeks of consensus"."#),
     ("order", r#"Write a list of names in quotes, as in order = ["week2", "week1"]."#),
@@ -29,11 +30,17 @@ const KEYS: [(&str, &str); 8] = [
         r#"Write built-in = "all", built-in = "none" or a list such as built-in = ["learn-paxos", "duel"]."#,
     ),
     ("subfolders", "Write subfolders = true or false, in lower case and without quotes."),
+    ("private", r#"Write a list of files or folders in quotes, as in private = ["exam.md", "drafts"]."#),
+    ("public", r#"Write a list of files or folders in quotes, as in public = ["week1.md", "slides"]."#),
+    (
+        "publish-speaker-notes",
+        "Write publish-speaker-notes = true or false, in lower case and without quotes.",
+    ),
     ("personal-test", "Write personal-test = true or false, in lower case and without quotes."),
     ("solutions", "Write solutions = true or false, in lower case and without quotes."),
     ("weights", WEIGHTS_ADVICE),
 ];
-const WEIGHTS_ADVICE: &str = "End the file with [weights], and below it lines such as lessons = 40, for lessons, first-try, test and lab.";
+const WEIGHTS_ADVICE: &str = "End the file with [weights], and below it lines such as lessons = 40, for lessons, first-try, test and lab. All other settings go above it.";
 
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
@@ -43,6 +50,9 @@ struct Values {
     order: Vec<Spanned<String>>,
     built_in: Option<Spanned<Names>>,
     subfolders: bool,
+    private: Vec<Spanned<String>>,
+    public: Vec<Spanned<String>>,
+    publish_speaker_notes: bool,
     personal_test: bool,
     solutions: Option<bool>,
     weights: Option<Weights>,
@@ -77,7 +87,7 @@ impl Settings {
         Ok(Settings { values, ..settings })
     }
 
-    /// As in front matter, keys ignore letter case, and an unknown one gets a warning.
+    /// As in front matter, keys ignore letter case. An unknown one is an error, but does not stop a preview.
     fn parse(&self, diagnostics: &mut Vec<Diagnostic>) -> Result<Values, Diagnostic> {
         let source = self.text.as_deref().unwrap_or_default();
         let explain = |error: toml::de::Error| {
@@ -90,12 +100,13 @@ impl Settings {
             let span = written.span();
             if advice(&key).is_none() {
                 let hint = if value.get_ref().is_table() {
-                    " So is everything under it. Put the settings before any [table].".to_owned()
+                    " Put the settings before any [table]."
                 } else {
-                    suggestion(&key, KEYS.iter().map(|&(name, _)| name))
+                    " Correct or remove it."
                 };
-                let message = format!("Unknown setting \"{}\" is ignored.{hint}", written.get_ref());
-                diagnostics.push(self.diagnostic(Severity::Warning, span.start, message));
+                let nearest = suggestion(&key, KEYS.iter().map(|&(name, _)| name));
+                let message = format!("Unknown setting \"{}\".{nearest}{hint}", written.get_ref());
+                diagnostics.push(self.error(span.start, message));
             } else if table.get_mut().insert(Spanned::new(span.clone(), key.clone().into()), value).is_some()
             {
                 return Err(
@@ -108,6 +119,35 @@ impl Settings {
 
     pub fn has_subfolders(&self) -> bool {
         self.values.subfolders
+    }
+
+    pub fn speaker_notes(&self) -> SpeakerNotes {
+        if self.values.publish_speaker_notes { SpeakerNotes::Included } else { SpeakerNotes::Omitted }
+    }
+
+    pub fn private_names(&self) -> Vec<String> {
+        self.values.private.iter().map(|name| name.get_ref().clone()).collect()
+    }
+
+    pub fn declares_public(&self, path: &str) -> bool {
+        self.values.public.iter().any(|name| covers(name.get_ref(), path))
+    }
+
+    /// A misspelt name in `private` would publish the file that was meant.
+    pub fn check_names(&self, paths: &[String], diagnostics: &mut Vec<Diagnostic>) {
+        for (names, severity) in
+            [(&self.values.private, Severity::Error), (&self.values.public, Severity::Warning)]
+        {
+            let exists = |name: &str| {
+                paths.iter().any(|path| covers(name, path))
+                    || self.folder.join(name).read_dir().is_ok_and(|mut it| it.next().is_none())
+            };
+            for name in names.iter().filter(|name| !exists(name.get_ref())) {
+                let nearest = suggestion(name.get_ref(), paths.iter().map(String::as_str));
+                let message = format!("The course has no file or folder \"{}\".{nearest}", name.get_ref());
+                diagnostics.push(self.diagnostic(severity, name.span().start, message));
+            }
+        }
     }
 
     pub fn weights(&self) -> Option<Weights> {
@@ -209,7 +249,8 @@ impl Settings {
     /// Whether a diagnostic says that the author keeps the file with this slug private.
     fn withholds(&self, diagnostic: &Diagnostic, slug: &str) -> bool {
         let path = Path::new(diagnostic.file()).strip_prefix(&self.folder);
-        diagnostic.severity == Severity::Note && path.is_ok_and(|path| slug_of(&with_slashes(path)) == slug)
+        let is_named = |path: &Path| path.ancestors().any(|entry| slug_of(&with_slashes(entry)) == slug);
+        diagnostic.severity == Severity::Note && path.is_ok_and(is_named)
     }
 
     /// Returns the slugs that `built-in` selects, or `None` for all.

@@ -6,7 +6,8 @@ use tempfile::TempDir;
 
 pub(super) const LESSON: &str = "---\ntitle: T\nproposers: A wants foo\nacceptors: x y z\n---\n\n## Part\n\n";
 
-pub(super) const GIF: &str = "GIF89a\x01\0\x01\0\0\0\0;";
+pub(super) const GIF: &str =
+    "GIF89a\x01\0\x01\0\u{80}\0eight colours of 3 bytes,\0\0\0\0\x01\0\x01\0\0\x02\x02\x44\x01\0;";
 pub(super) const SVG: &str = r#"<svg xmlns="http://www.w3.org/2000/svg"/>"#;
 
 pub(super) fn folder(files: &[(&str, &str)]) -> TempDir {
@@ -84,7 +85,7 @@ fn mistakes_name_their_file_and_cause() {
         (
             "course.toml",
             "\ntitel = 'A'".to_owned(),
-            "course.toml:2:1: warning: Unknown setting \"titel\" is ignored. Did you mean \"title\"?",
+            "course.toml:2:1: Unknown setting \"titel\". Did you mean \"title\"?",
         ),
         ("course.toml", "order = ['a', 'week']".to_owned(), "course.toml:1:15: \"week\" is neither a file"),
         ("course.toml", "order = ['a', 'a.md']".to_owned(), "course.toml:1:15: \"a.md\" is listed twice"),
@@ -140,10 +141,8 @@ fn only_the_pictures_that_lessons_show_are_published() {
     let course = CourseFolder::read(folder(&files).path()).unwrap();
     assert_eq!(course.diagnostics, []);
     let addresses = &course.syllabus.addresses;
-    assert_eq!(
-        [&course.pictures[&addresses["img/a b.png"]], &course.pictures[&addresses["c.SVG"]]],
-        [GIF.as_bytes(), SVG.as_bytes()]
-    );
+    assert!(course.pictures[&addresses["img/a b.png"]].starts_with(b"GIF89a"));
+    assert_eq!(course.pictures[&addresses["c.SVG"]], SVG.as_bytes());
     assert_eq!(course.pictures.len(), 2);
     let link = paxoscope::lesson::Destination::Link("#/lesson/b/1?at=two-phases".to_owned());
     assert_eq!(course.syllabus.files["a"].destinations["./b.md#two-phases"], link);

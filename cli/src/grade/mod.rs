@@ -13,7 +13,7 @@ mod uploader;
 mod work;
 
 use crate::arguments::Grade;
-use crate::course::{CourseFolder, Weights};
+use crate::course::{Audience, CourseFolder, Weights};
 use crate::files;
 use anstream::eprintln;
 use anyhow::{Result, anyhow, ensure};
@@ -158,7 +158,7 @@ fn read_course(folder: &Path) -> Result<CourseFolder> {
     course.play();
     course.diagnostics.iter().for_each(|diagnostic| eprintln!("{diagnostic}"));
     ensure!(course.error_count() == 0, "the course has errors, so nothing was graded");
-    Ok(course)
+    Ok(course.edition(folder, Audience::Lecturer))
 }
 
 fn choose_weights(

@@ -3,7 +3,9 @@
 use super::record::{AskedQuestion, Origin, Wording};
 use super::{Class, Classroom};
 use crate::app::feature::Claim;
-use crate::app::{Context, Effect, Locale, Page};
+use crate::app::lecture::player::Player;
+use crate::app::lecture::question_link;
+use crate::app::{Context, Effect, LessonPage, Locale, Session};
 use crate::lesson::{Inline, Item};
 use crate::share::OWN;
 use crate::sim::MomentId;
@@ -24,6 +26,8 @@ enum Progress {
 pub(in crate::app) struct ShownSlide {
     pub address: String,
     pub locale: Locale,
+    /// The lecture that it belongs to.
+    pub player: Option<Player>,
     /// Its place among the slides of its stop.
     pub index: usize,
     /// Whether it presents a question or task.
@@ -141,7 +145,7 @@ impl Classroom {
         let shown = shown_question(context).filter(|_| context.presentation.is_on || class.shown.is_some());
         let is_on_slide = shown.is_some() && slide.has_card;
         let is_new = is_on_slide && shown.as_ref().is_some_and(|shown| class.find(shown).is_none());
-        let link = is_new.then(|| public_link(slide, context.page)).flatten();
+        let link = is_new.then(|| public_link(slide, context)).flatten();
         self.change(|class| {
             class.follow(shown, is_on_slide, link.filter(|link| link.len() <= LINK_BYTES_MAX));
             class.detour.take_if(|_| slide.consequence_end.is_none());
@@ -204,10 +208,20 @@ fn shown_question(context: Context<'_>) -> Option<Shown> {
     })
 }
 
-/// The URL fragment that opens this step in another browser.
-fn public_link(slide: &ShownSlide, page: &Page) -> Option<String> {
-    match page.shown_lesson() {
-        Some(page) if page.is_on_path() && page.course.lesson.slug != OWN => Some(slide.address.clone()),
-        _ => page.session()?.link().ok().map(|link| slide.locale.added_to(link)),
-    }
+/// The URL fragment that opens this step in another browser. It contains nothing that the class has yet to see.
+fn public_link(slide: &ShownSlide, context: Context<'_>) -> Option<String> {
+    let page = context.page.shown_lesson().filter(|page| page.is_on_path());
+    let player = slide.player.as_ref();
+    let is_public = |page: &LessonPage| {
+        player.map_or(page.course.is_in_catalogue(), |player| player.is_built_in(context.catalogue))
+    };
+    let link = match page {
+        Some(page) if is_public(page) => return Some(slide.address.clone()),
+        Some(page) if context.guess.is_none() => question_link(page, player, context.catalogue)?,
+        _ => {
+            let session = context.page.session()?;
+            Session::with_history(session.history.until_cursor(), session.terms).link().ok()?
+        }
+    };
+    Some(slide.locale.added_to(link))
 }

@@ -21,9 +21,8 @@ pub enum LectureKey {
 }
 
 impl LectureKey {
-    /// Returns `None` if the source is too long for a link.
-    pub(super) fn linked(source: &str) -> Option<Self> {
-        let code = crate::tools::drafts::code(source);
+    /// Returns `None` for the empty code of a source that is too long for a link.
+    pub(super) fn linked(code: String) -> Option<Self> {
         (!code.is_empty()).then(|| LectureKey::Linked(code.into()))
     }
 }
@@ -104,6 +103,18 @@ impl LectureRoute {
         match self {
             LectureRoute::List => None,
             LectureRoute::Outline(key) | LectureRoute::Slide(key, _) => Some(key),
+        }
+    }
+
+    pub(crate) fn is_linked_outline(&self) -> bool {
+        matches!(self, LectureRoute::Outline(LectureKey::Linked(_)))
+    }
+
+    pub(super) fn with_key(self, key: LectureKey) -> Self {
+        match self {
+            LectureRoute::List => self,
+            LectureRoute::Outline(_) => LectureRoute::Outline(key),
+            LectureRoute::Slide(_, place) => LectureRoute::Slide(key, place),
         }
     }
 }

@@ -5,8 +5,9 @@ use super::{LectureKey, Lectures, Offer};
 use crate::app::construction::BeatView;
 use crate::app::{Alert, Context, Effect, LessonPage, Section};
 use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
-use crate::share::{LinkTooLong, OWN, OWN_LINK};
+use crate::share::{LinkTooLong, OWN};
 use crate::text::{Label as _, say};
+use crate::tools::drafts;
 
 /// A way to add the open page.
 #[doc(hidden)]
@@ -129,10 +130,10 @@ impl Lectures {
     }
 }
 
+/// The lecturer's own lesson goes into the lecture with its notes.
 fn lesson_address(page: &LessonPage) -> Result<String, String> {
-    match (page.course.lesson.slug.as_str(), &*page.course.code) {
-        (OWN, "") => Err(say("own-too-long", &[])),
-        (OWN, code) => Ok([OWN_LINK, code].concat()),
-        (slug, _) => Ok(slug.to_owned()),
+    match page.course.lesson.slug.as_str() {
+        OWN => drafts::link(&page.course.own_source),
+        slug => Ok(slug.to_owned()),
     }
 }

@@ -14,10 +14,11 @@ pub(crate) mod item;
 pub(crate) mod played;
 pub(crate) mod player;
 pub(crate) mod reference;
+mod privacy;
 mod report;
 mod saved;
+mod single_slide;
 pub(crate) mod sources;
-mod students;
 mod typing;
 mod views;
 
@@ -28,6 +29,7 @@ pub use excerpt::Pace;
 pub use files::LectureFile;
 pub use played::LectureChecker;
 pub use saved::SavedLectures;
+pub(in crate::app) use single_slide::question_link;
 pub use sources::READY_LECTURES;
 pub use typing::Field;
 pub use views::ItemView;
@@ -40,8 +42,9 @@ use super::{
 };
 use crate::lesson::Item;
 use crate::lesson::lecture::Lecture;
+use crate::lesson::public::SpeakerNotes;
 use crate::protocol::Map;
-use crate::share::OWN;
+use crate::share::{OWN, public_source};
 use crate::text::{say, spoken};
 use editing::Revision;
 use played::PlayedLecture;
@@ -289,9 +292,8 @@ impl Lectures {
                 return vec![download(&lecture, &lecture.source, context)];
             }
             (LectureAction::DownloadForStudents, Some(lecture)) => {
-                return Vec::from_iter(
-                    lecture.students_source().map(|source| download(&lecture, &source, context)),
-                );
+                let source = public_source(&lecture.source, SpeakerNotes::Omitted);
+                return vec![download(&lecture, &source, context)];
             }
         }
         Vec::new()

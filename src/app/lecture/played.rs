@@ -10,6 +10,7 @@ use crate::lesson::lecture::{Lecture, LectureItem};
 use crate::lesson::{Catalogue, Deck, LessonError, Syllabus};
 use crate::protocol::saturating_u32;
 use crate::text::{say, spoken};
+use crate::tools::drafts;
 use std::rc::Rc;
 
 const SLIDES_MAX: usize = 2_000;
@@ -20,8 +21,10 @@ const MINUTES_PER_VOTE: usize = 3;
 #[derive(Clone, Debug)]
 pub(crate) struct PlayedLecture {
     pub key: LectureKey,
-    /// The key under which it opens in any browser, unless it is too long for a link.
+    /// The key under which it opens in any browser, without its notes. There is none if it is too long for a link.
     pub public_key: Option<LectureKey>,
+    /// The same with the notes and comments.
+    pub key_with_notes: Option<LectureKey>,
     pub source: Rc<str>,
     pub language: &'static str,
     pub file: Lecture,
@@ -130,7 +133,7 @@ impl PlayedLecture {
         short
     }
 
-    /// The key in the address of a slide. It is the public one, because lecturers pass on whatever is in the address bar.
+    /// The key in the page's links to its slides.
     pub(crate) fn shown_key(&self) -> &LectureKey {
         self.public_key.as_ref().unwrap_or(&self.key)
     }
@@ -171,6 +174,7 @@ fn play_construction(deck: &'static Deck) -> PlayedLecture {
     PlayedLecture {
         key: LectureKey::Construction(deck),
         public_key: None,
+        key_with_notes: None,
         source: Rc::default(),
         language: spoken(),
         file: Lecture::default(),
@@ -215,11 +219,26 @@ impl Library<'_> {
             items.push(if slides > SLIDES_MAX { too_long() } else { played });
         }
         let public_key = match key {
-            LectureKey::Saved(_) => LectureKey::linked(&source),
+            LectureKey::Named(_) | LectureKey::Construction(_) => Some(key.clone()),
+            _ if items[0].error().is_some() => None,
+            LectureKey::Saved(_) | LectureKey::Linked(_) => LectureKey::linked(drafts::public_code(&source)),
+        };
+        let key_with_notes = match key {
+            LectureKey::Saved(_) => LectureKey::linked(drafts::code(&source)),
             _ => Some(key.clone()),
         };
         let numbers = [vec![0], file.numbers()].concat();
-        PlayedLecture { key, public_key, source, language: spoken(), file, items, numbers, is_short: false }
+        PlayedLecture {
+            key,
+            public_key,
+            key_with_notes,
+            source,
+            language: spoken(),
+            file,
+            items,
+            numbers,
+            is_short: false,
+        }
     }
 }
 

@@ -34,7 +34,7 @@ impl Player {
     }
 
     pub(crate) fn route(&self) -> LectureRoute {
-        LectureRoute::Slide(self.lecture.shown_key().clone(), self.lecture.address_of(self.place))
+        LectureRoute::Slide(self.lecture.key.clone(), self.lecture.address_of(self.place))
     }
 
     /// The name of the item's lesson. Votes are filed under it, so it differs between items and changes with their questions.
@@ -247,7 +247,7 @@ impl Lectures {
         let place = match navigation {
             Navigation::Return => player.place,
             Navigation::Go(Location::Section(Section::Lectures(LectureRoute::Slide(key, address))))
-                if key == player.lecture.shown_key() && address.is_short == player.lecture.is_short =>
+                if *key == player.lecture.key && address.is_short == player.lecture.is_short =>
             {
                 player.lecture.place_at(*address)
             }

@@ -19,8 +19,10 @@ pub struct PlayedLesson {
     pub history: History,
     /// The language tag of the text, or an empty string if it is unknown.
     pub language: &'static str,
-    /// The encoded source for URLs. Empty if the lesson is built in or too long.
+    /// The encoded source for URLs, without notes and comments. Empty if the lesson is built in or too long.
     pub code: Rc<str>,
+    /// The source, if the lesson is the user's own.
+    pub(crate) own_source: Rc<str>,
 }
 
 impl PlayedLesson {
@@ -47,7 +49,7 @@ impl PlayedLesson {
 
     pub(crate) fn with_history(lesson: Rc<Lesson>, run: Run, mut history: History) -> Self {
         history.seek(0);
-        PlayedLesson { lesson, run, history, language: "", code: Rc::default() }
+        PlayedLesson { lesson, run, history, language: "", code: Rc::default(), own_source: Rc::default() }
     }
 
     /// Plays a timed lesson again as the first clock did. Returns `None` unless that is another run.

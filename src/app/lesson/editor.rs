@@ -5,8 +5,9 @@ use crate::app::Download;
 use crate::app::storage::drafts::Drafts;
 use crate::app::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedLesson};
 use crate::lesson::editing::stop_lines;
+use crate::lesson::public::SpeakerNotes;
 use crate::lesson::{LessonError, could_be_repaired, warnings};
-use crate::share::{OWN, OwnPlace, Route};
+use crate::share::{OWN, OwnPlace, Route, public_source};
 use crate::text::say;
 use crate::tools::drafts;
 use std::rc::Rc;
@@ -22,6 +23,8 @@ pub struct Author {
     pub is_open: bool,
     /// The link to the lesson, if it was requested and the source has not changed since.
     pub link: Option<Rc<str>>,
+    /// Whether that link has the notes and comments.
+    pub link_has_notes: bool,
     /// All local drafts, newest first, in their storage format.
     pub kept: Rc<str>,
 }
@@ -30,6 +33,11 @@ impl Author {
     /// Returns the title and source of every local draft, newest first.
     pub fn drafts(&self) -> impl Iterator<Item = (&str, &str)> {
         Drafts::parse(&self.kept).into_iter().map(|draft| (title(draft), draft))
+    }
+
+    fn draft_behind(&self, code: &str) -> Option<String> {
+        let mut sources = Drafts::parse(&self.kept).into_iter();
+        sources.find(|draft| drafts::public_code(draft) == code).map(str::to_owned)
     }
 }
 
@@ -62,8 +70,10 @@ pub enum AuthorAction {
     Toggle,
     /// Downloads the source.
     Save,
-    /// Requests a link to the lesson.
+    /// Requests a link to the lesson, without its notes and comments.
     Link,
+    /// Requests a link that has them too.
+    LinkWithNotes,
 }
 
 impl AppState {
@@ -97,10 +107,20 @@ impl AppState {
                 let source = Rc::clone(&self.author.source);
                 self.requests_mut().offer(Download::Lesson, name, source);
             }
-            AuthorAction::Link => match drafts::link(&self.author.source) {
-                Ok(link) => self.author.link = Some(link.into()),
-                Err(reason) => self.alert(Alert::Lesson(reason)),
-            },
+            AuthorAction::Link => {
+                self.show_link(&public_source(&self.author.source, SpeakerNotes::Omitted), false)
+            }
+            AuthorAction::LinkWithNotes => self.show_link(&Rc::clone(&self.author.source), true),
+        }
+    }
+
+    fn show_link(&mut self, source: &str, has_notes: bool) {
+        match drafts::link(source) {
+            Ok(link) => {
+                self.author.link = Some(link.into());
+                self.author.link_has_notes = has_notes;
+            }
+            Err(reason) => self.alert(Alert::Lesson(reason)),
         }
     }
 
@@ -187,7 +207,9 @@ impl AppState {
                 if course.is_some_and(|course| *course.code == *place.code) {
                     return Some(here).filter(|here| *here != self.route());
                 }
-                match drafts::source(&place.code) {
+                // In the author's browser, the link leads to the draft, which has the notes.
+                let draft = self.author.draft_behind(&place.code);
+                match draft.map_or_else(|| drafts::source(&place.code), Ok) {
                     Ok(source) => {
                         self.author.is_open = false;
                         self.import_lesson(&source, Some(place.stop));
@@ -221,7 +243,8 @@ impl AppState {
     /// Plays a lesson and caches it as the custom one.
     fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<PlayedLesson>, LessonError> {
         let (course, warning) = PlayedLesson::play(self.catalogue(), OWN, source)?;
-        let course = Rc::new(PlayedLesson { code: drafts::code(source).into(), ..course });
+        let code = drafts::public_code(source).into();
+        let course = Rc::new(PlayedLesson { code, own_source: source.into(), ..course });
         let warning = warning.iter().map(|problem| drafts::describe(problem, source));
         let editor = &mut self.extension_mut().editor;
         editor.warnings = warning.chain(warnings(source).iter().map(ToString::to_string)).collect();

@@ -85,7 +85,7 @@ impl PresenterReport {
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
                 trail.push(page.course.title_in(state.catalogue()).to_owned());
                 trail.extend(state.part_heading().map(str::to_owned));
-                notes.extend(page.part().notes.lines().map(str::to_owned));
+                notes.extend(page.part().notes.lines().filter(|line| !line.is_empty()).map(str::to_owned));
                 let task = page.task().and_then(|place| page.course.task(place));
                 notes.extend(
                     task.into_iter()

@@ -158,6 +158,7 @@ impl AppState {
         ShownSlide {
             address: self.address(),
             locale: *self.locale(),
+            player: self.shown_lecture().cloned(),
             index: self.slide_and_count().0,
             has_card: is_presented && self.slide().card.is_some(),
             ends_feedback: is_presented && self.ends_feedback(),

@@ -17,9 +17,12 @@ struct Tab {
     exploration: Option<Exploration>,
     #[serde(skip_serializing_if = "Option::is_none")]
     lecture: Option<LecturePlace>,
+    /// The address of a lecture's outline, with the notes that the address bar lacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outline: Option<String>,
 }
 
-/// The slide of a running lecture. The address bar lags behind it, and shows another page during a detour.
+/// The slide of a running lecture. The address bar lags behind it, lacks the notes, and shows another page during a detour.
 #[derive(Serialize, Deserialize)]
 struct LecturePlace {
     slide: String,
@@ -99,6 +102,10 @@ impl AppState {
             challenge,
             exploration: self.exploration(),
             lecture: self.lecture_place(),
+            outline: self
+                .lecture_route()
+                .filter(LectureRoute::is_linked_outline)
+                .map(|route| route.to_string()),
         })
         .expect("the tab state is serializable")
     }
@@ -111,17 +118,18 @@ impl AppState {
         let other_runs = self.player()?.other_live_runs();
         let other_runs = other_runs.filter_map(|(item, session)| Some((item, session.link().ok()?)));
         Some(LecturePlace {
-            slide: self.player()?.route().to_string(),
+            slide: self.player()?.private_address(),
             run: session.and_then(|session| session.link().ok()),
             attempt,
             other_runs: other_runs.collect(),
         })
     }
 
-    /// The address of the slide that a tab showed before a reload, if it was in a lecture.
+    /// The address of the slide or outline that a tab showed before a reload, if it was in a lecture.
     #[doc(hidden)]
     pub fn slide_before_reload(tab: &str) -> Option<String> {
-        Some(serde_json::from_str::<Tab>(tab).ok()?.lecture?.slide)
+        let tab: Tab = serde_json::from_str(tab).ok()?;
+        tab.lecture.map(|place| place.slide).or(tab.outline)
     }
 
     fn awaits_lecture(&self) -> bool {
@@ -129,7 +137,7 @@ impl AppState {
     }
 
     fn restore_live_run(&mut self, LecturePlace { slide, run, attempt, other_runs }: LecturePlace) {
-        if self.player().is_none_or(|player| player.route().to_string() != slide) {
+        if self.player().is_none_or(|player| player.private_address() != slide) {
             return;
         }
         let open = |link: &str| match parse_route(link) {

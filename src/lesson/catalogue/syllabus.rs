@@ -50,6 +50,9 @@ pub struct CourseFile {
     pub chapter: String,
     /// The meaning of each link and picture, by its destination as written.
     pub destinations: BTreeMap<String, Destination>,
+    /// Whether it has speaker notes that the site leaves out.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_notes: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

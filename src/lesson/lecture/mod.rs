@@ -25,7 +25,7 @@ use crate::protocol::spelling::{Tolerance, suggestion};
 use crate::text::{Arg, Terms};
 
 /// The front-matter key that marks a lecture. Its value is the format's version.
-pub(in crate::lesson) const VERSION_KEY: &str = "paxoscope-lecture";
+const VERSION_KEY: &str = "paxoscope-lecture";
 const VERSION: &str = "1";
 const ITEMS_MAX: u32 = 100;
 

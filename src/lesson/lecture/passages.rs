@@ -37,10 +37,6 @@ impl Passage {
         Some(Passage { kind: kind.parse().ok()?, number: number.parse().ok()? })
     }
 
-    pub(crate) fn is_notes(self) -> bool {
-        self.kind == Kind::Notes
-    }
-
     pub fn label(self) -> String {
         let kind: &str = self.kind.into();
         say("lecture-passage", &[("kind", kind.into()), ("number", saturating_u32(self.number).into())])

@@ -82,8 +82,10 @@ impl Show {
 
     pub fn remove_comments(&mut self) {
         for entry in &mut self.0 {
-            entry.text = Span::within(&entry.text, 0..entry.text.len()).without_comment().text.to_owned();
+            entry.text =
+                Span::within(&entry.text, 0..entry.text.len()).without_comment().trim().text.to_owned();
         }
+        self.0.retain(|entry| !entry.text.is_empty());
     }
 
     /// Sets or removes a setting.

@@ -9,8 +9,7 @@ use crate::lesson::prose::MathStyle;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::ops::Range;
 
-#[doc(hidden)]
-pub const OPTIONS: Options = Options::ENABLE_TABLES
+pub(in crate::lesson) const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_FOOTNOTES)
     .union(Options::ENABLE_MATH)
     .union(Options::ENABLE_STRIKETHROUGH)
@@ -23,8 +22,7 @@ const NEWLINE: &str = "\u{2}";
 /// The start of an autolink that hides other syntax.
 pub(super) const HIDDEN: &str = "<px:";
 
-#[doc(hidden)]
-pub fn mask(source: &str) -> String {
+pub(in crate::lesson) fn mask(source: &str) -> String {
     let mut text = if source.contains('$') { mask_dollars(source) } else { source.to_owned() };
     if !source.contains(['<', '\\']) {
         return text;

@@ -53,16 +53,34 @@ impl Order {
     }
 }
 
+/// The lines of a script that are not blank or comments.
+fn instructions(block: Span<'_>) -> impl Iterator<Item = Span<'_>> {
+    let lines = block.lines().map(|line| line.without_comment().trim());
+    lines.filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
+}
+
+/// Writes a script without its comments. It needs the cluster to tell a value such as `#1` from a comment.
+pub(in crate::lesson) fn without_comments(notation: Option<&Notation<'_>>, block: Span<'_>) -> String {
+    let is_valid = |line| notation.is_some_and(|notation| parse_line(notation, line).is_ok());
+    let mut script = String::new();
+    for line in instructions(block) {
+        let (code, _) =
+            line.split_once(" #").filter(|_| !is_given(notation, line) && !is_valid(line)).unzip();
+        script.extend([code.unwrap_or(line).text, "\n"]);
+    }
+    script
+}
+
+fn is_given(notation: Option<&Notation<'_>>, line: Span<'_>) -> bool {
+    let (word, _) = line.word();
+    word.is("given") && notation.is_some_and(|notation| notation.setup.node_named(word.text).is_none())
+}
+
 /// Parses the content of a `run` block.
 pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
-    let lines = block.lines().map(|line| line.without_comment().trim());
-    let lines: Vec<_> = lines
-        .filter(|line| !line.text.is_empty() && !line.text.starts_with('#') && !line.text.starts_with("//"))
-        .filter(|line| cfg!(feature = "additions") || !line.is("together"))
-        .collect();
-    let is_given = |line: &Span<'_>| {
-        line.word().0.is("given") && notation.setup.node_named(line.word().0.text).is_none()
-    };
+    let lines: Vec<_> =
+        instructions(block).filter(|line| cfg!(feature = "additions") || !line.is("together")).collect();
+    let is_given = |line: &Span<'_>| is_given(Some(notation), *line);
     lines
         .chunk_by(|a, b| is_given(a) && is_given(b))
         .map(|group| match group[0] {

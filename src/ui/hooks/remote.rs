@@ -8,6 +8,7 @@ use crate::app::{AppState, Page, PresentationAction, PresentationView, Presenter
 use crate::protocol::saturating_u32;
 use crate::share::OWN;
 use crate::text::{direction, say, spoken};
+use crate::tools::drafts;
 use crate::ui::platform::{document, dom, saved, system, url, window, windows};
 use crate::ui::store::{Dispatch, Store};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -50,9 +51,9 @@ impl Subscribers {
         });
         !is_file
             && !is_own_lecture
-            && page
-                .lesson()
-                .is_none_or(|page| page.course.lesson.slug != OWN || is_supplied(&page.course.code))
+            && page.lesson().is_none_or(|page| {
+                page.course.lesson.slug != OWN || is_supplied(&drafts::code(&page.course.own_source))
+            })
     }
 
     fn is_waiting(&self) -> bool {
@@ -305,6 +306,7 @@ fn report_to_js(report: &PresenterReport, state: &AppState, is_first: bool) -> J
     set("step", report.step.as_str().into());
     set("next", list(&report.next));
     set("notes", list(&report.notes));
+    set("noNotes", state.context().why_no_notes(state.player(), report).into());
     set("blank", report.is_blank.into());
     set("first", is_first.into());
     if let Some((player, plan)) = state.player().zip(state.lectures().plan()) {

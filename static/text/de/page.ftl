@@ -425,6 +425,9 @@ speaker-back = ← Zurück
 speaker-step = Weiter →
 speaker-blank = Dunkel
 speaker-waiting = Warten auf den Vortrag …
+speaker-no-notes = Zu diesem Schritt gibt es keine Notizen.
+speaker-notes-not-linked = Dieser Link hat keine eigenen Vortragsnotizen. Öffne dafür die Originaldatei oder einen Link, der „Mit meinen Notizen“ geteilt wurde.
+speaker-notes-not-published = Diese Website wurde ohne die Vortragsnotizen veröffentlicht. Um deine zu sehen, starte „paxoscope serve --course“ auf deinem eigenen Rechner.
 
 # Fragen, die aus den Regeln entstehen.
 command-guess = Vorhersagen, was die gewählte Nachricht oder der nächste Schritt bewirkt

@@ -5,6 +5,7 @@ mod errors;
 mod files;
 mod own_material;
 mod presenting;
+mod privacy;
 mod views;
 mod ready;
 mod routes;

@@ -1,10 +1,11 @@
 //! Reads and writes a page as a folder. A failure leaves the earlier files intact.
 
+use super::course::COURSE_TAG;
 use super::earlier_build::EarlierBuild;
 use super::single_file::ensure_single_file_replaceable;
 use crate::offline::WORKER;
 use crate::{INDEX, SINGLE_FILE, Site};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::path::Path;
 use std::{fs, io};
 
@@ -19,8 +20,8 @@ impl Site {
 
     /// Writes the page into a folder. An earlier build is replaced; unrelated files stay.
     pub fn write(&self, folder: &Path) -> Result<()> {
+        self.check_folder(folder, false)?;
         let earlier = EarlierBuild::read(folder);
-        self.ensure_replaceable(&earlier)?;
         // The earlier build keeps working until the files that refer to the others are replaced.
         let (last, first): (Vec<_>, Vec<_>) =
             self.files().partition(|(name, _)| [INDEX, WORKER].contains(name));
@@ -33,16 +34,22 @@ impl Site {
         Ok(())
     }
 
-    /// Fails if writing the page and, if wanted, its single file would replace a file that no earlier build wrote.
+    /// Fails if writing the page and, if wanted, its single file would replace a file that no earlier build wrote,
+    /// or a course by the plain page.
     #[doc(hidden)]
     pub fn check_folder(&self, folder: &Path, with_single_file: bool) -> Result<()> {
         if with_single_file {
             ensure_single_file_replaceable(folder)?;
         }
-        self.ensure_replaceable(&EarlierBuild::read(folder))
-    }
-
-    fn ensure_replaceable(&self, earlier: &EarlierBuild) -> Result<()> {
+        let has_course =
+            |file| fs::read_to_string(folder.join(file)).is_ok_and(|page| page.contains(COURSE_TAG));
+        ensure!(
+            self.text(INDEX)?.contains(COURSE_TAG)
+                || !has_course(INDEX) && !(with_single_file && has_course(SINGLE_FILE)),
+            "{} holds a published course, so nothing was written; update it with --course, or choose another folder",
+            folder.display()
+        );
+        let earlier = EarlierBuild::read(folder);
         self.files().try_for_each(|(name, bytes)| earlier.ensure_replaceable(name, bytes))
     }
 }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 const OWNER: usize = 1_000_000;
+const SERVER_KEY: &str = "for all lecturers";
 
 fn secret(number: usize) -> String {
     format!("{number:032x}")
@@ -34,16 +35,19 @@ struct Reply {
     body: Value,
 }
 
-struct Client(Router);
+/// A relay, and the pass that updates have by default.
+struct Client(Router, Option<String>);
 
 impl Client {
+    /// A server whose lecturers all have its key.
     fn new() -> Self {
-        Client::with_access(OWNER, None)
+        let access = Access::new(secret(OWNER).try_into().expect("a key"), Some(SERVER_KEY));
+        Client(routes(access, "https://example.org/join"), Some(Secret::digest(SERVER_KEY).to_hex()))
     }
 
     fn with_access(owner: usize, server_key: Option<&str>) -> Self {
         let access = Access::new(secret(owner).try_into().expect("a key"), server_key);
-        Client(routes(access, "https://example.org/join"))
+        Client(routes(access, "https://example.org/join"), None)
     }
 
     async fn sign_in(&self, key: &str) -> Reply {
@@ -63,7 +67,10 @@ impl Client {
         self.post("/relay/lecture", update).await.status
     }
 
-    async fn post(&self, path: &str, body: Value) -> Reply {
+    async fn post(&self, path: &str, mut body: Value) -> Reply {
+        if path == "/relay/lecture" && body["pass"].is_null() {
+            body["pass"] = json!(self.1);
+        }
         let request =
             Request::post(path).header(CONTENT_TYPE, "application/json").body(Body::from(body.to_string()));
         let Ok(response) = self.0.clone().oneshot(request.expect("a request")).await;
@@ -219,7 +226,16 @@ async fn server_key_is_needed_to_open_a_room_but_not_to_vote() {
     assert_eq!(relay.open_with(1, "pass", pass).await, StatusCode::OK);
     relay.update(1, 1, poll(1, "open")).await;
     assert_eq!(relay.vote(1, 1, 1, 0).await, StatusCode::OK);
-    assert_eq!(Client::new().sign_in("").await, Reply { status: StatusCode::OK, body: Value::Null });
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_server_key_only_the_printed_link_opens_a_room() {
+    let relay = Client::with_access(OWNER, None);
+    assert_eq!(relay.update(1, 0, Value::Null).await.status, StatusCode::UNAUTHORIZED);
+    assert_eq!(relay.open_with(1, "pass", secret(5)).await, StatusCode::UNAUTHORIZED);
+    assert_eq!(relay.sign_in("").await.status, StatusCode::FORBIDDEN);
+    assert_eq!(relay.sign_in(&secret(OWNER)).await, Reply { status: StatusCode::OK, body: Value::Null });
+    assert_eq!(relay.open_with(1, "pass", secret(OWNER)).await, StatusCode::OK);
 }
 
 #[tokio::test(start_paused = true)]
@@ -256,7 +272,7 @@ async fn largest_poll_and_member_list_fit_one_update() {
     let mut poll = poll(1, "open");
     poll["text"] = "x".repeat(POLL_BYTES_MAX - 100).into();
     let admitted: Vec<u64> = (1..).map(|index| (1 << 48) - index).take(PHONES_MAX).collect();
-    let update = json!({"key": secret(1), "pass": secret(2), "replaces": secret(3), "revision": u64::MAX, "poll": poll, "admitted": admitted});
+    let update = json!({"key": secret(1), "pass": secret(OWNER), "replaces": secret(3), "revision": u64::MAX, "poll": poll, "admitted": admitted});
     assert_eq!(Client::new().post("/relay/lecture", update).await.status, StatusCode::OK);
 }
 

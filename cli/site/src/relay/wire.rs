@@ -145,6 +145,7 @@ pub struct Vote {
 pub enum Refusal {
     UnknownRoom,
     KeyRequired,
+    LinkRequired,
     CodeTaken,
     TooManyRooms,
     RoomFull,
@@ -161,7 +162,10 @@ impl IntoResponse for Refusal {
     fn into_response(self) -> Response {
         let reply = match self {
             Refusal::UnknownRoom => (StatusCode::NOT_FOUND, "no room has this code"),
-            Refusal::KeyRequired => (StatusCode::UNAUTHORIZED, "opening a room needs the server key"),
+            Refusal::KeyRequired => {
+                (StatusCode::UNAUTHORIZED, "opening a room needs the lecturer's link or the server key")
+            }
+            Refusal::LinkRequired => (StatusCode::FORBIDDEN, "opening a room needs the lecturer's link"),
             Refusal::CodeTaken => (StatusCode::FORBIDDEN, "another lecturer's key has the same room code"),
             Refusal::TooManyRooms => (StatusCode::INSUFFICIENT_STORAGE, "the relay has no free room"),
             Refusal::RoomFull => (StatusCode::INSUFFICIENT_STORAGE, "the room is full"),

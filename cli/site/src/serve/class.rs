@@ -1,6 +1,7 @@
 //! Sets up `serve --class`: the relay, and the addresses for the lecturer and the students.
 
 use super::Class;
+use super::lecturer::Lecturer;
 use super::network::{self, Interface};
 use super::options::{Options, PublicUrl};
 use crate::relay::{self, Access, Secret};
@@ -11,7 +12,9 @@ use axum::http::StatusCode;
 use axum::middleware::{self, Next};
 use hyper_util::service::TowerToHyperService;
 use std::env::{self, VarError};
+use std::fs;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::path::Path;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -20,19 +23,53 @@ const REQUEST: Duration = Duration::from_secs(30);
 /// Supplies `--server-key` without showing it in the list of processes.
 const KEY_VARIABLE: &str = "PAXOSCOPE_SERVER_KEY";
 const KEY_BYTES_MAX: usize = 256;
+/// Holds the key of the printed link, within the user's cache folder.
+const KEY_FILE: &str = "paxoscope/lecturer-key";
+const KEY_LIFETIME: Duration = Duration::from_hours(4);
 
 /// Starts a class on a server that listens at `bound`.
 pub(super) fn start(bound: SocketAddr, options: &Options) -> Result<Class> {
     let addresses = Addresses::new(bound, options.public_url.as_ref(), network::interfaces);
-    let owner = Secret::random().context("cannot make the lecturer's key")?;
     let server_key = server_key(options.server_key.clone(), env::var(KEY_VARIABLE))?;
+    // With a server key, the lecturers' passes outlast a restart anyway.
+    let key_file = dirs::cache_dir().filter(|_| server_key.is_none()).map(|cache| cache.join(KEY_FILE));
+    let owner = lecturer_key(key_file.as_deref())?;
+    let lecturer = Lecturer { key: Some(owner.to_hex()), is_behind_proxy: options.public_url.is_some() };
     let access = Access::new(owner, server_key.as_deref());
     Ok(Class {
         lecturer_link: addresses.lecturer(access.owner()),
         instructions: addresses.instructions(&access),
+        lecturer,
         local: addresses.local.clone(),
         new_relay: Box::new(move || relay::routes(access.clone(), &addresses.join())),
     })
+}
+
+/// Returns the key for the printed link. A recent one is used again, so that the lecturer's page keeps its room when the
+/// server is restarted during a lecture.
+fn lecturer_key(file: Option<&Path>) -> Result<Secret> {
+    let is_recent = |file: &&Path| {
+        let age = file.metadata().and_then(|metadata| metadata.modified()).map(|time| time.elapsed());
+        matches!(age, Ok(Ok(age)) if age < KEY_LIFETIME)
+    };
+    let recent = file.filter(is_recent).and_then(|file| fs::read_to_string(file).ok()?.try_into().ok());
+    if let Some(key) = recent {
+        return Ok(key);
+    }
+    let key = Secret::random().context("cannot make the lecturer's key")?;
+    // Without the file, the lecturer only has to open the new link after a restart.
+    file.map(|file| store_privately(file, &key.to_hex()));
+    Ok(key)
+}
+
+/// Only its owner can read a temporary file.
+fn store_privately(file: &Path, text: &str) -> Result<()> {
+    let folder = file.parent().context("a file has a folder")?;
+    fs::create_dir_all(folder)?;
+    let temporary = tempfile::NamedTempFile::new_in(folder)?;
+    fs::write(&temporary, text)?;
+    temporary.persist(file)?;
+    Ok(())
 }
 
 /// Returns the key from the flag, or else from the environment. An unusable key is an error, and never an open server.
@@ -120,11 +157,13 @@ impl Addresses {
                 self.alternatives.join("\n  ")
             )
         };
-        let lecturers = if access.needs_key() { "Lecturers with the server key" } else { "Other lecturers" };
+        let lecturers = if access.has_server_key() {
+            format!("Lecturers with the server key get a room of their own at {}lecture\n", self.students)
+        } else {
+            String::new()
+        };
         format!(
-            "{lecturers} get a room of their own at {}lecture\nStudents join at {}\n{advice}\
-             Your link, which must stay off the projector: {}\n",
-            self.students,
+            "{lecturers}Students join at {}\n{advice}Your link, which must stay off the projector: {}\n",
             self.join(),
             self.lecturer(access.owner())
         )
@@ -141,6 +180,19 @@ mod tests {
             |address: &str| Interface { name: "en0".into(), address: address.parse().expect("an address") };
         let interfaces = || network.unwrap_or_default().split_whitespace().map(interface).collect();
         Addresses::new(bound.parse().expect("an address"), public.as_ref(), interfaces)
+    }
+
+    #[test]
+    fn lecturer_key_outlasts_a_restart_but_not_a_long_break() -> Result<()> {
+        let folder = tempfile::tempdir()?;
+        let file = folder.path().join(KEY_FILE);
+        let key = lecturer_key(Some(&file))?;
+        assert!(lecturer_key(Some(&file))? == key);
+        let stored = fs::File::options().write(true).open(&file)?;
+        stored.set_modified(stored.metadata()?.modified()? - KEY_LIFETIME)?;
+        drop(stored);
+        assert!(lecturer_key(Some(&file))? != key);
+        Ok(())
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use anyhow::{Result, anyhow};
 use hyper::body::{Body, Bytes, Incoming};
 use hyper::server::conn::http1;
-use hyper::service::Service;
+use hyper::service::{Service, service_fn};
 use hyper::{Request, Response};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use socket2::{Domain, Socket, Type};
@@ -68,10 +68,14 @@ where
             connections.join_next().await;
         }
         match listener.accept().await {
-            Ok((stream, _)) => {
+            Ok((stream, peer)) => {
                 stream.set_nodelay(true).ok();
-                connections
-                    .spawn(timeout(LIFETIME, http.serve_connection(TokioIo::new(stream), service.clone())));
+                let service = service.clone();
+                let with_peer = service_fn(move |mut request: Request<Incoming>| {
+                    request.extensions_mut().insert(peer);
+                    service.call(request)
+                });
+                connections.spawn(timeout(LIFETIME, http.serve_connection(TokioIo::new(stream), with_peer)));
             }
             // The client has given up, or the system is short of resources.
             Err(_) => sleep(Duration::from_millis(50)).await,

@@ -50,7 +50,7 @@ impl Files {
         let kind = mime_guess::from_path(name).first_raw().unwrap_or("application/octet-stream");
         let response = response
             .header(CONTENT_TYPE, kind)
-            .header(CACHE_CONTROL, "no-cache")
+            .header(CACHE_CONTROL, "no-cache, private")
             .header(VARY, "accept-encoding");
         let encodings =
             request.headers.get(ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or_default();

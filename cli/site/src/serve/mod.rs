@@ -4,6 +4,7 @@
 mod class;
 mod connections;
 mod files;
+mod lecturer;
 #[cfg(feature = "serve")]
 mod network;
 mod options;
@@ -15,6 +16,7 @@ use files::Files;
 use hyper::Request;
 use hyper::http::request::Parts;
 use hyper::service::service_fn;
+use lecturer::Lecturer;
 use std::future::ready;
 use std::io::{Write as _, stdout};
 use std::net::{Ipv4Addr, TcpListener};
@@ -28,8 +30,15 @@ pub struct Server {
     listener: TcpListener,
     opens_browser: bool,
     method: Method,
-    files: Arc<Mutex<Files>>,
+    editions: Arc<Mutex<Editions>>,
     class: Option<Class>,
+}
+
+#[derive(Default)]
+struct Editions {
+    public: Files,
+    /// What the lecturer gets instead.
+    private: Option<Files>,
 }
 
 /// What `--class` adds to a server.
@@ -38,6 +47,7 @@ struct Class {
     local: String,
     lecturer_link: String,
     instructions: String,
+    lecturer: Lecturer,
     /// Makes a relay that has no rooms yet.
     #[cfg(feature = "serve")]
     new_relay: Box<dyn Fn() -> axum::Router + Send + Sync>,
@@ -64,17 +74,29 @@ impl Server {
             None
         };
         let method = if options.poll { Method::Poll } else { Method::Automatic };
-        Ok(Server { listener, opens_browser: !options.no_open, method, files: Arc::default(), class })
+        Ok(Server { listener, opens_browser: !options.no_open, method, editions: Arc::default(), class })
     }
 
     /// Sets the page to serve.
     pub fn show(&self, site: Site) -> Result<()> {
+        let editions = Editions { public: self.files(site)?, private: None };
+        *self.editions.lock().expect("no holder panics") = editions;
+        Ok(())
+    }
+
+    /// Sets the page to serve, and the one that only the lecturer gets.
+    pub fn show_with_private(&self, public: Site, private: Site) -> Result<()> {
+        let editions = Editions { public: self.files(public)?, private: Some(self.files(private)?) };
+        *self.editions.lock().expect("no holder panics") = editions;
+        Ok(())
+    }
+
+    fn files(&self, site: Site) -> Result<Files> {
         let site = site.without_offline_cache()?;
         let files = Files::new(if self.class.is_some() { with_relay_marker(site)? } else { site });
         #[cfg(feature = "serve")]
         let files = if self.class.is_some() { files.compressed() } else { files };
-        *self.files.lock().expect("no holder panics") = files;
-        Ok(())
+        Ok(files)
     }
 
     /// Calls `start` and then serves until the process ends. Whenever one of `paths` changes, from before that call
@@ -115,8 +137,13 @@ impl Server {
     /// Serves without printing anything. Dropping the future closes every connection.
     #[doc(hidden)]
     pub async fn serve(&self) -> Result<()> {
-        let files = Arc::clone(&self.files);
-        let file = move |request: Parts| files.lock().expect("no holder panics").respond(&request);
+        let editions = Arc::clone(&self.editions);
+        let lecturer = self.class.as_ref().map(|class| class.lecturer.clone()).unwrap_or_default();
+        let file = move |request: Parts| {
+            let editions = editions.lock().expect("no holder panics");
+            let private = editions.private.as_ref().filter(|_| lecturer.has_sent(&request));
+            private.unwrap_or(&editions.public).respond(&request)
+        };
         let listener = tokio::net::TcpListener::from_std(self.listener.try_clone()?)?;
         #[cfg(feature = "serve")]
         if let Some(class) = &self.class {

@@ -28,7 +28,7 @@ pub struct Options {
     /// With --class: the address of a proxy that forwards to this server
     #[cfg_attr(feature = "serve", arg(long, value_name = "URL", requires = "class"))]
     pub public_url: Option<PublicUrl>,
-    /// With --class: only lecturers who enter this key can open a room [default: `$PAXOSCOPE_SERVER_KEY`]
+    /// With --class: other lecturers who enter this key can open a room too [default: `$PAXOSCOPE_SERVER_KEY`]
     #[cfg_attr(feature = "serve", arg(long, value_name = "KEY", requires = "class"))]
     pub server_key: Option<String>,
 }

@@ -7,10 +7,8 @@ mod jekyll;
 mod mdbook;
 mod obsidian;
 mod pattern;
-mod unread;
 
 use super::boundary::Boundary;
-use super::diagnostic::Diagnostic;
 use super::front_matter::FrontMatter;
 use super::lesson_files::LessonFile;
 use super::paths::{composed, join};
@@ -34,8 +32,6 @@ pub struct Generator {
     sites: Vec<Jekyll>,
     books: Vec<Book>,
     vaults: Vec<Vault>,
-    /// One for each other tool that the folder shows signs of.
-    pub warnings: Vec<Diagnostic>,
 }
 
 const UNREADABLE: &str =
@@ -57,7 +53,6 @@ impl Generator {
         // A folder sorts before those within it.
         let folders: BTreeSet<&str> = subfolders.filter(|_| has_subfolders).chain([""]).collect();
         generator.vaults.extend(Vault::around(course).context(UNREADABLE)?);
-        let mut public = Vec::new();
         for folder in folders {
             // Themes and installed packages have configurations of their own, which need not be valid.
             let is_private = !folder.is_empty()
@@ -66,10 +61,8 @@ impl Generator {
                     || boundary.withholds(folder.trim_end_matches('/')).is_some());
             if !is_private {
                 generator.read_folder(course, folder).context(UNREADABLE)?;
-                public.push(folder);
             }
         }
-        generator.warnings = unread::warnings(course, &public);
         if has_subfolders {
             generator.describe_site(course);
         }

@@ -2,8 +2,8 @@
 
 use super::Passage;
 use super::style::{Attributes, StyleSheet};
-use crate::course::markdown::{Markdown, Ranges, line_end, line_start, regex};
 use html5gum::{DefaultEmitter, Token, Tokenizer};
+use paxoscope::lesson::public::markdown::{Markdown, Ranges, line_end, line_start, regex};
 use pulldown_cmark::Event;
 use regex_lite::Regex;
 use std::ops::Range;
@@ -152,7 +152,7 @@ fn hidden_element(body: &str, tag: &Tag, later: &[Tag], styles: &StyleSheet) -> 
         body[line_start(body, range.start)..range.start].trim_matches([' ', '\t', '>']).is_empty();
     let has_values = attributes.values().any(|value| !value.is_empty());
     let is_html = has_values || is_among(name, CONTAINERS) || is_among(name, COMMON) || starts_line;
-    (is_html && (is_styled || is_never_shown)).then(|| Passage::open(body, range.start, &what))
+    (is_html && (is_styled || is_never_shown)).then(|| Passage::open(range.start, &what))
 }
 
 /// Finds what kramdown's `{: .hidden}` or Pandoc's `[text]{.hidden}` applies to.

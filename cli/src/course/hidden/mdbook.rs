@@ -1,6 +1,6 @@
 //! Removes the lines that mdBook hides in code blocks.
 
-use crate::course::markdown::{Edit, Markdown, edited};
+use paxoscope::lesson::public::markdown::{Edit, Markdown, edited};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 use std::collections::BTreeMap;
 

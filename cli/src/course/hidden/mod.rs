@@ -1,97 +1,124 @@
 //! Removes the text that the author's own tool would not show. A site contains the source of each lesson, so whatever stays here is
 //! public. Lines keep their numbers.
+//!
+//! These rules do not grow. `signs/` stops at whatever else may hide text.
 
-mod definitions;
 mod html;
-mod liquid;
 mod mdbook;
 mod slides;
 mod style;
-mod tex;
 
 use super::diagnostic::{Diagnostic, Severity};
 use super::generator::Generator;
 use super::lesson_files::LessonFile;
-use super::markdown::{regex, without};
+use super::signs::Sign;
 use paxoscope::lesson::Manuscript;
+use paxoscope::lesson::public::markdown::{Edit, Markdown, edited, regex, without};
 use regex_lite::Regex;
 use std::ops::Range;
 use std::sync::LazyLock;
 
+/// Each unclosed comment takes another parse.
+const OPEN_COMMENTS_MAX: usize = 50;
+
 /// A passage that is left out.
 struct Passage {
     range: Range<usize>,
-    /// What the passage is, as in "a Liquid condition". The author is not told about a comment.
-    what: Option<String>,
-    /// Whether its end is marked. Otherwise it takes the rest of the text.
+    /// What the passage is, as in "a hidden ::: block".
+    what: String,
+    /// Without an end it is only a sign, because we would have to guess how much it hides.
     is_closed: bool,
 }
 
 impl Passage {
     fn closed(range: Range<usize>, what: &str) -> Self {
-        Passage { range, what: Some(what.to_owned()), is_closed: true }
+        Passage { range, what: what.to_owned(), is_closed: true }
     }
 
-    /// A passage whose end is missing. As with a comment, a stray marker must not remove a lesson's steps.
-    fn open(body: &str, start: usize, what: &str) -> Self {
-        static SCRIPT: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)\n[`~]{3,} *run\b"));
-        let end = SCRIPT.find_at(body, start).map_or(body.len(), |script| script.start());
-        Passage { range: start..end, what: Some(what.to_owned()), is_closed: false }
+    fn open(start: usize, what: &str) -> Self {
+        Passage { range: start..start, what: what.to_owned(), is_closed: false }
     }
 }
 
-/// Returns a file's source without its hidden text, and names the passages that the author may not think of as hidden.
-pub fn remove(file: &LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) -> String {
+/// Removes a file's hidden text, and names the passages that the author may not think of as hidden.
+pub fn remove(file: &mut LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) {
     let (front_matter, body) = Manuscript::split(&file.source);
+    let body = if file.manuscript.is_note { with_fenced_highlights(&body) } else { body };
     let mut report = Report { file, lines_before: front_matter.matches('\n').count(), diagnostics };
-    // Jekyll evaluates Liquid before it reads anything else.
-    let body = report.remove(&body, liquid::passages(&body, generator.uses_liquid(&file.path)));
-    let body = if file.manuscript.is_note { liquid::with_fenced_highlights(&body) } else { body };
-    let mut warnings = Vec::new();
-    let body = Manuscript::without_comments(&body, &mut warnings);
-    for warning in warnings {
-        report.add(Severity::Warning, warning.message, warning.line, warning.column);
-    }
+    let body = report.remove_comments(body);
     let body = report.remove(&body, html::passages(&body));
     let mut body = report.remove(&body, slides::passages(&body));
     if let Some(prefixes) = generator.hidden_lines(&file.path) {
         body = mdbook::without_hidden_lines(&body, prefixes);
     }
-    let body = without(&body, tex::comments(&body));
-    // This comes last, because a citation in hidden text does not count.
-    front_matter + &definitions::without_unused(body)
+    file.set_source(front_matter + &body);
+}
+
+/// Turns Jekyll's tags around highlighted code into fences, so that nothing in it is taken for a comment.
+fn with_fenced_highlights(body: &str) -> String {
+    static TAG: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^\{%-? *(?:end)?highlight\b[^%\n]*%\} *$"));
+    let code = Markdown::new(body).code();
+    let tags = TAG.find_iter(body).filter(|tag| !code.contains(tag.start()));
+    edited(body, tags.map(|tag| Edit { range: tag.range(), text: "```".to_owned() }).collect())
 }
 
 struct Report<'a> {
-    file: &'a LessonFile,
+    file: &'a mut LessonFile,
     /// The number of lines before the body.
     lines_before: usize,
     diagnostics: &'a mut Vec<Diagnostic>,
 }
 
 impl Report<'_> {
+    /// The start of a comment that is never closed is a sign, and becomes text.
+    fn remove_comments(&mut self, mut body: String) -> String {
+        for _ in 0..OPEN_COMMENTS_MAX {
+            let mut warnings = Vec::new();
+            let public = Manuscript::without_comments(&body, &mut warnings);
+            let mut unclosed = None;
+            for warning in warnings {
+                let at = offset(&body, warning.line, warning.column);
+                if body[at..].starts_with('[') {
+                    self.add_sign(
+                        warning.line,
+                        "It is unclear where this comment ends. Use <!-- … --> instead.",
+                    );
+                } else {
+                    self.add_sign(
+                        warning.line,
+                        "This comment is never closed. Close it, or put a backslash before it.",
+                    );
+                    unclosed = unclosed.or(Some(at));
+                }
+            }
+            let Some(at) = unclosed else { return public };
+            body.insert(at, '\\');
+        }
+        Manuscript::without_comments(&body, &mut Vec::new())
+    }
+
     fn remove(&mut self, body: &str, passages: Vec<Passage>) -> String {
         for Passage { range, what, is_closed } in &passages {
-            let Some(what) = what else { continue };
             let before = &body[..range.start];
             let line = before.matches('\n').count() + 1;
             let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
             if *is_closed {
-                self.add(Severity::Note, format!("Left out: {what}."), line, column);
+                let note = Diagnostic::new(Severity::Note, &self.file.name, format!("Left out: {what}."));
+                self.diagnostics.push(note.at(self.lines_before + line, column));
             } else {
-                self.add(
-                    Severity::Warning,
-                    format!("Left out: {what}, and all text after it, because it has no end."),
-                    line,
-                    column,
-                );
+                self.add_sign(line, &format!("This starts {what} that is never closed."));
             }
         }
         without(body, passages.into_iter().map(|passage| passage.range).collect())
     }
 
-    fn add(&mut self, severity: Severity, message: String, line: usize, column: usize) {
-        self.diagnostics
-            .push(Diagnostic::new(severity, &self.file.name, message).at(self.lines_before + line, column));
+    fn add_sign(&mut self, line: usize, message: &str) {
+        self.file.signs.push(Sign { line: self.lines_before + line, message: message.to_owned() });
     }
+}
+
+/// The byte offset of a line and column, which count from 1.
+fn offset(text: &str, line: usize, column: usize) -> usize {
+    let start: usize = text.split_inclusive('\n').take(line - 1).map(str::len).sum();
+    start + text[start..].chars().take(column - 1).map(char::len_utf8).sum::<usize>()
 }

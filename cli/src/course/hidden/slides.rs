@@ -1,10 +1,10 @@
-//! Finds the speaker notes, the skipped slides and the conditional blocks of remark, Pandoc, Quarto and Sphinx.
+//! Finds the speaker notes and the skipped slides of remark, Pandoc and Quarto.
 
 use super::Passage;
 use super::html::attribute_list;
 use super::style::StyleSheet;
-use crate::course::markdown::{Markdown, division_label, regex};
-use regex_lite::{Captures, Regex};
+use paxoscope::lesson::public::markdown::{Markdown, regex};
+use regex_lite::Regex;
 use std::ops::Range;
 use std::sync::LazyLock;
 
@@ -25,14 +25,18 @@ pub fn passages(body: &str) -> Vec<Passage> {
         start += text.len() + 1;
     }
     let mut passages = remark(body, &lines);
-    passages.extend(fenced_divisions(body, &lines));
+    passages.extend(fenced_divisions(&lines));
     passages
 }
 
 /// In remark, `---` starts a slide and `--` a further step of one. The notes of either follow `???`.
 fn remark(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
     static PROPERTY: LazyLock<Regex> = LazyLock::new(|| regex(r"^[\w-]+:"));
+    static SCRIPT: LazyLock<Regex> = LazyLock::new(|| regex(r"(?i)\n[`~]{3,} *run\b"));
     let is_separator = |line: &Line<'_>| ["---", "--"].contains(&line.text);
+    if !lines.iter().any(is_separator) {
+        return Vec::new();
+    }
     let mut passages = Vec::new();
     let mut is_excluded = false;
     for slide in lines.split_inclusive(is_separator) {
@@ -51,46 +55,40 @@ fn remark(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
         };
         let separator = slide.last().filter(|line| is_separator(line));
         let end = separator.map_or(body.len(), |line| line.range.start);
-        passages.push(Passage::closed(start..end.min(Passage::open(body, start, what).range.end), what));
+        // A stray marker must not remove a lesson's steps.
+        let script = SCRIPT.find_at(body, start).map_or(body.len(), |script| script.start());
+        passages.push(Passage::closed(start..end.min(script), what));
     }
     passages
 }
 
-/// Whether a block's label makes it depend on a profile, a tag or a format. A site is HTML, and knows nothing else.
-fn is_conditional(label: &str) -> bool {
-    static CONDITION: LazyLock<Regex> = LazyLock::new(|| {
-        regex(r#"(?i)\b((?:when|unless)-[\w-]+)\s*=\s*["']?([^\s"'}]*)|^\{?(?:only|ifconfig)\b"#)
-    });
-    let holds = |found: &Captures<'_>| {
-        let [key, value] = [1, 2].map(|group| found.get(group).map_or("", |part| part.as_str()));
-        key == "when-format" && value.starts_with("html")
-            || key == "unless-format" && ["pdf", "latex"].contains(&value)
-    };
-    CONDITION.captures_iter(label).any(|found| !holds(&found))
-}
-
-/// Finds `::: notes`, `::: {.hidden}` and conditional blocks, up to the matching `:::`.
-fn fenced_divisions(body: &str, lines: &[Line<'_>]) -> Vec<Passage> {
+/// Finds `::: notes` and `::: {.hidden}`, up to the matching `:::`.
+fn fenced_divisions(lines: &[Line<'_>]) -> Vec<Passage> {
+    const WHAT: &str = "a hidden ::: block";
     let styles = StyleSheet::new(std::iter::empty());
     let mut passages = Vec::new();
-    let (mut start, mut what) = (0, "");
+    let mut start = 0;
     // The number of open divisions, counted from the hidden one.
     let mut depth = 0;
     for line in lines {
         let Some(label) = division_label(line.text) else { continue };
         if depth > 0 {
             depth += if label.is_empty() { -1 } else { 1 };
-            passages.extend((depth == 0).then(|| Passage::closed(start..line.range.end, what)));
+            passages.extend((depth == 0).then(|| Passage::closed(start..line.range.end, WHAT)));
             continue;
         }
         let list = label.strip_prefix('{').map_or_else(|| format!(".{label}"), |list| list.replace('}', ""));
         // Pandoc turns speaker notes into this element.
-        let is_hidden = styles.hides("aside", &attribute_list(&list));
-        if is_hidden || is_conditional(label) {
-            what = if is_hidden { "a hidden ::: block" } else { "a conditional ::: block" };
+        if styles.hides("aside", &attribute_list(&list)) {
             (start, depth) = (line.range.start, 1);
         }
     }
-    passages.extend((depth > 0).then(|| Passage::open(body, start, what)));
+    passages.extend((depth > 0).then(|| Passage::open(start, WHAT)));
     passages
+}
+
+/// Returns what follows the colons of a `:::` line, which may be in a quotation or start a list item. It is empty at a block's end.
+fn division_label(line: &str) -> Option<&str> {
+    static MARKERS: LazyLock<Regex> = LazyLock::new(|| regex(r"^(?:[ \t>]|[-*+][ \t]|\d+[.)][ \t])*:::"));
+    Some(line[MARKERS.find(line)?.end()..].trim_matches([':', ' ', '\t']))
 }

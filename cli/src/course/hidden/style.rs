@@ -1,6 +1,6 @@
 //! Decides from its attributes whether a browser would hide an element.
 
-use crate::course::markdown::regex;
+use paxoscope::lesson::public::markdown::regex;
 use regex_lite::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;

@@ -1,5 +1,6 @@
 //! Lectures with a simulated relay.
 
+mod links;
 mod rooms;
 
 use super::{Class, ClassAction, ClassVisit};

@@ -18,7 +18,7 @@ pub fn author_bar(dispatch: &Dispatch, author: &Author) -> Html {
                 { button("line", localized("own-edit"), send(dispatch, AuthorAction::Toggle)) }
                 { file_actions(dispatch, author, "line") }
             </p>
-            { link_field(author) }
+            { link_field(dispatch, author) }
         </>
     }
 }
@@ -32,10 +32,14 @@ fn file_actions(dispatch: &Dispatch, author: &Author, class: &'static str) -> Ht
     }
 }
 
-fn link_field(author: &Author) -> Html {
+fn link_field(dispatch: &Dispatch, author: &Author) -> Html {
+    let other = if author.link_has_notes { AuthorAction::Link } else { AuthorAction::LinkWithNotes };
     html! {
         if let Some(link) = &author.link {
             <input type="text" class="own-link" readonly=true aria-label={localized_attr("share-link-field")} value={[&*url::address_without_hash(), link].concat()} />
+            <label class="with-notes">
+                <input type="checkbox" checked={author.link_has_notes} onchange={send(dispatch, other)} />{ localized("lecture-with-notes") }
+            </label>
         }
     }
 }
@@ -64,7 +68,7 @@ pub fn LessonEditor(LessonEditorProps { author, view }: &LessonEditorProps) -> H
                 { file_actions(dispatch, author, "line small") }
                 { button("line small", localized("own-close"), send(dispatch, AuthorAction::Toggle)) }
             </p>
-            { link_field(author) }
+            { link_field(dispatch, author) }
             <SourceEditor text={Rc::clone(&author.source)} syntax={Syntax::Lesson} label={localized_attr("own-source")} caret_line={view.caret_line}
                 current_lines={Vec::from_iter(view.stop_line)} error_line={view.error_line} selection={view.selection.map(|selection| selection.serial)} {on_edit} {on_caret} />
             <div class="own-status" tabindex="0">

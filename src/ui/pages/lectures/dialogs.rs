@@ -98,8 +98,11 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
     let saved = state.lectures().saved.id_of(&lecture.source).map(LectureKey::Saved);
     let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
     let share = action(dispatch, "line", "nav-share", LectureAction::Toggle(LectureDialog::Share).into());
-    let outline =
-        link("button line", &LectureRoute::Outline(saved.unwrap_or_else(|| lecture.key.clone())), label);
+    let outline = link(
+        "button line",
+        &LectureRoute::Outline(saved.unwrap_or_else(|| lecture.shown_key().clone())),
+        label,
+    );
     Html::from_iter(vec![
         leaf(
             "p",
@@ -206,7 +209,7 @@ fn share(
     with_notes: &UseStateHandle<bool>,
 ) -> Html {
     let is_published = matches!(lecture.key, LectureKey::Named(_));
-    let key = if **with_notes { lecture.public_key.clone() } else { lecture.students_key() };
+    let key = if **with_notes { lecture.key_with_notes.clone() } else { lecture.public_key.clone() };
     let hint = match key {
         None => "lecture-no-link",
         Some(_) if is_published => "lecture-link-hint",

@@ -1,5 +1,10 @@
 //! Reads and checks the pictures of a course.
 
+mod metadata;
+mod svg;
+
+pub use metadata::without_metadata;
+
 use super::paths::extension;
 use paxoscope::share::FILE_MAX;
 use std::fs;

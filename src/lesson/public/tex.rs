@@ -1,6 +1,6 @@
 //! Finds the comments in formulas.
 
-use crate::course::markdown::{Markdown, regex};
+use super::markdown::{Markdown, regex};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 use regex_lite::Regex;
 use std::ops::Range;
@@ -9,6 +9,9 @@ use std::sync::LazyLock;
 /// Returns the text after each `%`. The sign itself stays, because it also joins two lines.
 pub fn comments(body: &str) -> Vec<Range<usize>> {
     static TOKEN: LazyLock<Regex> = LazyLock::new(|| regex(r"\\text\w*\{[^{}\n]*\}|\\.|%(.+)"));
+    if !body.contains('%') {
+        return Vec::new();
+    }
     let mut comments = Vec::new();
     for formula in formulas(body) {
         // mdBook doubles the backslashes of a formula's delimiters, and of its `\%`.
@@ -22,16 +25,13 @@ pub fn comments(body: &str) -> Vec<Range<usize>> {
 }
 
 /// Returns the TeX of each formula, without its delimiters.
-fn formulas(body: &str) -> Vec<Range<usize>> {
+pub fn formulas(body: &str) -> Vec<Range<usize>> {
     // A stray brace, a dollar sign or a blank line keeps the parser from recognizing a formula. It would then be shown as text.
     static DISPLAYED: LazyLock<Regex> = LazyLock::new(|| {
         regex(
             r"(?ms)^[> \t]*(?:\$\$([^$\n]*\n.*?)\$\$|\\\[[ \t]*(\n.*?)\\\]|\\begin\{[a-z*]+\}(.*?)^[> \t]*\\end\{)|\$\$[^\n]*?\$\$",
         )
     });
-    if !body.contains('%') {
-        return Vec::new();
-    }
     let markdown = Markdown::new(body);
     let mut formulas = Vec::new();
     for (event, range) in markdown.events() {

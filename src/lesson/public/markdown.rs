@@ -1,6 +1,6 @@
 //! Finds the parts of a body with the Markdown parser, and edits them without changing the numbers of the lines.
 
-use paxoscope::lesson::{MARKDOWN_OPTIONS, mask};
+use crate::lesson::parsing::mask::{OPTIONS, mask};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use regex_lite::{Captures, Regex};
 use std::ops::Range;
@@ -57,7 +57,7 @@ impl Markdown {
     }
 
     pub fn parser(&self) -> Parser<'_> {
-        Parser::new_ext(&self.0, MARKDOWN_OPTIONS | Options::ENABLE_TASKLISTS)
+        Parser::new_ext(&self.0, OPTIONS | Options::ENABLE_TASKLISTS)
     }
 
     pub fn events(&self) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
@@ -150,10 +150,4 @@ pub fn without(text: &str, mut ranges: Vec<Range<usize>>) -> String {
         }
     }
     result + &text[end..]
-}
-
-/// Returns what follows the colons of a `:::` line, which may be in a quotation or start a list item. It is empty at a block's end.
-pub fn division_label(line: &str) -> Option<&str> {
-    static MARKERS: LazyLock<Regex> = LazyLock::new(|| regex(r"^(?:[ \t>]|[-*+][ \t]|\d+[.)][ \t])*:::"));
-    Some(line[MARKERS.find(line)?.end()..].trim_matches([':', ' ', '\t']))
 }

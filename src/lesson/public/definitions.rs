@@ -1,6 +1,6 @@
 //! Removes the footnotes and link definitions that no visible text refers to.
 
-use crate::course::markdown::{Markdown, regex, without};
+use super::markdown::{Markdown, regex, without};
 use pulldown_cmark::{Event, Tag};
 use regex_lite::Regex;
 use std::collections::BTreeSet;
