@@ -6,8 +6,7 @@
 use super::lesson::task::Graded;
 use super::storage::runs::SavedRun;
 use super::{
-    Alert, Backup, Download, Guess, Navigation, Page, PresentationState, Problem, Request, Sandbox, Section,
-    Session,
+    Alert, Download, Guess, Navigation, Page, PresentationState, Problem, Request, Sandbox, Section, Session,
 };
 use crate::lesson::Catalogue;
 use crate::share::Route;
@@ -86,7 +85,6 @@ pub(crate) enum Effect {
     },
     /// Ticks or reopens lessons, after scores have arrived from elsewhere.
     UpdateTicks,
-    AddBackup(Rc<Backup>),
     RestoreRun(SavedRun),
     RestoreTab(String),
 }

@@ -109,8 +109,10 @@ pub use storage::drafts::merge_drafts;
 pub use storage::foreign::foreign_format;
 pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
-pub use storage::runs::{Saved, eviction_notice, merge_changed, merge_runs};
+pub use storage::runs::{Saved, merge_changed};
 pub use storage::site::{merge_fields, storage_scope};
+#[doc(hidden)]
+pub use storage::work::{Stored, Work};
 pub use view::announcement::Announcement;
 pub(crate) use view::announcement::Feedback;
 pub use view::dialog::{DialogKind, ExportFormat};

@@ -65,8 +65,6 @@ pub enum Problem {
     Run(RunError),
     /// A file of this many bytes exceeds the size limit.
     TooLarge(usize),
-    /// The browser refused to store the run.
-    NotKept,
     /// A picture is too large for the browser to render as PNG.
     NoPng,
     /// A request failed, with this error message.
@@ -149,7 +147,6 @@ impl Problem {
             Problem::Link(error) => error.words(),
             Problem::Run(error) => error.words(),
             Problem::TooLarge(bytes) => too_large_words(*bytes),
-            Problem::NotKept => say("problem-not-kept", &[]),
             Problem::NoPng => say("problem-no-png", &[]),
             Problem::Refused(message) => message.to_string(),
             Problem::ToolsLost => say("problem-tools-lost", &[]),

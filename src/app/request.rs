@@ -2,13 +2,14 @@
 
 use super::lecture::LectureAction;
 use super::{
-    AuthorAction, Backup, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat,
-    Goal, LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
-    TaskAction, TimeChange, ToolsAction, WhatIfAction,
+    AuthorAction, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal,
+    LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
+    Stored, TaskAction, TimeChange, ToolsAction, WhatIfAction, Work,
 };
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
 use crate::sim::{Event, MomentId, MsgId, Schedule};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A request to change the application state. Each variant belongs to one feature.
@@ -296,8 +297,8 @@ pub enum Transfer {
         /// The file's contents.
         text: Rc<str>,
     },
-    /// Download all drafts and progress, including these from browser storage.
-    ExportBackup(Rc<Backup>),
+    /// Download this tab's work, and what browser storage has.
+    ExportBackup(BTreeMap<Work, Stored>),
     /// Replay the next slice of a long run that is being imported.
     ContinueImport,
     /// Download the log grid or ballot table in this picture format, under this title.
@@ -305,9 +306,15 @@ pub enum Transfer {
     /// The same for the answer to a question.
     #[doc(hidden)]
     ExportExplanation(ExportFormat, Rc<str>, crate::scene::causes::Why),
-    /// The browser's storage is full or disabled.
+    /// Browser storage has this work, from an earlier visit or another tab.
     #[doc(hidden)]
-    StorageRefused,
+    Stored(Work, Stored),
+    /// The browser refuses to store exactly these kinds of work, because its storage is full or disabled.
+    #[doc(hidden)]
+    StorageRefused(Vec<Work>),
+    /// Make room by deleting the saved runs, except the open one.
+    #[doc(hidden)]
+    DeleteRuns,
 }
 
 impl Request {
@@ -329,13 +336,13 @@ impl Request {
             Request::Lab(action) => {
                 !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
             }
-            Request::Lecture(action) => !matches!(
-                action,
-                LectureAction::Fetched(..) | LectureAction::Stored(..) | LectureAction::Adopt(_)
-            ),
-            Request::Transfer(transfer) => {
-                !matches!(transfer, Transfer::ContinueImport | Transfer::StorageRefused)
+            Request::Lecture(action) => {
+                !matches!(action, LectureAction::Fetched(..) | LectureAction::Adopt(_))
             }
+            Request::Transfer(transfer) => !matches!(
+                transfer,
+                Transfer::ContinueImport | Transfer::Stored(..) | Transfer::StorageRefused(_)
+            ),
             Request::View(change) => !matches!(
                 change,
                 ViewChange::ShowError(_)

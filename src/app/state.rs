@@ -101,6 +101,7 @@ pub(super) struct Extension {
     pub notice: Option<String>,
     /// The notice that the latest import of a backup has given.
     pub import_notice: Option<String>,
+    pub storage: super::storage::work::Storage,
     pub key_hint: Option<super::KeyHint>,
     pub key_hint_count: u32,
     /// The steps that the last gesture took.

@@ -1,6 +1,5 @@
 //! The released methods of [`AppState`] that only ask one feature.
 
-use crate::app::lecture::SavedLectures;
 use crate::app::{
     AppState, ChallengeOutcome, ChallengeView, FindingView, LabRecord, LabView, Request, Score, VerdictsView,
 };
@@ -99,11 +98,6 @@ impl AppState {
     /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
         self.requests().import_progress()
-    }
-
-    #[doc(hidden)]
-    pub fn saved_lectures(&self) -> &SavedLectures {
-        &self.lectures().saved
     }
 
     #[doc(hidden)]

@@ -19,12 +19,12 @@ use super::hooks::deferred::use_deferred;
 use super::hooks::dropping::use_drop;
 use super::hooks::focus::{use_focus_rescue, use_heading_focus};
 use super::hooks::keys::use_keys;
-use super::hooks::lectures::{stored_lectures, use_lecture_files, use_lecture_pictures, use_saved_lectures};
+use super::hooks::lectures::{use_copies_of_course_pictures, use_lecture_files, use_lecture_pictures};
 use super::hooks::motion::{Motion, use_motion};
 use super::hooks::persistence::use_persistence;
 use super::hooks::playback::{use_clock, use_rapid_steps};
 use super::hooks::remote::{apply_presentation_styles, initial_mode, use_printing, use_remote};
-use super::hooks::saving::{TAB_KEY, TAB_LESSON_KEY, load_tab, use_records, use_saving, use_tab_state};
+use super::hooks::saving::{TAB_KEY, TAB_LESSON_KEY, load_tab, use_saving, use_storage_warning};
 use super::hooks::tools::{busy_note, use_tools};
 use super::pages::article::{NotePage, printable_lesson};
 use super::pages::construction::attempt::AttemptBar;
@@ -37,13 +37,12 @@ use super::pages::run::RunPage;
 use super::pages::section::SectionPage;
 use super::pages::what_if::WhatIfPage;
 use super::platform::document::site_catalogue;
-use super::platform::{document, dom, saved, url};
+use super::platform::{document, dom, saved, storage, url};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
-use crate::app::construction::ConstructionAction;
 use crate::app::{
-    AppState, CourseAction, DialogKind, LabAction, LabRecord, LayoutChange, LocaleSource, Navigation, Page,
-    PreferenceChange, Request, Scores, Screen,
+    AppState, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange, Progress, Request,
+    Screen, Transfer, Work, merge_fields,
 };
 use crate::protocol::script::IS_STARTER;
 use crate::scene::causes::Why;
@@ -99,22 +98,20 @@ fn Shell(props: &ShellProps) -> Html {
             saved::save_language(locale.wanted);
         }
     });
-    let storage_warning = use_records(state, &dispatch);
+    let storage_warning = use_storage_warning(state, &dispatch);
     let expiry_warning = use_persistence(state, &dispatch);
-    let lecture_warning = use_saved_lectures(state, &dispatch);
+    use_copies_of_course_pictures(state, &dispatch);
     let lecture_pictures = use_lecture_pictures(state);
-    use_tab_state(&store);
     let recovery = use_recovery(&store);
     use_effect_with(state.progress.lacks_letters, |lacks| {
         document::set_root_attr("data-letters", lacks.then_some("off"));
     });
-    use_effect_with(state.layout().preferences, |preferences| {
-        saved::LAYOUT.save(&serde_json::json!(preferences).to_string());
-    });
-    use_effect_with(state.construction_places().clone(), |places| {
-        if !places.is_empty() {
-            saved::CONSTRUCTIONS.save(&serde_json::json!(places).to_string());
-        }
+    let earlier_layout = use_mut_ref(String::new);
+    use_effect_with(state.layout().preferences, move |preferences| {
+        let layout = serde_json::json!(preferences).to_string();
+        let merged =
+            merge_fields(&layout, &earlier_layout.replace(layout.clone()), &storage::get(saved::LAYOUT_KEY));
+        storage::replace(saved::LAYOUT_KEY, &merged);
     });
     let state: &Store = &store;
     let screen = html! {
@@ -127,7 +124,7 @@ fn Shell(props: &ShellProps) -> Html {
                     { problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }
                     if let Some(view) = state.attempt() { <AttemptBar {view} /> }
                 </div>
-                { storage_warning }{ lecture_warning }
+                { storage_warning }
                 { notice(&dispatch, state) }{ key_hint(state) }
                 { busy_note(state) }
                 <CurrentPage state={state.clone()} />
@@ -160,13 +157,11 @@ fn printable(state: &Store) -> Html {
 }
 
 fn initial_state() -> AppState {
-    let mut state = AppState::new(saved::load_progress());
+    let mut state = AppState::new(Progress::from_storage(&saved::load(Work::Progress).text, ""));
     state.set_catalogue(site_catalogue());
-    state.handle(CourseAction::Restore(Scores::from_json(&saved::SCORES.load())));
-    state.author.kept = Rc::from(saved::DRAFTS.load());
-    state.handle(LabAction::Load(LabRecord::from_json(&saved::LAB.load())));
-    state.handle(stored_lectures());
-    state.take_up(&saved::RUNS.load());
+    for kind in Work::all() {
+        state.handle(Transfer::Stored(kind, saved::load(kind)));
+    }
     match saved::load_language() {
         Some(tag) => state.handle(PreferenceChange::Language(tag, LocaleSource::Person)),
         // Apply the most preferred language last, so that it wins.
@@ -176,9 +171,8 @@ fn initial_state() -> AppState {
             }
         }
     }
-    state.handle(LayoutChange::Restore(serde_json::from_str(&saved::LAYOUT.load()).unwrap_or_default()));
-    state.handle(ConstructionAction::Restore(
-        serde_json::from_str(&saved::CONSTRUCTIONS.load()).unwrap_or_default(),
+    state.handle(LayoutChange::Restore(
+        serde_json::from_str(&storage::get(saved::LAYOUT_KEY)).unwrap_or_default(),
     ));
     if let Some(action) = initial_mode() {
         state.handle(action);
@@ -192,6 +186,9 @@ fn initial_state() -> AppState {
         }
         request => state.handle(request),
     });
+    if is_reload {
+        state.restore_open_run(&load_tab(TAB_KEY));
+    }
     state.restore_tab(&load_tab(TAB_KEY));
     if let Some(start) = class_start() {
         state.handle(start);

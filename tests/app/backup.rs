@@ -1,37 +1,66 @@
-//! Backups of drafts and progress, and the notice about evicted runs.
+//! Backups, which have every kind of work.
 
 use super::presentation::opened;
-use paxoscope::app::{
-    AppState, Backup, Jump, Playback, Progress, Scores, Transfer, eviction_notice, merge_runs,
-};
-use std::rc::Rc;
+use crate::common::student::{backup, hear};
+use paxoscope::app::{AppState, Jump, LabAction, Navigation, Playback, Simulation, Stored, Transfer, Work};
 
-fn exported(state: &mut AppState, stored_drafts: &str) -> Rc<str> {
-    state.handle(Transfer::ExportBackup(
-        Backup::new(Progress::default(), Scores::default(), stored_drafts).into(),
-    ));
-    Rc::clone(&state.errands.finished().last().expect("a download").text)
+const VOTES: &str = r#"{"7":[{"origin":"Prediction","wording":{"title":"T","text":"Q","options":["a"],"right":0},"link":null,
+    "rounds":[{"id":7,"is_open":false,"ballots":null,"phones":[3],"hands":[0]}],"is_revealed":true,"is_watched":false}]}"#;
+
+fn go(state: &mut AppState, address: &str) {
+    state.handle(Navigation::Arrive(address.to_owned()));
+}
+
+fn with_all_kinds_of_work() -> AppState {
+    let mut state = opened("#/lesson/course-quorums/0");
+    state.handle(Jump::Last);
+    state.handle(Simulation::Choose(1));
+    go(&mut state, "#/lesson/one-proposer/0");
+    state.handle(Jump::Last);
+    go(&mut state, "#/lab/accept");
+    state.handle(LabAction::Edit("// mine".into()));
+    go(&mut state, "#/build/helwer/5/1");
+    for acceptors in 1..=9 {
+        go(&mut state, &format!("#/sandbox?acceptors={acceptors}"));
+        state.handle(Playback::Step);
+    }
+    state.handle(Transfer::Import("---\npaxoscope-lecture: 1\ntitle: W\n---\n".into()));
+    state.author.kept = "mine".into();
+    hear(&mut state, Work::Votes, VOTES);
+    state
 }
 
 #[test]
-fn backup_carries_drafts_progress_and_scores_to_another_browser() {
-    let mut old = opened("#/lesson/course-quorums/0");
-    old.handle(Jump::Last);
-    old.handle(paxoscope::app::Simulation::Choose(1));
-    old.author.kept = "mine".into();
-    let file = exported(&mut old, "from another tab");
-
-    let mut new = opened("#/lesson/duel/3");
-    new.author.kept = "newer".into();
+fn backup_carries_every_kind_of_work_to_another_browser() {
+    let old = with_all_kinds_of_work();
+    let mut new = opened("#/");
     for _ in 0..2 {
-        new.handle(Transfer::Import(Rc::clone(&file)));
+        new.handle(Transfer::Import(backup(&old)));
     }
-    let drafts: Vec<&str> = new.author.drafts().map(|(_, source)| source).collect();
-    assert_eq!(drafts, ["newer", "mine", "from another tab"]);
-    assert_eq!(new.progress.lessons.get("course-quorums"), old.progress.lessons.get("course-quorums"));
-    assert_eq!(new.progress.lessons.get("duel").map(|it| it.stop), Some(3));
-    assert!(new.scores() == old.scores() && **new.scores() != Scores::default());
-    assert_eq!(new.notice(), Some("Imported 2 drafts and your progress in 1 lesson."));
+    for kind in Work::all() {
+        assert!(old.has_work(kind), "{kind:?}");
+        assert_eq!(new.work(kind), old.work(kind), "{kind:?}");
+    }
+    let notice = "Imported your progress in 2 lessons, your answers, 1 draft, your lab code, your place in 1 construction, \
+                  9 runs, the votes of 1 lecture, 1 lecture.";
+    assert_eq!(new.notice(), Some(notice));
+}
+
+#[test]
+fn backup_has_what_another_tab_has_stored_since() {
+    let other = with_all_kinds_of_work();
+    let mut idle = opened("#/");
+    for kind in Work::all() {
+        hear(
+            &mut idle,
+            kind,
+            if kind == Work::Constructions { r#"{"helwer":{"beat":1,"slide":0}}"# } else { "" },
+        );
+    }
+    let stored = Work::all().map(|kind| (kind, Stored { text: other.work(kind).into(), written: None }));
+    idle.handle(Transfer::ExportBackup(stored.collect()));
+    let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
+    assert_eq!(json(&idle.errands.finished()[0].text), json(&backup(&other)));
 }
 
 #[test]
@@ -58,22 +87,5 @@ fn damaged_or_newer_backup_changes_nothing() {
         state.handle(Transfer::Import(text.into()));
         assert!(state.problem.as_ref().is_some_and(|it| it.words().contains(cause)), "{text}");
         assert!(state.author.kept.is_empty());
-    }
-}
-
-#[test]
-fn ninth_run_names_the_run_that_it_evicts() {
-    let mut stored = String::new();
-    for acceptors in 1..=9 {
-        let mut state = opened(&format!("#/sandbox?acceptors={acceptors}"));
-        state.handle(Playback::Step);
-        let next = merge_runs(&state.to_save().expect("a run"), &stored);
-        let notice = eviction_notice(&stored, &next);
-        assert_eq!(
-            notice.as_ref().map(|it| it.contains("acceptors=1")),
-            (acceptors == 9).then_some(true),
-            "{notice:?}"
-        );
-        stored = next;
     }
 }

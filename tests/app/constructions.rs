@@ -2,12 +2,13 @@
 
 use crate::common::runs::scheduled_events;
 use crate::common::seeds;
+use crate::common::student::hear;
 use crate::common::student::{at, make};
 use paxoscope::app::construction::{BeatView, ConstructionAction, Places, RuleMark, Status};
 use paxoscope::app::lecture::{Clip, LectureAction};
 use paxoscope::app::{
-    AppState, Backup, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Progress, Scores,
-    Simulation, Transfer, request_for,
+    AppState, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Simulation, Transfer, Work,
+    request_for,
 };
 use paxoscope::check::{Property, judge, properties};
 use paxoscope::lesson::construction::{BeatKind, Construction};
@@ -182,7 +183,7 @@ fn place_is_remembered_across_visits() {
     let stored = serde_json::to_string(state.construction_places()).expect("JSON");
     assert_eq!(stored, r#"{"helwer":{"beat":5,"slide":1}}"#);
     let mut later = at("#/constructions");
-    later.handle(ConstructionAction::Restore(serde_json::from_str(&stored).expect("places")));
+    hear(&mut later, Work::Constructions, &stored);
     let link = later.construction_places().unfinished(&deck).expect("a place");
     assert_eq!((link.name, link.route.to_string()), ("Every value", state.address()));
     let finished = slides("helwer").pop().expect("an ending");
@@ -193,7 +194,7 @@ fn place_is_remembered_across_visits() {
 #[test]
 fn backup_keeps_the_later_place() {
     let mut state = at("#/build/helwer/5/1");
-    state.handle(Transfer::ExportBackup(Rc::new(Backup::new(Progress::default(), Scores::default(), ""))));
+    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
     let file = state.errands.finished().last().expect("a download").text.clone();
     for (own, kept) in
         [("#/build/helwer/2/0", "#/build/helwer/5/1"), ("#/build/helwer/7/0", "#/build/helwer/7/0")]
@@ -347,4 +348,17 @@ fn verdict_on_a_random_failure_is_true_of_its_replay() {
         }
     }
     assert!(["Repaired", "Still", "This"].iter().all(|word| verdicts.contains(*word)), "{verdicts:?}");
+}
+
+#[test]
+fn finished_construction_stays_finished_in_this_tab_and_in_others() {
+    let deck = construction("javed");
+    let mut state = at(&format!("#/build/javed/{}", deck.beats.len() - 1));
+    let finished = state.work(Work::Constructions);
+    state.handle(Navigation::Arrive("#/build/javed".into()));
+    assert!(state.construction_places().is_finished(&deck));
+    let other_tab = at("#/build/javed/1").work(Work::Constructions);
+    let mut next_visit = at("#/");
+    hear(&mut next_visit, Work::Constructions, &Work::Constructions.merge(&other_tab, "", &finished));
+    assert!(next_visit.construction_places().is_finished(&deck));
 }

@@ -1,10 +1,11 @@
 //! The hand-in file, and its marking.
 
+use crate::common::student::hear;
 use crate::common::student::{Student, act, at, at_task, page, take_course};
 use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn, HandInError, ItemMark, Marks};
 use paxoscope::app::{
-    AppState, Backup, CourseAction, LabAction, LabRecord, LocaleSource, Navigation, PreferenceChange,
-    Progress, Scores, Transfer, exam,
+    AppState, CourseAction, LabAction, LabRecord, LocaleSource, Navigation, PreferenceChange, Scores,
+    Transfer, Work, exam,
 };
 use paxoscope::lesson::Syllabus;
 use paxoscope::protocol::script::Stage;
@@ -197,7 +198,7 @@ fn test_that_one_tab_has_finished_cannot_be_retaken_in_another() {
     let mut unaware = second.clone();
     unaware.handle(CourseAction::HandIn(1));
     assert_eq!(unaware.scores().merge(&Scores::default(), first.scores()), **first.scores());
-    second.handle(CourseAction::Stored(Scores::clone(first.scores())));
+    hear(&mut second, Work::Scores, &first.scores().to_json());
     assert_eq!(second.scores(), first.scores());
 }
 
@@ -213,7 +214,7 @@ fn work_from_other_tabs_and_backups_is_handed_in() {
 
     let mut second = at("#/lab/accept");
     second.handle(LabAction::Edit("// mine".into()));
-    second.handle(CourseAction::Collect(Backup::new(Progress::default(), merged, "").into()));
+    hear(&mut second, Work::Scores, &merged.to_json());
     let file = hand_in(&mut second);
     assert_eq!((&file["lessons"], &file["lab"]["accept"]["code"]), (&expected, &json!("// mine")));
     second.handle(Transfer::Import(file.to_string().into()));

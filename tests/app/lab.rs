@@ -2,8 +2,8 @@
 
 use crate::common::student::at;
 use paxoscope::app::{
-    AppState, Backup, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback,
-    Transfer, ViewChange,
+    AppState, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback, Transfer,
+    ViewChange,
 };
 use paxoscope::check::lab::{Requirement, Status};
 use paxoscope::lesson::Syllabus;
@@ -232,9 +232,7 @@ fn downloaded_file_and_backup_bring_the_code_back() {
     let mut state = at("#/lab/crash");
     edit(&mut state, "// mine\n");
     state.handle(LabAction::Download);
-    state.handle(Transfer::ExportBackup(
-        Backup::new(state.progress.clone(), state.scores().as_ref().clone(), "").into(),
-    ));
+    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
     let [code, backup] = state.errands.finished() else { panic!("expected two files") };
     let mut other = at("#/");
     other.handle(Transfer::ImportFile {
@@ -300,4 +298,15 @@ fn showing_the_solution_is_recorded() {
     let mut later = at("#/lab/promise");
     later.handle(LabAction::Load(LabRecord::from_json(&state.lab_record().to_json())));
     assert_eq!(view(&later).solutions_shown, [Stage::Choose]);
+}
+
+#[test]
+fn solution_costs_the_point_only_before_the_stage_has_passed() {
+    for (has_passed, is_point_lost) in [(false, true), (true, false)] {
+        let mut state = at("#/lab/promise");
+        let record = serde_json::json!({ "promise": { "code": "// mine", "passed": has_passed } });
+        crate::common::student::hear(&mut state, paxoscope::app::Work::Lab, &record.to_string());
+        state.handle(LabAction::Solve);
+        assert_eq!(state.work(paxoscope::app::Work::Lab).contains("solution_shown"), is_point_lost);
+    }
 }

@@ -1,11 +1,12 @@
 //! A student's points survive reloads, the browser's history and other tabs. Only an explicit choice gives one up.
 
 use crate::common::seeds;
+use crate::common::student::hear;
 use crate::common::student::{Student, act, at, at_task, make, page};
 use paxoscope::app::homework::{self, AnswerKey, HandIn};
 use paxoscope::app::{
     AppState, CourseAction, Jump, Navigation, Playback, Progress, Quiz, Reading, Request, Scores, Simulation,
-    TaskAction, TaskStatus, learning_path,
+    TaskAction, TaskStatus, Work, learning_path,
 };
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
@@ -53,7 +54,7 @@ impl Browser {
         self.runs = self.tabs[0].state.to_save().unwrap_or_default();
         if let Some(other) = self.tabs.get_mut(1) {
             other.base = self.scores.clone();
-            other.state.handle(CourseAction::Stored(self.scores.clone()));
+            hear(&mut other.state, Work::Scores, &self.scores.to_json());
             self.save(1);
         }
     }
@@ -175,7 +176,7 @@ fn wrong_answer_after_a_right_one_keeps_the_point() {
     act(&mut first, Student::Diligent);
     let mut second = at("#/lesson/course-phases/15");
     let mut unaware = second.clone();
-    second.handle(CourseAction::Stored(Scores::clone(first.scores())));
+    hear(&mut second, Work::Scores, &first.scores().to_json());
     for state in [&mut second, &mut unaware] {
         state.handle(Simulation::Choose(1));
         let stored = state.scores().merge(&Scores::default(), first.scores());

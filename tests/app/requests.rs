@@ -2,7 +2,7 @@
 
 use paxoscope::app::{
     Action, AppState, DialogKind, ExportFormat, Page, Problem, Progress, RunsAction, ToolsAction, Transfer,
-    first_sandbox, merge_runs,
+    first_sandbox, merge_changed,
 };
 use paxoscope::check::spec::TlcFile;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export_grid};
@@ -29,7 +29,7 @@ fn export(state: &mut AppState, format: ExportFormat) {
 }
 
 /// Answers all pending requests, as the worker would. Returns their number.
-fn work(state: &mut AppState) -> usize {
+pub(super) fn work(state: &mut AppState) -> usize {
     let waiting = state.errands.waiting().to_vec();
     for request in &waiting {
         let reply = answer(&request.request).expect("an answer");
@@ -276,7 +276,7 @@ fn run_stored_by_an_earlier_version_is_restored() {
     work(&mut state);
     state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
     state.reduce(Action::Choose(1));
-    let stored = merge_runs(&state.to_save().expect("two runs"), &saved);
+    let stored = merge_changed(&state.to_save().expect("two runs"), "", &saved);
     let mut later = AppState::new(Progress::default());
     later.take_up(&stored);
     later.reduce(Action::Go(first_sandbox()));

@@ -1,6 +1,6 @@
 //! Saving runs in the browser's storage, and restoring them.
 
-use paxoscope::app::{Action, AppState, Progress, RunsAction, first_sandbox, merge_changed, merge_runs};
+use paxoscope::app::{Action, AppState, Progress, RunsAction, first_sandbox, merge_changed};
 use paxoscope::protocol::{NodeId, Setup};
 use paxoscope::share::{Route, escaped, parse_route};
 use paxoscope::sim::Event;
@@ -147,15 +147,57 @@ fn continued_link_is_stored_beside_the_users_own_run() {
 }
 
 #[test]
-fn merged_runs_stay_within_limits() {
-    assert_eq!(merge_runs("#/a\n1\n\n#/b\n2", "#/b\n2\n\n#/c\n4"), "#/a\n1\n\n#/b\n2\n\n#/c\n4");
-    assert_eq!(merge_runs("#/b\n2", "#/b\n3"), "#/b\n2\n\n#/b\n3", "two runs of one page");
-    assert_eq!(merge_runs("", "#/a\n1"), "#/a\n1");
-    let many: Vec<String> = (0..20).map(|page| format!("#/{page}\n1")).collect();
-    assert_eq!(merge_runs(&many.join("\n\n"), "").matches('#').count(), 8);
-    let large = format!("#/large\n{}", "1".repeat(2_000_000));
-    assert_eq!(merge_runs(&large, "#/a\n1"), large, "the latest run is kept whatever its size");
-    assert_eq!(merge_runs("#/a\n1", &large), "#/a\n1");
+fn merging_drops_no_run_however_many_or_large() {
+    let merge = |later: &str, earlier: &str| merge_changed(later, "", earlier);
+    assert_eq!(merge("#/a\n1\n\n#/b\n2", "#/b\n2\n\n#/c\n4"), "#/a\n1\n\n#/b\n2\n\n#/c\n4");
+    assert_eq!(merge("#/b\n2", "#/b\n3"), "#/b\n2\n\n#/b\n3", "two runs of one page");
+    let many: Vec<String> = (0..200).map(|page| format!("#/{page}\n{}", "1".repeat(10_000))).collect();
+    assert_eq!(merge("#/a\n1", &many.join("\n\n")).matches('#').count(), 201);
+}
+
+/// Loads a tab again, as the page does.
+fn reloaded(state: &AppState) -> AppState {
+    let mut next = next_visit(&state.to_save().unwrap_or_default(), state.route());
+    next.restore_open_run(&state.tab_state());
+    next
+}
+
+fn shape(state: &AppState) -> (usize, usize, usize) {
+    let history = &state.session().expect("a run").history;
+    (history.len(), history.branches().count(), history.position())
+}
+
+fn with_two_branches(route: Route) -> AppState {
+    let mut state = at(route);
+    play(&mut state, &[Action::Choose(1), Action::Step, Action::Back, Action::Choose(4), Action::Step]);
+    state
+}
+
+#[test]
+fn reload_keeps_a_run_from_a_file_and_the_place_in_a_run_from_a_link() {
+    let made = with_two_branches(first_sandbox());
+    let session = made.session().expect("a run");
+    let mut from_file = at(Route::Home);
+    let file = paxoscope::share::write_file(&session.run());
+    from_file.reduce(Action::OpenText(file.into()));
+    super::requests::work(&mut from_file);
+    let from_link = with_two_branches(parse_route(&session.link().expect("a link")).expect("a route"));
+    assert_eq!(shape(&from_file), shape(&made));
+    for state in [from_file, from_link] {
+        assert_eq!(shape(&reloaded(&reloaded(&state))), shape(&state));
+    }
+}
+
+#[test]
+fn change_of_settings_keeps_every_branch() {
+    let mut state = with_two_branches(first_sandbox());
+    let before = shape(&state);
+    for query in ["rejections=answered", "rejections=answered&learners=2"] {
+        let Ok(Route::Sandbox(setup)) = parse_route(&format!("#/sandbox?{query}")) else { panic!("{query}") };
+        state.handle(paxoscope::app::Simulation::Reconfigure(setup));
+        assert_eq!(shape(&state), before, "{query}");
+        assert_eq!(shape(&reloaded(&state)), before, "{query}");
+    }
 }
 
 #[test]

@@ -3,9 +3,11 @@
 use super::Run;
 use paxoscope::app::{
     AppState, ClockAction, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation,
-    TaskStatus,
+    Stored, TaskStatus, Transfer, Work,
 };
 use paxoscope::sim::World;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
 pub fn at(address: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
@@ -77,4 +79,16 @@ pub fn take_course(student: Student) -> AppState {
         act(&mut state, student);
     }
     state
+}
+
+/// Tells a tab what the browser has stored, as the page does on a visit and when another tab saves.
+pub fn hear(state: &mut AppState, kind: Work, text: &str) {
+    state.handle(Transfer::Stored(kind, Stored { text: text.into(), written: None }));
+}
+
+/// Exports a backup of this tab's work, and returns the file.
+pub fn backup(state: &AppState) -> Rc<str> {
+    let mut state = state.clone();
+    state.handle(Transfer::ExportBackup(BTreeMap::new()));
+    Rc::clone(&state.errands.finished().last().expect("a download").text)
 }

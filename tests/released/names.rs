@@ -16,8 +16,8 @@ mod app {
         Sitting, Speech, StartGroup, StoryPlace, SyllabusView, TakenUp, TaskAction, TaskStatus, TaskView,
         Theme, TimeChange, TimeTab, TimeView, ToolsAction, TourStop, Transfer, VerdictsView, ViewChange,
         Waiting, Wisher, WordsDraft, address_of_contents, command_for, commands, deck_lessons, deck_progress,
-        eviction_notice, exam, first_sandbox, goals, home, intent_for, is_enabled, learning_path, loopless,
-        merge_changed, merge_drafts, merge_fields, merge_progress, merge_runs, numbered, outcome,
+        exam, first_sandbox, goals, home, intent_for, is_enabled, learning_path, loopless,
+        merge_changed, merge_drafts, merge_fields, merge_progress, numbered, outcome,
         preset_words, random_failure_words, random_pass_words, random_search_words, request_for,
         scenario_groups, stage_title, storage_scope, syllabus_view, unsplit, warnings_of,
     };

@@ -13,6 +13,7 @@ mod tabs;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
+mod votes;
 mod wire;
 
 use record::{AskedQuestion, Round};
@@ -21,6 +22,7 @@ use std::rc::Rc;
 use wire::{Poll, Tally};
 
 pub use tabs::ClassVisit;
+pub(crate) use votes::Votes;
 
 /// An action of a lecture with live questions.
 #[doc(hidden)]
@@ -87,8 +89,8 @@ pub(crate) struct Class {
     /// The members at the time when the room was closed to newcomers.
     admitted: Option<Vec<u64>>,
     questions: Vec<AskedQuestion>,
-    /// These counts can be downloaded until the present lecture has its own.
-    #[serde(default)]
+    /// Only earlier releases stored this. Its counts move to [`Votes`].
+    #[serde(default, skip_serializing)]
     previous_lecture: Vec<AskedQuestion>,
     #[serde(default)]
     leader: tabs::Claim,
@@ -98,6 +100,9 @@ pub(crate) struct Class {
     latest: Option<usize>,
     /// Rises whenever the phones should show something else. The relay follows the highest revision.
     revision: u64,
+    /// The counts of this lecture and the earlier ones.
+    #[serde(skip)]
+    pub votes: Rc<Votes>,
     #[serde(skip)]
     tab: u32,
     /// The next revision exceeds this. It starts at the time, so that no two visits give their rounds the same id.
@@ -134,24 +139,11 @@ impl Class {
     pub(crate) fn saved(&self, now: u64) -> String {
         serde_json::json!(Class { saved_at: Some(now), ..self.clone() }).to_string()
     }
-
-    pub(crate) fn csv(&self) -> String {
-        record::counts_csv(self.counted_questions())
-    }
 }
 
 impl Class {
     fn poll(&self) -> Option<Poll> {
         self.questions.get(self.latest?)?.poll()
-    }
-
-    /// The questions of the latest lecture in which somebody voted.
-    fn counted_questions(&self) -> &[AskedQuestion] {
-        if self.questions.iter().any(AskedQuestion::has_votes) {
-            &self.questions
-        } else {
-            &self.previous_lecture
-        }
     }
 
     fn next_revision(&self) -> u64 {
@@ -218,13 +210,46 @@ impl Class {
     }
 }
 
-/// The class, if this tab has a lecturer's key.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Classroom(Option<Rc<Class>>);
+pub(super) struct Classroom {
+    /// There is one if this tab has a lecturer's key.
+    class: Option<Rc<Class>>,
+    votes: Rc<Votes>,
+}
 
 impl Classroom {
     pub(super) fn class(&self) -> Option<&Rc<Class>> {
-        self.0.as_ref()
+        self.class.as_ref()
+    }
+
+    pub(super) fn votes(&self) -> &Votes {
+        &self.votes
+    }
+
+    /// Adds the counts from storage or a backup.
+    pub(super) fn add_votes(&mut self, json: &str) {
+        Rc::make_mut(&mut self.votes).add(&serde_json::from_str(json).unwrap_or_default());
+        if let Some(class) = self.class.take() {
+            self.set_class(Rc::unwrap_or_clone(class));
+        }
+    }
+
+    fn set_class(&mut self, class: Class) {
+        let mut votes = Votes::of(&class.questions);
+        votes.add(&self.votes);
+        self.votes = Rc::new(votes);
+        self.class = Some(Rc::new(Class { votes: Rc::clone(&self.votes), ..class }));
+    }
+
+    /// The stored class may be that of an earlier lecture, whose counts must outlast it.
+    fn start(&mut self, visit: ClassVisit) {
+        let stored: Class = serde_json::from_str(&visit.saved).unwrap_or_default();
+        for questions in [&stored.previous_lecture, &stored.questions] {
+            Rc::make_mut(&mut self.votes).add(&Votes::of(questions));
+        }
+        if let Some(class) = Class::resume(visit) {
+            self.set_class(class);
+        }
     }
 
     /// Changes the class, if there is one. If the phones are affected, its revision rises and this tab takes the lead.
@@ -237,16 +262,16 @@ impl Classroom {
             class.revision = class.next_revision();
         }
         if class != **before {
-            self.0 = Some(Rc::new(class));
+            self.set_class(class);
         }
     }
 
     pub(super) fn update(&mut self, action: ClassAction, shows_panel: bool) {
         match action {
-            ClassAction::Start(visit) => self.0 = Class::resume(visit).map(Rc::new),
+            ClassAction::Start(visit) => self.start(visit),
             ClassAction::Stored(saved) => {
                 if let Some(class) = self.class().and_then(|class| class.copy_of(&saved)) {
-                    self.0 = Some(Rc::new(class));
+                    self.set_class(class);
                 }
             }
             ClassAction::Lead => self.change(Class::lead),

@@ -1,8 +1,6 @@
 //! The questions that a class was asked, and its votes.
 
 use super::wire::{Phase, Poll};
-use crate::share::write_csv;
-use crate::text::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -37,7 +35,7 @@ pub(super) struct Round {
     /// counts alone could not be merged.
     ballots: Option<Rc<BTreeMap<u64, usize>>>,
     /// The number of phones and of raised hands for each option.
-    phones: Vec<u16>,
+    pub phones: Vec<u16>,
     pub hands: Vec<u16>,
 }
 
@@ -141,40 +139,4 @@ impl AskedQuestion {
             },
         })
     }
-}
-
-/// Writes a row for each option of every round in which somebody voted.
-pub(super) fn counts_csv(questions: &[AskedQuestion]) -> String {
-    let head = [
-        "class-csv-lesson",
-        "class-csv-question",
-        "class-csv-round",
-        "class-csv-answer",
-        "class-csv-right",
-        "class-csv-phones",
-        "class-csv-hands",
-    ];
-    let mut rows = vec![head.map(|key| say(key, &[])).to_vec()];
-    // A question that is asked afresh goes on counting, so that no two rounds look alike.
-    let mut rounds_so_far = BTreeMap::new();
-    for AskedQuestion { wording, rounds, .. } in questions {
-        let number = rounds_so_far.entry((&wording.title, &wording.text)).or_insert(0);
-        for round in rounds.iter().filter(|round| round.total() > 0) {
-            *number += 1;
-            let counts = wording.options.iter().zip(&round.phones).zip(&round.hands);
-            rows.extend(counts.enumerate().map(|(option, ((text, phones), hands))| {
-                let is_right = u8::from(wording.right == Some(option));
-                vec![
-                    wording.title.clone(),
-                    wording.text.clone(),
-                    number.to_string(),
-                    text.clone(),
-                    is_right.to_string(),
-                    phones.to_string(),
-                    hands.to_string(),
-                ]
-            }));
-        }
-    }
-    write_csv(rows)
 }

@@ -58,7 +58,6 @@ impl Class {
 
     /// Keeps the room code, but forgets who has joined and what was asked.
     fn begin_lecture(&mut self) {
-        self.previous_lecture = self.counted_questions().to_vec();
         self.questions.clear();
         self.empty_room();
         self.revision = self.next_revision();

@@ -2,7 +2,7 @@
 
 #![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows a class"))]
 
-use super::record::{AskedQuestion, Round};
+use super::record::Round;
 use super::remote::NextMove;
 use super::{Class, Connection, Room};
 use crate::app::Context;
@@ -120,7 +120,7 @@ impl Class {
                 NextMove::Reveal => say("class-reveal", &[]),
             }),
             can_ask_again: open.is_none() && next == Some(NextMove::Reveal),
-            has_counts: self.counted_questions().iter().any(AskedQuestion::has_votes),
+            has_counts: !self.votes.is_empty(),
         }
     }
 

@@ -17,14 +17,12 @@ pub use view::{BeatView, ChoiceView, RecapRow, RuleMark, RuleView, Status};
 use super::lecture::{Bookmark, LectureKey, LectureRoute};
 use crate::lesson::Deck;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ConstructionAction {
     /// Opens the stage's protocol in the sandbox.
     BreakIt,
     /// Replays the sandbox's run on the next stage.
     Carry,
-    /// Browser storage holds these places.
-    Restore(Places),
 }
 
 /// The address of a beat's first slide.

@@ -15,6 +15,9 @@ pub struct Places(BTreeMap<String, Place>);
 struct Place {
     beat: usize,
     slide: usize,
+    /// Whether the reader has reached the ending before.
+    #[serde(default, rename = "finished", skip_serializing_if = "std::ops::Not::not")]
+    was_finished: bool,
 }
 
 pub struct StageView {
@@ -44,8 +47,22 @@ impl StageView {
 }
 
 impl Places {
-    pub(crate) fn remember(&mut self, deck: &Deck, place: Bookmark) {
-        self.0.insert(deck.key.to_owned(), Place { beat: place.item, slide: place.cue.step });
+    pub(crate) fn from_json(json: &str) -> Self {
+        serde_json::from_str(json).unwrap_or_default()
+    }
+
+    pub(crate) fn to_json(&self) -> String {
+        serde_json::json!(self).to_string()
+    }
+
+    pub(crate) fn remember(&mut self, construction: &Construction, place: Bookmark) {
+        let was_finished = self.is_finished(construction) || place.item + 1 == construction.beats.len();
+        let place = Place { beat: place.item, slide: place.cue.step, was_finished };
+        self.0.insert(construction.deck.key.to_owned(), place);
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.0.len()
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -56,13 +73,24 @@ impl Places {
     pub(crate) fn add(&mut self, other: &Places) {
         for (deck, &place) in &other.0 {
             let own = self.0.entry(deck.clone()).or_insert(place);
-            *own = place.max(*own);
+            *own = Place { was_finished: own.was_finished || place.was_finished, ..place.max(*own) };
         }
+    }
+
+    /// Merges with the `stored` places. A place is this tab's if it differs from `base`.
+    pub(crate) fn merge(&self, base: &Places, stored: &Places) -> Places {
+        let mut next = stored.clone();
+        for (deck, &place) in &self.0 {
+            let theirs = next.0.entry(deck.clone()).or_insert(place);
+            let latest = if base.0.get(deck) == Some(&place) { *theirs } else { place };
+            *theirs = Place { was_finished: theirs.was_finished || place.was_finished, ..latest };
+        }
+        next
     }
 
     /// The stage at which the reader has stopped, unless they are at the first slide or at the ending.
     pub fn unfinished(&self, construction: &Construction) -> Option<StageLink> {
-        let &Place { beat, slide } = self.0.get(construction.deck.key)?;
+        let &Place { beat, slide, .. } = self.0.get(construction.deck.key)?;
         let is_under_way = (beat, slide) != (0, 0) && beat < construction.beats.len() - 1;
         is_under_way.then(|| StageLink {
             name: construction.stages[construction.beats[beat].stage].name,
@@ -74,7 +102,9 @@ impl Places {
     }
 
     pub fn is_finished(&self, construction: &Construction) -> bool {
-        self.0.get(construction.deck.key).is_some_and(|place| place.beat >= construction.beats.len() - 1)
+        self.0
+            .get(construction.deck.key)
+            .is_some_and(|place| place.was_finished || place.beat >= construction.beats.len() - 1)
     }
 
     /// Leads to the slide that the reader has left, if that is in the lesson's stage, and otherwise to the stage's start.

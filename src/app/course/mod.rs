@@ -11,7 +11,7 @@ mod skipping;
 
 use super::homework::{Student, write_hand_in};
 use super::lesson::cache::Library;
-use super::{Backup, Context, Effect, LabRecord, LessonPage, PresentationState, Scores};
+use super::{Context, Effect, LabRecord, LessonPage, PresentationState, Scores};
 use crate::lesson::{Catalogue, PracticeRole};
 use attempt::Attempt;
 use review::Review;
@@ -43,17 +43,11 @@ pub enum CourseAction {
     },
     /// Marks the test with this seed.
     HandIn(u32),
-    /// Restores the scores of earlier visits.
+    /// Replaces the scores by those that storage has.
     Restore(Scores),
     /// Stores the student's name and number.
     #[doc(hidden)]
     Identify(Student),
-    /// Adds the work that other tabs have stored.
-    #[doc(hidden)]
-    Collect(Rc<Backup>),
-    /// Another tab has stored these scores.
-    #[doc(hidden)]
-    Stored(Scores),
     /// Downloads the hand-in file, dated with this ISO 8601 time.
     #[doc(hidden)]
     Download(String),
@@ -140,11 +134,6 @@ impl Study {
                 return self.fit_to_lessons(context.catalogue);
             }
             CourseAction::Identify(student) => self.scores_mut().set_student(student),
-            CourseAction::Collect(stored) => return vec![Effect::AddBackup(stored)],
-            CourseAction::Stored(scores) => {
-                self.scores_mut().adopt(&scores);
-                return self.fit_to_lessons(context.catalogue);
-            }
             CourseAction::Download(created) => {
                 return write_hand_in(context.catalogue, &self.scores, lab, created);
             }

@@ -45,7 +45,7 @@ pub struct HandIn {
 pub struct LabCode {
     /// The source.
     pub code: String,
-    /// Whether the student asked for the solution.
+    /// Whether the student saw the solution before the stage had passed.
     #[serde(default)]
     pub solution_shown: bool,
 }

@@ -276,7 +276,8 @@ impl Lab {
                 work.hints = HINTS.min(work.hints + 1);
             }
             LabAction::Solve if catalogue.shows_solutions() => {
-                self.record_mut().work_mut(stage).solution_shown = true;
+                let is_too_early = self.record.is_point_at_stake(stage);
+                self.record_mut().work_mut(stage).solution_shown |= is_too_early;
                 return self.replace_code(stage, &stage.solution(), page, catalogue);
             }
             LabAction::Reset => {

@@ -5,9 +5,6 @@ use crate::protocol::script::Stage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most replaced versions that are kept of one stage.
-const EARLIER_MAX: usize = 10;
-
 /// The saved work, by the key of its stage. Stages that this version does not know are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LabRecord(BTreeMap<String, Work>);
@@ -24,6 +21,7 @@ pub(super) struct Work {
     /// The last other version that has passed. Returning to it brings the pass back.
     #[serde(skip_serializing_if = "Option::is_none")]
     passed_code: Option<String>,
+    /// Whether the solution was shown before any version had passed. The stage then earns no point.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub solution_shown: bool,
     /// The number of hints shown.
@@ -31,6 +29,10 @@ pub(super) struct Work {
 }
 
 impl Work {
+    fn has_ever_passed(&self) -> bool {
+        self.passed || self.passed_code.is_some()
+    }
+
     /// Replaces the code. A pass stays with the version that earned it.
     fn set_code(&mut self, code: Option<String>) {
         if code == self.code {
@@ -44,11 +46,10 @@ impl Work {
         }
     }
 
-    /// Removes repeated versions, and those over the limit.
+    /// Removes repeated versions.
     fn tidy(&mut self) {
         let mut seen: BTreeSet<String> = self.code.iter().cloned().collect();
         self.earlier.retain(|version| seen.insert(version.clone()));
-        self.earlier.truncate(EARLIER_MAX);
     }
 }
 
@@ -73,7 +74,12 @@ impl LabRecord {
         self.work(stage).is_some_and(|work| work.passed)
     }
 
-    /// Whether the student has asked for a stage's solution.
+    /// Whether showing a stage's solution now would cost its point.
+    pub(crate) fn is_point_at_stake(&self, stage: Stage) -> bool {
+        self.work(stage).is_none_or(|work| !work.solution_shown && !work.has_ever_passed())
+    }
+
+    /// Whether the student saw a stage's solution before passing it.
     pub(crate) fn has_shown_solution(&self, stage: Stage) -> bool {
         self.work(stage).is_some_and(|work| work.solution_shown)
     }

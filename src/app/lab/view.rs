@@ -22,6 +22,8 @@ pub struct LabView {
     /// The stages whose solution has been shown.
     #[doc(hidden)]
     pub solutions_shown: Vec<Stage>,
+    /// Whether showing the solution would cost this stage's point.
+    pub(crate) is_point_at_stake: bool,
     /// The text in the editor.
     pub source: Rc<str>,
     /// Whether it is the student's own code, which is saved.
@@ -108,6 +110,7 @@ impl Lab {
             stage,
             passed: Stage::all().filter(|&stage| self.record.has_passed(stage)).collect(),
             solutions_shown: Stage::all().filter(|&stage| self.record.has_shown_solution(stage)).collect(),
+            is_point_at_stake: self.record.is_point_at_stake(program.stage()),
             source: program.source().into(),
             is_own: editor.is_own,
             hints: (1..=hints)

@@ -47,10 +47,6 @@ impl Lectures {
                 self.open_attempt(context)?;
                 self.attempt.as_mut()?.carry(context)
             }
-            ConstructionAction::Restore(places) => {
-                self.places = places;
-                None
-            }
         }
     }
 

@@ -46,10 +46,12 @@ fn with_pictures(source: &str, path: &str, pictures: &[NewPicture]) -> (String, 
 impl Lectures {
     /// Saves a lecture from a file, and opens its outline.
     pub(in crate::app) fn import(&mut self, source: &str) -> Vec<Effect> {
-        match Lecture::parse(source) {
-            Ok(_) => self.save_and_outline(source),
-            Err(error) => vec![Effect::alert(Alert::Unreadable(describe(&error)))],
+        if let Err(error) = Lecture::parse(source) {
+            return vec![Effect::alert(Alert::Unreadable(describe(&error)))];
         }
+        self.selected = 0;
+        let ids = self.saved.import([source].into_iter());
+        ids.into_iter().map(|id| LectureRoute::Outline(LectureKey::Saved(id)).into()).collect()
     }
 
     /// Saves lectures with the pictures that came with them. A faulty one does not stop the others.
@@ -59,15 +61,15 @@ impl Lectures {
         pictures: &[NewPicture],
         mut refusals: Vec<String>,
     ) -> Vec<Effect> {
-        let mut ids = Vec::new();
-        // The list shows the latest first.
-        for LectureFile { path, source } in files.iter().rev() {
+        let mut sources = Vec::new();
+        for LectureFile { path, source } in files {
             let (source, _) = with_pictures(source, path, pictures);
             match Lecture::parse(&source) {
-                Ok(_) => ids.push(self.saved.add(&source)),
+                Ok(_) => sources.push(source),
                 Err(error) => refusals.push(format!("{path}: {}", describe(&error))),
             }
         }
+        let ids = self.saved.import(sources.iter().map(String::as_str));
         self.selected = 0;
         let opened = say("lectures-opened", &[("count", saturating_u32(ids.len()).into())]);
         let mut effects = match &ids[..] {

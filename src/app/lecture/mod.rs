@@ -87,8 +87,6 @@ pub enum LectureAction {
     /// The file at this path has arrived, or could not be fetched.
     Fetched(String, Option<Rc<str>>),
     FetchAgain,
-    /// Browser storage holds this text. If this tab has written it, these were its lectures at the time.
-    Stored(Rc<str>, Option<SavedLectures>),
 }
 
 #[doc(hidden)]
@@ -278,9 +276,6 @@ impl Lectures {
             }
             (LectureAction::Fetched(path, source), _) => _ = self.fetched.insert(path, source),
             (LectureAction::FetchAgain, _) => self.fetched = Map::default(),
-            (LectureAction::Stored(stored, written), _) => {
-                return Vec::from_iter(self.follow_storage(stored, written));
-            }
             // The root has turned a page key into a step.
             (LectureAction::Turn(_), _) | (_, None) => {}
             (LectureAction::Copy, Some(lecture)) => return self.copy(&lecture, context),
@@ -299,13 +294,10 @@ impl Lectures {
         Vec::new()
     }
 
-    fn follow_storage(&mut self, stored: Rc<str>, written: Option<SavedLectures>) -> Option<Effect> {
+    /// Takes over the lectures as storage has them.
+    pub(in crate::app) fn replace_saved(&mut self, text: &str) -> Option<Effect> {
         let Lectures { saved, revisions, .. } = self;
-        let before = saved.clone();
-        saved.follow(stored, written);
-        if saved.has_same_lectures(&before) {
-            return None;
-        }
+        let before = std::mem::replace(saved, SavedLectures::of(text));
         // Undo must not erase what another tab has written since.
         Rc::make_mut(revisions).retain(|revision| saved.get(&revision.id) == before.get(&revision.id));
         let has_conflict = saved.conflicts() > before.conflicts() && !before.list().is_empty();

@@ -234,8 +234,8 @@ impl Lectures {
         if let Some(player) = &mut self.player {
             player.place = place;
             player.pages[place.item] = Some(page);
-            if let LectureKey::Construction(deck) = player.lecture.key {
-                self.places.remember(deck, place);
+            if let Some(construction) = player.lecture.construction() {
+                self.places.remember(construction, place);
             }
         }
     }

@@ -2,18 +2,14 @@
 //! change one lecture at the same moment, both versions stay.
 
 use crate::app::homework::responses::checksum;
-use crate::app::merge_drafts;
 use crate::app::storage::drafts::Drafts;
+use crate::lesson::lecture::Lecture;
+use crate::text::say;
 use std::rc::Rc;
 
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct SavedLectures {
-    /// This tab's lectures, the latest first.
-    here: Rc<str>,
-    /// What browser storage held when this tab last heard of it.
-    base: Rc<str>,
-}
+pub struct SavedLectures(Rc<str>);
 
 pub(crate) struct SavedLecture<'a> {
     pub id: String,
@@ -22,9 +18,13 @@ pub(crate) struct SavedLecture<'a> {
 }
 
 impl SavedLectures {
+    pub(in crate::app) fn of(stored: &str) -> Self {
+        SavedLectures(stored.into())
+    }
+
     pub(crate) fn list(&self) -> Vec<SavedLecture<'_>> {
         let mut lectures: Vec<SavedLecture<'_>> = Vec::new();
-        for entry in Drafts::parse(&self.here) {
+        for entry in Drafts::parse(&self.0) {
             let (id, source) = entry.split_once('\n').unwrap_or((entry, ""));
             let is_second_version = lectures.iter().any(|other| other.id == id);
             let id = if is_second_version { checksum([entry]).to_string() } else { id.to_owned() };
@@ -35,7 +35,7 @@ impl SavedLectures {
 
     /// All the lectures' sources as one text.
     pub(crate) fn text(&self) -> &str {
-        &self.here
+        &self.0
     }
 
     pub(crate) fn get(&self, id: &str) -> Option<&str> {
@@ -50,43 +50,43 @@ impl SavedLectures {
     pub(super) fn set(&mut self, id: &str, source: Option<&str>) {
         let before = self.list().iter().find(|lecture| lecture.id == id).map_or("", |lecture| lecture.entry);
         let entry = source.map(|source| Drafts::storable(&format!("{id}\n{source}"))).unwrap_or_default();
-        self.here = Drafts::parse(&self.here).replace(before, &entry).write().into();
+        self.0 = Drafts::parse(&self.0).replace(before, &entry).write().into();
     }
 
     /// Adds a lecture unless there is an equal one, and returns its id.
     pub(in crate::app) fn add(&mut self, source: &str) -> String {
-        let id = self.id_of(source).unwrap_or_else(|| checksum([source, &self.here]).to_string());
+        let id = self.id_of(source).unwrap_or_else(|| checksum([source, &self.0]).to_string());
         self.set(&id, Some(source));
         id
+    }
+
+    /// Adds lectures from a file, the newest first, and returns their ids. One with the title of a different saved lecture
+    /// gets another, so that the two can be told apart.
+    pub(in crate::app) fn import<'a>(
+        &mut self,
+        sources: impl DoubleEndedIterator<Item = &'a str>,
+    ) -> Vec<String> {
+        let before = self.clone();
+        let title = |source| Lecture::parse(source).unwrap_or_default().title;
+        let titles: Vec<String> = before.list().iter().map(|lecture| title(lecture.source)).collect();
+        let distinct = |source: &str| {
+            let file = Lecture::parse(source).ok().filter(|file| titles.contains(&file.title))?;
+            let mut copies = (1..=u32::MAX).map(|number| {
+                let title = say(
+                    "lecture-imported-title",
+                    &[("title", file.title.as_str().into()), ("number", number.into())],
+                );
+                Lecture { title, ..file.clone() }
+            });
+            let copy = copies
+                .find(|copy| !titles.contains(&copy.title) || before.id_of(&copy.to_string()).is_some())?;
+            before.id_of(source).is_none().then(|| copy.to_string())
+        };
+        sources.rev().map(|source| self.add(distinct(source).as_deref().unwrap_or(source))).collect()
     }
 
     /// The number of lectures that are a second version of another.
     pub(super) fn conflicts(&self) -> usize {
         self.list().iter().filter(|lecture| !lecture.entry.starts_with(&lecture.id)).count()
-    }
-
-    pub(super) fn has_same_lectures(&self, other: &Self) -> bool {
-        self.here == other.here
-    }
-
-    /// Whether browser storage has all of this tab's changes.
-    #[doc(hidden)]
-    pub fn is_stored(&self) -> bool {
-        self.here == self.base
-    }
-
-    /// Returns the stored lectures with this tab's changes.
-    #[doc(hidden)]
-    pub fn merged(&self, stored: &str) -> Rc<str> {
-        if self.is_stored() { stored.into() } else { merge_drafts(&self.here, &self.base, stored).into() }
-    }
-
-    /// Takes note of the stored lectures, which include the changes up to `written` if this tab has stored them.
-    pub(super) fn follow(&mut self, stored: Rc<str>, written: Option<SavedLectures>) {
-        if let Some(written) = written {
-            self.base = written.here;
-        }
-        self.here = self.merged(&stored);
-        self.base = stored;
     }
 }

@@ -108,7 +108,7 @@ impl AppState {
                 self.requests_mut().offer(Download::Lesson, name, source);
             }
             AuthorAction::Link => {
-                self.show_link(&public_source(&self.author.source, SpeakerNotes::Omitted), false)
+                self.show_link(&public_source(&self.author.source, SpeakerNotes::Omitted), false);
             }
             AuthorAction::LinkWithNotes => self.show_link(&Rc::clone(&self.author.source), true),
         }

@@ -64,7 +64,6 @@ impl AppState {
                 let catalogue = self.catalogue();
                 self.progress.update_ticks(self.kept.extension.study.scores(), catalogue);
             }
-            Effect::AddBackup(backup) => self.add_backup(&backup),
             Effect::RestoreRun(run) => self.restore_packed(&run),
             Effect::RestoreTab(tab) => self.restore_tab(&tab),
         }

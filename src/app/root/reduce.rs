@@ -12,8 +12,8 @@ use crate::app::measurement::Measuring;
 use crate::app::state::Extension;
 use crate::app::what_if::WhatIf;
 use crate::app::{
-    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Problem, Quiz,
-    Request, TimeChange, Transfer, ViewChange,
+    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Quiz, Request,
+    TimeChange, Transfer, ViewChange,
 };
 use crate::text::say;
 use std::rc::Rc;
@@ -72,8 +72,7 @@ impl AppState {
     }
 
     fn dismiss_messages(&mut self, request: &Request) {
-        // A storage failure persists but is reported only once, so it stays until the user closes it.
-        if request.dismisses_error() && self.problem != Some(Problem::NotKept) {
+        if request.dismisses_error() {
             self.problem = None;
         }
         if request.dismisses_error() || *request == ViewChange::Close.into() {
@@ -216,8 +215,13 @@ impl AppState {
                 effects
             }
             Transfer::ExportBackup(stored) => vec![self.export_backup(&stored)],
-            Transfer::StorageRefused => {
-                self.retract_import();
+            Transfer::Stored(kind, stored) => self.follow_storage(kind, stored),
+            Transfer::DeleteRuns => {
+                self.saved = crate::app::Saved::default();
+                Vec::new()
+            }
+            Transfer::StorageRefused(kinds) => {
+                self.note_refusals(kinds);
                 Vec::new()
             }
             Transfer::ContinueImport => self.errands.continue_import(),

@@ -1,9 +1,11 @@
 //! Replays the open run when its cluster's settings change.
 
+use crate::app::storage::restore::merge_branches;
 use crate::app::what_if::linked;
 use crate::app::{Sandbox, Session};
 use crate::protocol::{Setup, saturating_u32};
 use crate::scene::what_if::skipped_steps;
+use crate::share::EVENTS_MAX;
 use crate::sim::History;
 use crate::sim::replay::Replay;
 use crate::text::{milliseconds, say};
@@ -44,6 +46,23 @@ impl Reconfiguration {
         sandbox.session.terms = previous.session.terms;
         sandbox.link = linked(history, sandbox.session.terms).filter(|_| needs_link);
         sandbox.origin = previous.origin.clone().filter(|_| sandbox.link.is_some());
+        self.add_other_branches(&mut sandbox.session.history);
+    }
+
+    /// Replays the other branches too, and the steps after the cursor.
+    fn add_other_branches(&self, history: &mut History) {
+        let mut original = self.original.clone();
+        let leaves = self.original.branches().map(|branch| branch.leaf);
+        let mut steps = 0;
+        for leaf in leaves.filter(|&leaf| leaf != self.original.cursor()) {
+            // Undo still has the branches beyond the limit.
+            steps += original.depth(leaf);
+            if steps > EVENTS_MAX {
+                break;
+            }
+            original.travel(leaf);
+            merge_branches(history, &Replay::on(&original, Setup::clone(history.world().setup())).history);
+        }
     }
 
     /// Returns `None` once the user has moved on from the result.

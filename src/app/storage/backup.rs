@@ -1,55 +1,83 @@
-//! A file with all drafts and progress, for another browser or for one that has cleared its storage.
+//! A file with all stored work, for another browser or for one that has cleared its storage.
 
 use super::drafts::Drafts;
+use super::runs;
+use super::work::Work;
+use crate::app::class::Votes;
 use crate::app::construction::Places;
-use crate::app::{Alert, AppState, Download, Effect, LabRecord, Progress, Scores};
+use crate::app::lecture::SavedLectures;
+use crate::app::{LabRecord, Progress, Scores};
 use crate::protocol::saturating_u32;
 use crate::text::say;
+use serde::Deserialize;
 use serde::de::IgnoredAny;
-use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
 const VERSION: u32 = 1;
+const VERSION_KEY: &str = "paxoscope-backup";
 
-/// A user's drafts and progress.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Backup {
-    #[serde(rename = "paxoscope-backup")]
-    version: u32,
-    #[serde(default)]
-    progress: Progress,
-    #[serde(default)]
-    scores: Scores,
-    /// The source of each draft, newest first.
-    #[serde(default)]
-    drafts: Vec<String>,
-    #[serde(default)]
-    lab: LabRecord,
-    #[serde(default, skip_serializing_if = "Places::is_empty")]
-    constructions: Places,
-    /// The source of each lecture, newest first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    lectures: Vec<String>,
+/// The contents of a backup file.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Backup(Vec<Section>);
+
+/// The work of one kind, in its storage format.
+#[derive(Clone, Debug, PartialEq)]
+struct Section {
+    kind: Work,
+    text: String,
+    /// The number of drafts, lessons or the like.
+    count: usize,
+}
+
+/// Turns stored text into a backup's field.
+fn field(kind: Work, text: &str) -> Value {
+    match kind {
+        Work::Drafts => Drafts::parse(text).into_iter().collect(),
+        Work::Lectures => SavedLectures::of(text).list().iter().map(|lecture| lecture.source).collect(),
+        Work::Runs => text.split_terminator(runs::SEPARATOR).collect(),
+        Work::Progress | Work::Scores | Work::Lab | Work::Constructions | Work::Votes => {
+            serde_json::from_str(text).unwrap_or_else(|_| json!({}))
+        }
+    }
+}
+
+impl Section {
+    fn read(kind: Work, field: &Value) -> serde_json::Result<Self> {
+        let (text, count) = match kind {
+            Work::Drafts | Work::Lectures => {
+                let sources: Vec<String> =
+                    Vec::<&str>::deserialize(field)?.into_iter().map(Drafts::storable).collect();
+                (Drafts::parse("").append(sources.iter().map(String::as_str)).write(), sources.len())
+            }
+            Work::Runs => {
+                let runs = Vec::<&str>::deserialize(field)?;
+                (runs.join(runs::SEPARATOR), runs.len())
+            }
+            Work::Progress => (field.to_string(), Progress::deserialize(field)?.lessons.iter().count()),
+            Work::Scores => {
+                (field.to_string(), usize::from(Scores::deserialize(field)? != Scores::default()))
+            }
+            Work::Lab => (field.to_string(), usize::from(LabRecord::deserialize(field)?.has_code())),
+            Work::Constructions => (field.to_string(), Places::deserialize(field)?.len()),
+            Work::Votes => (field.to_string(), Votes::deserialize(field)?.len()),
+        };
+        Ok(Section { kind, text, count })
+    }
 }
 
 impl Backup {
-    /// Creates a backup. The drafts are in their storage format.
-    pub fn new(progress: Progress, scores: Scores, drafts: &str) -> Self {
-        let drafts = Drafts::parse(drafts).into_iter().map(str::to_owned).collect();
-        Backup {
-            version: VERSION,
-            progress,
-            scores,
-            drafts,
-            lab: LabRecord::default(),
-            constructions: Places::default(),
-            lectures: Vec::new(),
+    /// Writes a backup file, given the stored text of each kind of work.
+    pub(super) fn write(text_of: impl Fn(Work) -> String) -> String {
+        let mut file = json!({ VERSION_KEY: VERSION });
+        for kind in Work::all() {
+            file[<&str>::from(kind)] = field(kind, &text_of(kind));
         }
+        format!("{file:#}")
     }
 
-    /// Adds the student's work in the lab.
-    #[must_use]
-    pub fn with_lab(self, lab: LabRecord) -> Self {
-        Backup { lab, ..self }
+    /// Each kind of work that the file holds, with its stored text.
+    pub(super) fn contents(&self) -> impl Iterator<Item = (Work, &str)> {
+        self.0.iter().map(|section| (section.kind, section.text.as_str()))
     }
 
     /// Whether a file is meant to be a backup.
@@ -78,82 +106,26 @@ impl Backup {
         text.rmatch_indices(KEY).map(|(at, _)| at).find(lists_strings).filter(|_| Self::is_meant(text))
     }
 
-    fn import_notice(&self) -> String {
-        let count = |count: usize| saturating_u32(count).into();
-        let (drafts, lessons) = (self.drafts.len(), self.progress.lessons.iter().count());
-        let lectures = say("backup-lectures", &[("count", count(self.lectures.len()))]);
-        let others = say("backup-imported", &[("drafts", count(drafts)), ("lessons", count(lessons))]);
-        match (self.lectures.len(), drafts + lessons) {
-            (0, _) => others,
-            (_, 0) => lectures,
-            _ => format!("{lectures} {others}"),
+    pub(super) fn import_notice(&self) -> String {
+        let describe = |section: &Section| {
+            let work: &str = section.kind.into();
+            say("backup-contents", &[("work", work.into()), ("count", saturating_u32(section.count).into())])
+        };
+        let contents: Vec<String> = self.0.iter().filter(|section| section.count > 0).map(describe).collect();
+        if contents.is_empty() {
+            return say("backup-empty", &[]);
         }
+        say("backup-imported", &[("contents", contents.join(", ").into())])
     }
 
-    fn parse(text: &str) -> Result<Self, String> {
-        match serde_json::from_str::<Backup>(text.trim_start_matches('\u{feff}')) {
-            Ok(backup) if backup.version > VERSION => Err(say("backup-newer", &[])),
-            Ok(backup) => Ok(backup),
-            Err(error) => Err(say("backup-damaged", &[("why", error.to_string().into())])),
+    pub(super) fn parse(text: &str) -> Result<Self, String> {
+        let damaged = |error: serde_json::Error| say("backup-damaged", &[("why", error.to_string().into())]);
+        let file: Value = serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
+        if u32::deserialize(&file[VERSION_KEY]).map_err(damaged)? > VERSION {
+            return Err(say("backup-newer", &[]));
         }
-    }
-}
-
-impl AppState {
-    /// Downloads this tab's drafts and progress, together with those that other tabs have `stored`.
-    pub(crate) fn export_backup(&mut self, stored: &Backup) -> Effect {
-        self.add_backup(stored);
-        let backup = Backup::new(self.progress.clone(), Scores::clone(self.scores()), &self.author.kept)
-            .with_lab(LabRecord::clone(self.lab().record()));
-        let lectures = self.lectures().saved.list().iter().map(|lecture| lecture.source.to_owned()).collect();
-        let constructions = self.construction_places().clone();
-        let text = serde_json::to_string_pretty(&Backup { constructions, lectures, ..backup })
-            .expect("a backup is serializable");
-        Effect::Download {
-            kind: Download::Backup,
-            name: "paxoscope-backup.json".to_owned(),
-            text: text.into(),
-        }
-    }
-
-    /// Adds the contents of a backup file, and says what it held.
-    pub(crate) fn import_backup(&mut self, text: &str) {
-        self.set_dialog(None);
-        match Backup::parse(text) {
-            Ok(backup) => {
-                self.add_backup(&backup);
-                let notice = backup.import_notice();
-                self.extension_mut().import_notice = Some(notice.clone());
-                self.extension_mut().notice = Some(notice);
-            }
-            Err(reason) => self.alert(Alert::Unreadable(reason)),
-        }
-    }
-
-    /// Takes back the notice of a successful import, because the browser has refused to store some of it.
-    pub(crate) fn retract_import(&mut self) {
-        let extension = self.extension_mut();
-        if extension.notice.is_some() && extension.notice == extension.import_notice.take() {
-            extension.notice = None;
-            self.alert(Alert::Warning(say("backup-not-stored", &[])));
-        }
-    }
-
-    /// Adds drafts and results. Nothing is replaced by anything worse, and the settings stay.
-    pub(in crate::app) fn add_backup(&mut self, backup: &Backup) {
-        self.progress.add_results(&backup.progress);
-        self.progress.has_toured |= backup.progress.has_toured;
-        self.progress.latest = self.progress.latest.take().or_else(|| backup.progress.latest.clone());
-        let catalogue = self.catalogue();
-        let mut effects = self.extension_mut().study.add_scores(&backup.scores, catalogue);
-        effects.extend(self.kept.extension.lab.add_record(&backup.lab, &mut self.page, catalogue));
-        self.perform(effects);
-        self.lectures_mut().places.add(&backup.constructions);
-        for source in backup.lectures.iter().rev() {
-            self.lectures_mut().saved.add(source);
-        }
-        let added: Vec<String> = backup.drafts.iter().map(|draft| Drafts::storable(draft)).collect();
-        self.author.kept =
-            Drafts::parse(&self.author.kept).append(added.iter().map(String::as_str)).write().into();
+        let sections =
+            Work::all().filter_map(|kind| Some(Section::read(kind, file.get(<&str>::from(kind))?)));
+        sections.collect::<Result<_, _>>().map(Backup).map_err(damaged)
     }
 }

@@ -10,3 +10,4 @@ pub(crate) mod restore;
 pub(crate) mod runs;
 pub(crate) mod site;
 pub(crate) mod tab;
+pub(crate) mod work;

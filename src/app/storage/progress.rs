@@ -88,6 +88,13 @@ impl Progress {
         next
     }
 
+    /// Adds the progress in a backup. The settings stay.
+    pub(super) fn add(&mut self, other: &Progress) {
+        self.add_results(other);
+        self.has_toured |= other.has_toured;
+        self.latest = self.latest.take().or_else(|| other.latest.clone());
+    }
+
     /// Keeps the better result for each lesson and challenge.
     pub(super) fn add_results(&mut self, other: &Progress) {
         for (slug, reached) in other.lessons.iter() {

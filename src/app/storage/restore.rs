@@ -1,4 +1,4 @@
-//! Saves the last few runs in browser storage, so that closing a tab loses nothing.
+//! Saves the user's runs in browser storage, so that closing a tab loses nothing.
 //!
 //! A run is restored when the user opens its page. Several runs of one page, from different tabs or from before a new
 //! run, are restored as branches of one history.
@@ -16,6 +16,11 @@ impl Session {
     /// Creates a session by replaying a serialized run.
     pub(crate) fn of_run(run: &Run) -> Result<Self, Problem> {
         Ok(Session::of_replayed(run, run.history().map_err(Problem::Run)?))
+    }
+
+    pub(super) fn unpack(packed: &str) -> Option<Self> {
+        let (run, history) = Unpacker::new(packed).and_then(Unpacker::finish).ok()?;
+        Some(Session::of_replayed(&run, history))
     }
 
     pub(crate) fn of_replayed(run: &Run, history: History) -> Self {
@@ -60,7 +65,7 @@ impl Page {
 /// The separator between two names of a moment.
 const NAME_SEPARATOR: &str = " / ";
 
-fn merge_branches(history: &mut History, other: &History) -> Option<()> {
+pub(in crate::app) fn merge_branches(history: &mut History, other: &History) -> Option<()> {
     if history.world().setup() != other.world().setup() {
         return None;
     }
@@ -93,17 +98,16 @@ impl AppState {
     /// Returns the text for browser storage: the open run and the earlier ones, newest first. Returns `None` if there
     /// is nothing to save.
     pub fn to_save(&self) -> Option<String> {
-        let runs = Saved::newest(self.page.to_save().iter().chain(&self.saved.runs)).write();
+        let runs = Saved::distinct(self.page.to_save().iter().chain(&self.saved.runs)).write();
         (!runs.is_empty()).then_some(runs)
     }
 
-    /// Saves the open run before another replaces it. It is merged with the saved runs of the same page, so that many
-    /// new runs on one page do not evict those of other pages.
+    /// Saves the open run before another replaces it. It is merged with the saved runs of the same page.
     pub(crate) fn save_open_run(&mut self) {
         if self.page.has_changes() {
             let page = self.merge_saved(&self.page.route(), Some(self.page.clone()));
             let run = page.and_then(|page| page.to_save());
-            self.saved = Saved::newest(run.iter().chain(&self.saved.runs));
+            self.saved = Saved::distinct(run.iter().chain(&self.saved.runs));
         }
     }
 
@@ -143,10 +147,25 @@ impl AppState {
         }
     }
 
+    /// Whether runs are saved besides the open one.
+    pub(crate) fn has_earlier_runs(&self) -> bool {
+        !self.saved.runs.is_empty()
+    }
+
+    /// Adds the runs of a backup, as the oldest.
+    pub(super) fn add_runs(&mut self, runs: &str) {
+        self.saved = Saved::distinct(self.saved.runs.iter().chain(&Saved::parse(runs).runs));
+        if let Some(run) = self.saved.runs.iter().find(|run| !run.is_lesson()).cloned()
+            && self.kept.latest_run().is_none()
+        {
+            self.resume(&run);
+        }
+    }
+
     /// Restores the run that an earlier version stored, after conversion to the packed format, which replaces the old
     /// one.
     pub(crate) fn restore_packed(&mut self, run: &SavedRun) {
-        self.saved = Saved::newest(self.saved.runs.iter().filter(|run| !run.is_file()).chain([run]));
+        self.saved = Saved::distinct(self.saved.runs.iter().filter(|run| !run.is_file()).chain([run]));
         self.resume(run);
     }
 

@@ -1,17 +1,11 @@
 //! The list of saved runs and its storage format.
 
-use crate::share::{Route, is_same_place, parse_route, shortened, write_route};
-use crate::text::say;
+use crate::share::{Route, is_same_place, parse_route, write_route};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The separator between stored runs.
-const SEPARATOR: &str = "\n\n";
-
-/// The maximum number of stored runs.
-const RUNS_MAX: usize = 8;
-
-/// The maximum total size in bytes, which only the latest run may exceed. Browsers allow a page a few megabytes.
-const SIZE_MAX: usize = 1_000_000;
+pub(super) const SEPARATOR: &str = "\n\n";
 
 /// The prefix of a lesson's URL.
 const LESSON_PREFIX: &str = "#/lesson/";
@@ -23,7 +17,7 @@ pub struct Saved {
 }
 
 /// A run as stored. It is decoded only when its page opens, and kept as it is if that fails.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct SavedRun {
     /// The URL of its page.
     pub address: Rc<str>,
@@ -42,10 +36,6 @@ impl SavedRun {
         self.data
             .as_ref()
             .map_or_else(|| self.address.to_string(), |data| format!("{}\n{data}", self.address))
-    }
-
-    fn size(&self) -> usize {
-        self.address.len() + self.data.as_ref().map_or(0, |data| data.len() + 1)
     }
 
     pub fn route(&self) -> Option<Route> {
@@ -80,42 +70,18 @@ impl Saved {
         self.runs.iter().map(SavedRun::write).collect::<Vec<_>>().join(SEPARATOR)
     }
 
-    /// Keeps the first distinct runs that fit the limits.
-    pub(super) fn newest<'a>(candidates: impl IntoIterator<Item = &'a SavedRun>) -> Self {
-        let mut runs = Vec::new();
-        let mut size = 0;
-        for run in candidates {
-            let fits = runs.is_empty() || (runs.len() < RUNS_MAX && size + run.size() <= SIZE_MAX);
-            if fits && !runs.contains(run) {
-                size += run.size();
-                runs.push(run.clone());
-            }
-        }
-        Saved { runs }
+    /// Keeps the first of equal runs.
+    pub(super) fn distinct<'a>(runs: impl IntoIterator<Item = &'a SavedRun>) -> Self {
+        let mut seen = BTreeSet::new();
+        Saved { runs: runs.into_iter().filter(|run| seen.insert(*run)).cloned().collect() }
     }
-}
-
-/// Concatenates two lists of stored runs, newest first. A page may have several runs, which are merged when the user
-/// opens it.
-pub fn merge_runs(later: &str, earlier: &str) -> String {
-    let [later, earlier] = [later, earlier].map(Saved::parse);
-    Saved::newest(later.runs.iter().chain(&earlier.runs)).write()
 }
 
 /// Merges saved runs, using `last` as the common base. This tab's new runs come first, then those that other tabs have
 /// stored (`kept`), then unchanged ones. The old version of an extended or merged run is dropped.
 pub fn merge_changed(runs: &str, last: &str, kept: &str) -> String {
     let [ours, base, stored] = [runs, last, kept].map(|text| Saved::parse(text).runs);
-    let new = ours.iter().chain(&stored).filter(|run| !base.contains(run));
-    Saved::newest(new.chain(ours.iter().filter(|run| stored.contains(run)))).write()
-}
-
-/// Returns a message if a page that had a stored run `before` has none `after`, because newer runs took its place.
-pub fn eviction_notice(before: &str, after: &str) -> Option<String> {
-    let [before, after] = [before, after].map(|text| Saved::parse(text).runs);
-    let is_kept = |old: &SavedRun| {
-        after.iter().any(|run| is_same_place(without_stop(&run.address), without_stop(&old.address)))
-    };
-    let evicted = before.iter().find(|old| !is_kept(old))?;
-    Some(say("problem-run-evicted", &[("address", shortened(&evicted.address).into())]))
+    let [in_base, in_storage] = [&base, &stored].map(BTreeSet::from_iter);
+    let new = ours.iter().chain(&stored).filter(|run| !in_base.contains(run));
+    Saved::distinct(new.chain(ours.iter().filter(|run| in_storage.contains(run)))).write()
 }

@@ -1,7 +1,9 @@
-//! Per-tab state that survives a reload, besides the run: hand counts, the active challenge and the open custom lesson.
+//! Per-tab state that survives a reload, besides the saved runs: the slide, live runs, hand counts, the active challenge
+//! and the open custom lesson.
 
+use super::restore::merge_branches;
 use crate::app::lecture::{LectureRoute, Lectures};
-use crate::app::{AppState, CHALLENGES, LessonPage, Page, Sandbox, Section, Session};
+use crate::app::{AppState, CHALLENGES, ExportFormat, LessonPage, Page, Sandbox, Section, Session};
 use crate::scene::Target;
 use crate::share::{OWN, OwnPlace, Route, parse_route, write_route};
 use crate::sim::{MomentId, MsgId};
@@ -20,18 +22,28 @@ struct Tab {
     /// The address of a lecture's outline, with the notes that the address bar lacks.
     #[serde(skip_serializing_if = "Option::is_none")]
     outline: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    run: Option<OpenRun>,
+}
+
+/// A run from a file or a link. Its address leads to an empty sandbox, or to the link's own step.
+#[derive(Serialize, Deserialize)]
+struct OpenRun {
+    address: String,
+    packed: String,
+    is_imported: bool,
 }
 
 /// The slide of a running lecture. The address bar lags behind it, lacks the notes, and shows another page during a detour.
 #[derive(Serialize, Deserialize)]
 struct LecturePlace {
     slide: String,
-    /// The link to the run of a live sandbox.
+    /// The packed run of a live sandbox.
     run: Option<String>,
     /// The stage of a construction that this sandbox runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     attempt: Option<usize>,
-    /// The links to the runs of the other live sandboxes, by item.
+    /// The packed runs of the other live sandboxes, by item.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     other_runs: Vec<(usize, String)>,
 }
@@ -74,6 +86,16 @@ struct QuestionHands {
 impl AppState {
     /// Serializes the tab's state for [`AppState::restore_tab`].
     pub fn tab_state(&self) -> String {
+        self.tab_state_with(|session| session.packed(ExportFormat::Run))
+    }
+
+    /// Changes whenever the tab's state does, apart from its runs, which take long to write.
+    #[doc(hidden)]
+    pub fn tab_version(&self) -> String {
+        self.tab_state_with(|_| String::new())
+    }
+
+    fn tab_state_with(&self, pack: fn(&Session) -> String) -> String {
         if let Some(earlier) = self.lectures().tab.as_ref().filter(|_| self.awaits_lecture()) {
             return earlier.clone();
         }
@@ -101,7 +123,8 @@ impl AppState {
             question,
             challenge,
             exploration: self.exploration(),
-            lecture: self.lecture_place(),
+            lecture: self.lecture_place(pack),
+            run: self.open_run_to_keep(pack),
             outline: self
                 .lecture_route()
                 .filter(LectureRoute::is_linked_outline)
@@ -110,16 +133,43 @@ impl AppState {
         .expect("the tab state is serializable")
     }
 
-    fn lecture_place(&self) -> Option<LecturePlace> {
+    fn open_run_to_keep(&self, pack: fn(&Session) -> String) -> Option<OpenRun> {
+        let Page::Sandbox(sandbox) = &self.page else { return None };
+        let is_imported = sandbox.is_unmodified_import();
+        let has_own_keeper =
+            self.shown_lecture().is_some() || self.is_in_what_if() || self.page.script().is_some();
+        ((is_imported || sandbox.link.is_some()) && !has_own_keeper).then(|| OpenRun {
+            address: write_route(&self.route()),
+            packed: pack(&sandbox.session),
+            is_imported,
+        })
+    }
+
+    /// Returns to the run and step that a tab showed before a reload. Call it after the address has been opened.
+    #[doc(hidden)]
+    pub fn restore_open_run(&mut self, tab: &str) {
+        let run = serde_json::from_str::<Tab>(tab).ok().and_then(|tab| tab.run);
+        let Some(run) = run.filter(|run| run.address == write_route(&self.route())) else { return };
+        let Some(mut session) = Session::unpack(&run.packed) else { return };
+        if run.is_imported {
+            self.open_run(Sandbox::imported(session));
+        } else if let Page::Sandbox(sandbox) = &mut self.page {
+            // Other tabs may have added branches.
+            merge_branches(&mut session.history, &sandbox.session.history);
+            sandbox.session = session;
+        }
+    }
+
+    fn lecture_place(&self, pack: fn(&Session) -> String) -> Option<LecturePlace> {
         let attempt = self.lectures().open_attempt(self.context()).map(|attempt| attempt.stage);
         let kept = self.player()?.kept_page().filter(|page| page.has_changes());
         let live = attempt.map(|_| &self.page).or(kept);
         let session = live.and_then(Page::session);
         let other_runs = self.player()?.other_live_runs();
-        let other_runs = other_runs.filter_map(|(item, session)| Some((item, session.link().ok()?)));
+        let other_runs = other_runs.map(|(item, session)| (item, pack(session)));
         Some(LecturePlace {
             slide: self.player()?.private_address(),
-            run: session.and_then(|session| session.link().ok()),
+            run: session.map(pack),
             attempt,
             other_runs: other_runs.collect(),
         })
@@ -140,11 +190,12 @@ impl AppState {
         if self.player().is_none_or(|player| player.private_address() != slide) {
             return;
         }
-        let open = |link: &str| match parse_route(link) {
+        // Earlier releases stored links.
+        let open = |run: &str| match parse_route(run) {
             Ok(Route::Run(run)) => Session::of_run(&run).ok(),
-            _ => None,
+            _ => Session::unpack(run),
         };
-        let other_runs = other_runs.iter().filter_map(|(item, link)| Some((*item, open(link)?)));
+        let other_runs = other_runs.iter().filter_map(|(item, run)| Some((*item, open(run)?)));
         let effects = self.lectures_mut().restore_live_runs(other_runs);
         self.perform(effects);
         let session = run.as_deref().and_then(open);

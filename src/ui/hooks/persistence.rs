@@ -1,8 +1,8 @@
 //! Asks the browser to keep the user's work, and offers a backup if it may not.
 
 use super::focus;
-use super::saving::{export_backup, has_results};
-use crate::app::{AppState, Scores};
+use super::saving::export_backup;
+use crate::app::{AppState, Work};
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::platform::{storage, system, url};
 use crate::ui::store::Dispatch;
@@ -19,7 +19,10 @@ pub fn use_persistence(state: &AppState, dispatch: &Dispatch) -> Html {
     let is_shown = use_state_eq(|| false);
     let show = is_shown.setter();
     // Firefox asks the user, so wait until there is something to lose. Its prompt would also end a full-screen presentation.
-    use_effect_with(has_work(state) && !is_presenting, move |&should_ask| {
+    // A few steps in the sandbox or in a construction are not worth that prompt.
+    let has_work =
+        Work::all().any(|kind| !matches!(kind, Work::Runs | Work::Constructions) && state.has_work(kind));
+    use_effect_with(has_work && !is_presenting, move |&should_ask| {
         if should_ask && !url::is_framed() && !has_asked.replace(true) {
             wasm_bindgen_futures::spawn_local(async move {
                 let is_at_risk = !system::persist_storage().await && system::is_webkit();
@@ -49,12 +52,4 @@ pub fn use_persistence(state: &AppState, dispatch: &Dispatch) -> Html {
             </div>
         }
     }
-}
-
-fn has_work(state: &AppState) -> bool {
-    !state.author.kept.is_empty()
-        || !state.lectures().saved.list().is_empty()
-        || state.lab().record().has_code()
-        || **state.scores() != Scores::default()
-        || has_results(&state.progress)
 }

@@ -9,10 +9,9 @@ use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{lang_attr, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
+use crate::ui::hooks::saving::catch_up;
 use crate::ui::platform::document::site_catalogue;
-use crate::ui::platform::saved::stored_backup;
-use crate::ui::store::{Dispatch, StateProps, use_dispatch, use_language};
-use std::rc::Rc;
+use crate::ui::store::{StateProps, use_dispatch, use_language};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -20,11 +19,10 @@ use yew::prelude::*;
 pub fn HandInPage(StateProps { state }: &StateProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
-    let collect = |dispatch: &Dispatch| dispatch.dispatch(CourseAction::Collect(Rc::new(stored_backup())));
-    use_effect_with(dispatch.clone(), collect);
+    use_effect_with(dispatch.clone(), catch_up);
     let download = dispatch.clone();
     let on_submit = Callback::from(move |()| {
-        collect(&download);
+        catch_up(&download);
         download.dispatch(CourseAction::Download(js_sys::Date::new_0().to_iso_string().into()));
     });
     let catalogue = site_catalogue();

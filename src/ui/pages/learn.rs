@@ -102,7 +102,9 @@ pub fn test_score(scores: &Scores) -> Option<Score> {
 
 /// Renders the results of the test and the lab, once the student has any.
 pub fn other_results(record: Record<'_>) -> Html {
-    let passed = Stage::all().filter(|&stage| record.lab.has_passed(stage)).count();
+    let passed = Stage::all()
+        .filter(|&stage| record.lab.has_passed(stage) && !record.lab.has_shown_solution(stage))
+        .count();
     let lab = [("passed", passed.to_string().into()), ("total", Stage::all().count().to_string().into())];
     let test = if site_catalogue().has_personal_test() { "learn-own-test" } else { "learn-best-test" };
     html! {

@@ -1,12 +1,13 @@
 //! The lectures' pictures that this tab knows. The app's state has only their names.
 
 use super::document::site_catalogue;
-use super::{picture_database, saved, window};
+use super::{picture_database, storage, window};
 use crate::app::lecture::NewPicture;
-use crate::app::picture_places;
+use crate::app::{Work, picture_places};
 use crate::lesson::is_lecture;
 use crate::lesson::lecture::addresses::{redirected, refers_to};
 use crate::lesson::pictures::{TOTAL_MAX, data_address, media_type, name_of, type_of_file};
+use crate::protocol::saturating_u32;
 use crate::share::FILE_MAX;
 use crate::text::{Arg, say};
 use gloo_events::EventListener;
@@ -138,10 +139,11 @@ pub enum Limit {
 
 /// Adds pictures, unless they exceed the limit. If the storage is full, this tab still shows and downloads them.
 ///
-/// Pictures that no lecture uses are deleted only when their room is needed, because undo may bring their slides back.
+/// Pictures that no lecture uses are deleted only when their room is needed and the user agrees, because undo or a
+/// link may bring their slides back.
 pub async fn add(mut pictures: Vec<(String, Blob)>, total: Limit) -> Result<(), String> {
     load().await;
-    let lectures = saved::LECTURES.read();
+    let lectures = storage::read(Work::Lectures);
     let mut sizes: BTreeMap<String, usize> = KNOWN.with_borrow(|known| {
         known.iter().map(|(name, picture)| (name.clone(), size_of(&picture.blob))).collect()
     });
@@ -157,7 +159,11 @@ pub async fn add(mut pictures: Vec<(String, Blob)>, total: Limit) -> Result<(), 
     });
     let mut is_saved =
         sizes.values().sum::<usize>() <= TOTAL_MAX && picture_database::write(&pictures).await.is_ok();
-    if !is_saved && picture_database::remove(&unused).await.is_ok() {
+    let may_delete = || {
+        let question = say("pictures-delete-unused", &[("count", saturating_u32(unused.len()).into())]);
+        unused.is_empty() || window().confirm_with_message(&question) == Ok(true)
+    };
+    if !is_saved && may_delete() && picture_database::remove(&unused).await.is_ok() {
         KNOWN.with_borrow_mut(|known| {
             // This tab keeps them, in case it has a slide that is not stored yet.
             for (name, picture) in known {

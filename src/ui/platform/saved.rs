@@ -1,49 +1,48 @@
-//! The values that the page stores, and their storage keys.
+//! Saves the user's work, their preferences and the state of a tab.
 
-use super::storage::{self, Slot, scoped};
+use super::storage::{self, scoped};
 use super::window;
-use crate::app::{Backup, LabRecord, Progress, Scores, merge_changed, merge_drafts, merge_fields};
+use crate::app::{Progress, Stored, Work};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
-/// Lesson progress, challenge results and settings.
-pub const PROGRESS: Slot = Slot::of_site("paxoscope.progress.2", |here, base, stored| {
-    let [here, base, stored] = [here, base, stored].map(|json| Progress::from_storage(json, ""));
-    here.merge(&base, &stored).to_json()
-});
 /// The progress of earlier releases, which the page reads on every visit and never changes.
 const PACKED_PROGRESS_KEY: &str = "paxoscope.progress.1";
+pub const LAYOUT_KEY: &str = "paxoscope.layout.1";
+/// Holds a percentage of the window's width.
+pub const EDITOR_WIDTH_KEY: &str = "paxoscope.editor.1";
 
-pub const SCORES: Slot = Slot::of_site("paxoscope.scores.1", |here, base, stored| {
-    let [here, base, stored] = [here, base, stored].map(Scores::from_json);
-    here.merge(&base, &stored).to_json()
-});
-
-/// Newest first, separated by blank lines. Each run is a line with its address, and then its packed branches.
-pub const RUNS: Slot = Slot::of_site("paxoscope.run.1", merge_changed);
-/// Newest first, separated by U+001E.
-pub const DRAFTS: Slot = Slot::of_site("paxoscope.lesson.1", merge_drafts);
-/// Newest first, separated by U+001E. Each lecture is a line with its id, and then its file.
-/// The reducer merges these, so that the outline shows the changes of other tabs.
-pub const LECTURES: Slot = Slot::of_site("paxoscope.lectures.1", |here, _, _| here.to_owned());
-pub const LAB: Slot = Slot::of_site("paxoscope.lab.1", merge_fields);
-/// The reader's place in each construction.
-pub const CONSTRUCTIONS: Slot = Slot::of_site("paxoscope.constructions.1", merge_fields);
-pub const LAYOUT: Slot = Slot::shared("paxoscope.layout.1", merge_fields);
-/// A percentage of the window's width.
-pub const EDITOR_WIDTH: Slot = Slot::shared("paxoscope.editor.1", |here, _, _| here.to_owned());
-
-/// Loads the progress saved by earlier visits.
-pub fn load_progress() -> Progress {
-    Progress::from_storage(&PROGRESS.load(), &storage::get(PACKED_PROGRESS_KEY))
+thread_local! {
+    /// What this tab has written since the reducer last heard what is stored.
+    static WRITTEN: RefCell<BTreeMap<Work, Rc<str>>> = RefCell::default();
 }
 
-/// Returns the drafts and progress that all tabs have stored.
-pub fn stored_backup() -> Backup {
-    Backup::new(
-        Progress::from_storage(&PROGRESS.read(), ""),
-        Scores::from_json(&SCORES.read()),
-        &DRAFTS.read(),
-    )
-    .with_lab(LabRecord::from_json(&LAB.read()))
+/// Returns what is stored of a kind of work.
+pub fn load(kind: Work) -> Stored {
+    let mut text = storage::read(kind);
+    if kind == Work::Progress {
+        text = Progress::from_storage(&text, &storage::get(PACKED_PROGRESS_KEY)).to_json();
+    }
+    Stored { text: text.into(), written: WRITTEN.with_borrow(|written| written.get(&kind).cloned()) }
+}
+
+/// Merges this tab's work with the stored work, and saves the result. `seen` is what the reducer last heard. Returns `false`
+/// if storage is full or disabled.
+pub fn save(kind: Work, text: &str, seen: &str) -> bool {
+    let written = WRITTEN.with_borrow(|written| written.get(&kind).cloned());
+    let stored = storage::read(kind);
+    let next = kind.merge(text, written.as_deref().unwrap_or(seen), &stored);
+    let is_stored = next == stored || storage::write(kind, &next);
+    if is_stored {
+        WRITTEN.with_borrow_mut(|written| written.insert(kind, text.into()));
+    }
+    is_stored
+}
+
+/// Notes that the reducer has heard what is stored.
+pub fn forget_written(kind: Work) {
+    WRITTEN.with_borrow_mut(|written| written.remove(&kind));
 }
 
 const LANGUAGE_KEY: &str = "paxoscope.language.1";
@@ -68,9 +67,8 @@ pub fn load_for_tab(key: &str) -> String {
     get(&scoped(key)).or_else(|| get(key)).unwrap_or_default()
 }
 
-/// Saves a value in this tab's session storage.
-pub fn save_for_tab(key: &str, text: &str) {
-    if let Ok(Some(storage)) = window().session_storage() {
-        let _ = storage.set_item(&scoped(key), text);
-    }
+/// Saves a value in this tab's session storage. Returns `false` if that is full or disabled.
+pub fn save_for_tab(key: &str, text: &str) -> bool {
+    let storage = window().session_storage().ok().flatten();
+    storage.is_some_and(|storage| storage.set_item(&scoped(key), text).is_ok())
 }

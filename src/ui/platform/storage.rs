@@ -3,19 +3,11 @@
 
 use super::url::{is_file, is_framed};
 use super::window;
-use crate::app::storage_scope;
-use crate::protocol::Map;
+use crate::app::{Work, storage_scope};
 use crate::ui::platform::document::site_catalogue;
-use std::cell::RefCell;
 use web_sys::Storage;
 
-/// A three-way merge of this tab's value, the value that it last loaded or saved, and the stored value, which another tab
-/// may have changed.
-type Merge = fn(&str, &str, &str) -> String;
-
 thread_local! {
-    /// The value that this tab last loaded or saved under each key.
-    static LAST: RefCell<Map<&'static str, String>> = RefCell::default();
     static SCOPE: String = storage_scope(
         is_file(),
         &window().location().pathname().unwrap_or_default(),
@@ -43,79 +35,31 @@ pub fn replace(key: &str, value: &str) -> bool {
     storage.set_item(key, value).inspect_err(|_| _ = storage.remove_item(key)).is_ok()
 }
 
-/// A stored value.
-pub struct Slot {
-    key: &'static str,
-    merge: Merge,
-    is_shared: bool,
+/// Returns this site's work of a kind, or an empty string if there is none. Earlier releases stored it under the bare key. A
+/// site inherits that value, and any later change to it, and never writes to it.
+pub fn read(kind: Work) -> String {
+    let bare = get(kind.key());
+    let own = get(&scoped(kind.key()));
+    if bare.is_empty() || get(&inherited_key(kind)) == checksum(&bare) {
+        own
+    } else if own.is_empty() {
+        bare
+    } else {
+        kind.merge(&bare, "", &own)
+    }
 }
 
-impl Slot {
-    /// A value that each site has for itself. Earlier releases stored it under the bare key. A site inherits that value, and
-    /// any later change to it, and never writes to it.
-    pub const fn of_site(key: &'static str, merge: Merge) -> Self {
-        Slot { key, merge, is_shared: false }
-    }
+/// Returns `false` if storage is full or disabled. The earlier work then stays.
+pub fn write(kind: Work, text: &str) -> bool {
+    let Some(storage) = storage() else { return false };
+    let bare = get(kind.key());
+    storage.set_item(&scoped(kind.key()), text).is_ok()
+        && (bare.is_empty() || storage.set_item(&inherited_key(kind), &checksum(&bare)).is_ok())
+}
 
-    /// A preference that applies to all sites on the host.
-    pub const fn shared(key: &'static str, merge: Merge) -> Self {
-        Slot { key, merge, is_shared: true }
-    }
-
-    /// Returns the stored value, or an empty string if there is none.
-    pub fn read(&self) -> String {
-        let bare = get(self.key);
-        if self.is_shared {
-            return bare;
-        }
-        let own = get(&scoped(self.key));
-        if bare.is_empty() || get(&self.inherited_key()) == checksum(&bare) {
-            own
-        } else if own.is_empty() {
-            bare
-        } else {
-            (self.merge)(&bare, "", &own)
-        }
-    }
-
-    /// Whether this site's value is stored under a key.
-    pub fn has_key(&self, key: &str) -> bool {
-        key == scoped(self.key)
-    }
-
-    /// The key of the checksum of the value that the site has inherited.
-    fn inherited_key(&self) -> String {
-        scoped(&format!("{}.inherited", self.key))
-    }
-
-    /// Reads the value as the base of this tab's changes.
-    pub fn load(&self) -> String {
-        let value = self.read();
-        LAST.with_borrow_mut(|last| last.insert(self.key, value.clone()));
-        value
-    }
-
-    /// Merges a value with the stored one and saves the result. Returns `false` if storage is full or disabled.
-    pub fn save(&self, text: &str) -> bool {
-        let Some(storage) = storage() else { return false };
-        let last = LAST.with_borrow(|last| last.get(self.key).cloned()).unwrap_or_default();
-        let stored = self.read();
-        let next = (self.merge)(text, &last, &stored);
-        let is_stored = next == stored || self.write(&storage, &next);
-        if is_stored {
-            LAST.with_borrow_mut(|last| last.insert(self.key, text.to_owned()));
-        }
-        is_stored
-    }
-
-    fn write(&self, storage: &Storage, value: &str) -> bool {
-        if self.is_shared {
-            return storage.set_item(self.key, value).is_ok();
-        }
-        let bare = get(self.key);
-        storage.set_item(&scoped(self.key), value).is_ok()
-            && (bare.is_empty() || storage.set_item(&self.inherited_key(), &checksum(&bare)).is_ok())
-    }
+/// The key of the checksum of the value that the site has inherited.
+fn inherited_key(kind: Work) -> String {
+    scoped(&format!("{}.inherited", kind.key()))
 }
 
 fn checksum(text: &str) -> String {

@@ -43,3 +43,4 @@ class-csv-answer = Antwort
 class-csv-right = Richtig
 class-csv-phones = Handys
 class-csv-hands = Handzeichen
+class-csv-date = Datum

@@ -3,6 +3,7 @@
 construction-start = Starten ({ $count } Stufen)
 construction-again = Abgeschlossen. Noch einmal ({ $count } Stufen)
 construction-continue = Weiter bei „{ $stage }“
+construction-continue-again = Abgeschlossen. Noch einmal ab „{ $stage }“
 construction-restart = Von vorn beginnen
 construction-lecture = Der Foliensatz als Vorlesung
 stage-link = Zur Stufe „{ $stage }“

@@ -80,7 +80,6 @@ problem-run-moment = Der Lauf hat im aktuellen Zweig keinen Schritt { $moment }.
 problem-run-too-large = Dieser Lauf ist zu groß: Bei Ereignis { $event } überschreitet er die Grenze.
 
 # Dateien, und was der Browser behält.
-problem-not-kept = Dieser Browser kann deinen Lauf nicht speichern: Sichere ihn als Datei, bevor du den Tab schließt.
 problem-file-large = Die Datei hat { $length } MB. Erlaubt sind höchstens { $max } MB.
 
 # Nach einer Panic sagt die Seite nichts anderes mehr.
@@ -90,11 +89,19 @@ panic-remote = Nach dem Neuladen bist du wieder an dieser Stelle. Drücke auf ei
 panic-link = Mit diesem Link kommst du zurück an deine Stelle oder kannst das Problem melden:
 warning-unknown-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen.
 warning-misspelt-setting = Die unbekannte Einstellung „{ $key }“ wurde übergangen. Ist „{ $nearest }“ gemeint?
-draft-not-stored = Dein Entwurf ist nicht gesichert: Der Speicher des Browsers ist voll oder abgeschaltet.
-draft-download = Entwurf herunterladen
-progress-not-stored = Dein Fortschritt ist nicht gesichert: Der Speicher des Browsers ist voll oder abgeschaltet.
+work-not-stored = { $work ->
+    [progress] Dein Fortschritt ist nicht gespeichert.
+    [scores] Deine Antworten sind nicht gespeichert.
+    [drafts] Dein Entwurf ist nicht gespeichert.
+    [lab] Dein Code ist nicht gespeichert.
+    [constructions] Deine Stelle in der Konstruktion ist nicht gespeichert.
+    [runs] Dein Lauf ist nicht gespeichert.
+    [votes] Die Stimmen sind nicht gespeichert.
+   *[lectures] Deine letzten Änderungen an Vorlesungen sind nicht gespeichert.
+}
+storage-full = Der Speicher dieses Browsers ist voll oder gesperrt.
+storage-delete-runs = Exportieren, dann frühere Läufe löschen
 storage-may-expire = Dieser Browser kann deine Arbeit nach einer Woche ohne Besuch löschen. Eine Sicherung exportierst du hier oder auf der Startseite.
-problem-run-evicted = Dieser Browser behält nur deine letzten Läufe, deshalb wurde ein älterer entfernt: { $address } Um einen Lauf zu behalten, speichere ihn unter Teilen als Datei.
 backup-newer = Diese Sicherung stammt von einer neueren Version von Paxoscope. Es wurde nichts importiert.
 backup-damaged = Diese Sicherung ist beschädigt, deshalb wurde nichts importiert: { $why }
 backup-not-stored = Die Sicherung ist in diesem Tab geöffnet, aber nicht vollständig gespeichert: Der Speicher des Browsers ist voll oder abgeschaltet. Behalte die Datei.

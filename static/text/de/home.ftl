@@ -110,15 +110,38 @@ home-course-continue = Kurs fortsetzen
 preview-title = Probleme im Kursordner
 preview-stale = Hat eine Datei einen Fehler, zeigt die Seite ihre letzte funktionierende Fassung.
 backup-title = Sicherung
-backup-lead = Deine Vorlesungen, deine Entwürfe und dein Fortschritt liegen nur in diesem Browser.
+backup-lead = Deine Vorlesungen, Entwürfe, Läufe und dein Fortschritt sind nur in diesem Browser gespeichert.
 backup-export = Sicherung exportieren
 backup-import = Sicherung importieren
-backup-imported = Importiert: { $drafts ->
-    [one] { $drafts } Entwurf
-   *[other] { $drafts } Entwürfe
-} und dein Fortschritt in { $lessons ->
-    [one] { $lessons } Lektion
-   *[other] { $lessons } Lektionen
-}.
+backup-imported = Importiert: { $contents }.
+backup-empty = Diese Sicherung enthält keine Arbeit.
+backup-contents = { $work ->
+    [progress] { $count ->
+        [one] dein Fortschritt in { $count } Lektion
+       *[other] dein Fortschritt in { $count } Lektionen
+    }
+    [scores] deine Antworten
+    [drafts] { $count ->
+        [one] { $count } Entwurf
+       *[other] { $count } Entwürfe
+    }
+    [lab] dein Code
+    [constructions] { $count ->
+        [one] deine Stelle in { $count } Konstruktion
+       *[other] deine Stelle in { $count } Konstruktionen
+    }
+    [runs] { $count ->
+        [one] { $count } Lauf
+       *[other] { $count } Läufe
+    }
+    [votes] { $count ->
+        [one] die Stimmen aus { $count } Vorlesung
+       *[other] die Stimmen aus { $count } Vorlesungen
+    }
+   *[lectures] { $count ->
+        [one] { $count } Vorlesung
+       *[other] { $count } Vorlesungen
+    }
+}
 home-break-lead = Übernimm einen Lauf nach einem Fehler, schalte eine Regel ab oder tritt gegen den Model Checker an.
 home-exercises = Übungen

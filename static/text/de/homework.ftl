@@ -21,7 +21,7 @@ learn-lab = Labor: { $passed } von { $total } Stufen
 learn-stage-new = Nicht begonnen
 learn-stage-begun = Noch nicht bestanden
 learn-stage-passed = Bestanden
-learn-stage-helped = Bestanden, Lösung gezeigt
+learn-stage-helped = Mit der Lösung bestanden: kein Punkt
 
 test-who = Alle bekommen einen eigenen Test, der von der Matrikelnummer abhängt. Gib die Nummer an, mit der du auch abgibst.
 test-start = Meinen Test öffnen

@@ -123,15 +123,10 @@ lecture-handout-hint = Der Text mit einer Abbildung je Gedanke. Fragen bleiben o
 lecture-handout-answers = Handout mit Antworten
 lecture-handout-answers-hint = Dasselbe mit jeder Antwort und dem, was aus ihr folgt.
 handout-answer = Antwort: { $number }
-backup-lectures = { $count ->
-    [one] { $count } Vorlesung
-   *[other] { $count } Vorlesungen
-} importiert.
 
 # Fehler.
 lecture-error = Zeile { $line }: { $message }
 lecture-fetch-failed = Die Vorlesung ließ sich nicht laden. Prüfe deine Verbindung.
-lecture-not-stored = Deine letzten Änderungen an Vorlesungen sind nicht gespeichert, weil der Speicher des Browsers voll oder abgeschaltet ist.
 lecture-conflict = Zwei Tabs haben eine Vorlesung gleichzeitig geändert. Deine Liste enthält beide Fassungen.
 lecture-not-here = Dieser Browser hat diese Vorlesung nicht. Sie wurde gelöscht oder in einem anderen Browser angelegt; dort liefert „Teilen“ einen Link, der überall funktioniert.
 lecture-bad-link = Der Link zu dieser Vorlesung ist unvollständig oder beschädigt. Bitte noch einmal um den Link oder um die Datei der Vorlesung.
@@ -207,4 +202,9 @@ folder-empty = Dieser Ordner enthält keine Dateien.
 folder-too-large = Dieser Ordner hat mehr als { $count } Einträge. Zieh nur den mit deinen Vorlesungen oder Folien hierher.
 lectures-opened = { $count } Vorlesungen geöffnet.
 pictures-unplaced = Fehlende Bilder sind jetzt an ihrem Platz. Die übrigen ({ $count }) nennt die Vorlesung nicht; zieh sie allein hierher, um Folien daraus zu machen.
-pictures-not-stored = Einige Bilder deiner Vorlesungen ({ $count }) gibt es nur in diesem Tab, weil der Speicher des Browsers voll oder abgeschaltet ist.
+pictures-not-stored = Einige Bilder deiner Vorlesungen ({ $count }) gibt es nur in diesem Tab.
+pictures-delete-unused = Für die neuen Bilder ist kein Platz. Sollen die gespeicherten Bilder gelöscht werden, die keine Vorlesung mehr verwendet ({ $count })?
+lecture-imported-title = { $number ->
+    [1] { $title } (importiert)
+   *[other] { $title } (Import { $number })
+}

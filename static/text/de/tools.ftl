@@ -12,5 +12,6 @@ problem-not-loaded = Die Seite wurde nicht vollständig geladen. Bitte neu laden
 tools-replay = Der Lauf wird nachgespielt … { $percent } %
 export-itf-unreadable = Paxoscope kann diesen Trace nicht wieder öffnen, weil er { $megabytes } MB oder { $states } Zustände überschreitet. Speichere den Lauf als Datei, um ihn zu behalten.
 export-file-unreadable = Paxoscope kann diese Datei nicht wieder öffnen, weil sie { $megabytes } MB überschreitet.
+export-mermaid-too-long = Das Diagramm hat { $length } Zeichen, aber Mermaid zeigt höchstens { $limit } an. Exportiere weniger Schritte oder verwende SVG.
 export-no-grid = Dieser Lauf hat keine Tabelle, die sich in diesem Format exportieren lässt.
 export-itf-huge = Dieser Trace wäre größer als { $megabytes } MB. Speichere den Lauf als Datei und wandle ihn mit „paxoscope export DATEI --itf TRACE“ um.

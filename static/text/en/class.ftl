@@ -45,3 +45,4 @@ class-csv-answer = Answer
 class-csv-right = Right
 class-csv-phones = Phones
 class-csv-hands = Hands
+class-csv-date = Date

@@ -3,6 +3,7 @@
 construction-start = Start ({ $count } stages)
 construction-again = Finished. Start again ({ $count } stages)
 construction-continue = Continue at “{ $stage }”
+construction-continue-again = Finished. Continue again at “{ $stage }”
 construction-restart = Start over
 construction-lecture = The deck as a lecture
 stage-link = To the stage “{ $stage }”

@@ -80,7 +80,6 @@ problem-run-moment = The run has no step { $moment } on its current branch.
 problem-run-too-large = This run is too large: it exceeds the size limit at event { $event }.
 
 # Files and browser storage.
-problem-not-kept = This browser can’t store your run: save it as a file before you close the tab.
 problem-file-large = The file is { $length } MB. The limit is { $max } MB.
 
 # The panic screen.
@@ -90,11 +89,19 @@ panic-remote = A reload brings you back to this place. On a remote, press Next.
 panic-link = Use this link to return to where you were, or to report the problem:
 warning-unknown-setting = The unknown setting “{ $key }” was ignored.
 warning-misspelt-setting = The unknown setting “{ $key }” was ignored. Did you mean “{ $nearest }”?
-draft-not-stored = Your draft is not saved: this browser’s storage is full or disabled.
-draft-download = Download the draft
-progress-not-stored = Your progress is not saved: this browser’s storage is full or disabled.
+work-not-stored = { $work ->
+    [progress] Your progress is not saved.
+    [scores] Your answers are not saved.
+    [drafts] Your draft is not saved.
+    [lab] Your code is not saved.
+    [constructions] Your place in the construction is not saved.
+    [runs] Your run is not saved.
+    [votes] The votes are not saved.
+   *[lectures] Your latest changes to lectures are not saved.
+}
+storage-full = This browser’s storage is full or disabled.
+storage-delete-runs = Export, then delete earlier runs
 storage-may-expire = This browser may erase your work after a week without a visit. You can export a backup here or on the home page.
-problem-run-evicted = This browser keeps only your latest runs, so an older one was removed: { $address } To keep a run, save it as a file under Share.
 backup-newer = This backup was made by a newer version of Paxoscope. Nothing was imported.
 backup-damaged = This backup is damaged, so nothing was imported: { $why }
 backup-not-stored = The backup is open in this tab, but not all of it is saved: the browser’s storage is full or disabled. Keep the file.

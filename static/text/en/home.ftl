@@ -110,15 +110,38 @@ home-course-continue = Continue the course
 preview-title = Problems in the course folder
 preview-stale = If a file has an error, the page shows its last version that worked.
 backup-title = Backup
-backup-lead = Your lectures, drafts and progress are stored only in this browser.
+backup-lead = Your lectures, drafts, runs and progress are stored only in this browser.
 backup-export = Export a backup
 backup-import = Import a backup
-backup-imported = Imported { $drafts ->
-    [one] { $drafts } draft
-   *[other] { $drafts } drafts
-} and your progress in { $lessons ->
-    [one] { $lessons } lesson
-   *[other] { $lessons } lessons
-}.
+backup-imported = Imported { $contents }.
+backup-empty = This backup has no work in it.
+backup-contents = { $work ->
+    [progress] { $count ->
+        [one] your progress in { $count } lesson
+       *[other] your progress in { $count } lessons
+    }
+    [scores] your answers
+    [drafts] { $count ->
+        [one] { $count } draft
+       *[other] { $count } drafts
+    }
+    [lab] your lab code
+    [constructions] { $count ->
+        [one] your place in { $count } construction
+       *[other] your place in { $count } constructions
+    }
+    [runs] { $count ->
+        [one] { $count } run
+       *[other] { $count } runs
+    }
+    [votes] { $count ->
+        [one] the votes of { $count } lecture
+       *[other] the votes of { $count } lectures
+    }
+   *[lectures] { $count ->
+        [one] { $count } lecture
+       *[other] { $count } lectures
+    }
+}
 home-break-lead = Take over a run after a fault, switch off a rule, or race the model checker.
 home-exercises = Exercises

@@ -21,7 +21,7 @@ learn-lab = Lab: { $passed } of { $total } stages
 learn-stage-new = Not started
 learn-stage-begun = Not passed yet
 learn-stage-passed = Passed
-learn-stage-helped = Passed, solution shown
+learn-stage-helped = Passed with the solution: no point
 
 test-who = Everyone gets their own test, which depends on their student number. Use the number that you will hand in with.
 test-start = Open my test

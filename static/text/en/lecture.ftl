@@ -123,15 +123,10 @@ lecture-handout-hint = The text, with a figure for each idea. Questions have no 
 lecture-handout-answers = Handout with answers
 lecture-handout-answers-hint = The same, with each answer and what follows from it.
 handout-answer = Answer: { $number }
-backup-lectures = Imported { $count ->
-    [one] { $count } lecture
-   *[other] { $count } lectures
-}.
 
 # Errors.
 lecture-error = Line { $line }: { $message }
 lecture-fetch-failed = The lecture could not be loaded. Check your connection.
-lecture-not-stored = Your latest changes to lectures are not saved, because the browser’s storage is full or turned off.
 lecture-conflict = Two tabs changed a lecture at the same time. Your list of lectures has both versions.
 lecture-not-here = This browser does not have this lecture. It was deleted, or made in another browser; there, “Share” gives a link that works anywhere.
 lecture-bad-link = The link to this lecture is incomplete or damaged. Ask for the link again, or for the lecture’s file.
@@ -207,4 +202,9 @@ folder-empty = This folder has no files.
 folder-too-large = This folder has more than { $count } entries. Drop only the one with your lectures or slides.
 lectures-opened = Opened { $count } lectures.
 pictures-unplaced = Missing pictures are now in their places. The lecture does not name the others ({ $count }); drop them alone to make slides of them.
-pictures-not-stored = Some of your lectures’ pictures ({ $count }) are only in this tab, because the browser’s storage is full or turned off.
+pictures-not-stored = Some of your lectures’ pictures ({ $count }) are only in this tab.
+pictures-delete-unused = There is no room for the new pictures. Delete the stored pictures that no lecture uses any more ({ $count })?
+lecture-imported-title = { $number ->
+    [1] { $title } (imported)
+   *[other] { $title } (import { $number })
+}

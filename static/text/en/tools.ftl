@@ -12,5 +12,6 @@ problem-not-loaded = The page did not load completely. Reload it.
 tools-replay = Replaying the run … { $percent }%
 export-itf-unreadable = Paxoscope cannot reopen this trace, because it exceeds { $megabytes } MB or { $states } states. Save a run file to keep the run.
 export-file-unreadable = Paxoscope cannot reopen this file, because it exceeds { $megabytes } MB.
+export-mermaid-too-long = The diagram has { $length } characters, but Mermaid renders at most { $limit }. Export fewer steps, or use SVG.
 export-no-grid = This run has no table to export in that format.
 export-itf-huge = This trace would exceed { $megabytes } MB. Save a run file and convert it with “paxoscope export FILE --itf TRACE”.

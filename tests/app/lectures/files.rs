@@ -4,14 +4,14 @@ use super::own_material::picture;
 use super::*;
 use crate::common::seeds;
 use paxoscope::app::lecture::LectureFile;
-use paxoscope::app::{Backup, Progress, Scores, TimeTab, Unpacker, foreign_format, picture_places};
+use paxoscope::app::{TimeTab, Unpacker, foreign_format, picture_places};
 use paxoscope::lesson::pictures::{Pictures, data_address, name_of, names};
 use paxoscope::lesson::{CourseFile, Destination, Syllabus};
 use proptest::prelude::*;
 
 fn backup(state: &AppState) -> String {
     let mut state = state.clone();
-    state.handle(Transfer::ExportBackup(Backup::new(Progress::default(), Scores::default(), "").into()));
+    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
     state.errands.finished().last().expect("a download").text.to_string()
 }
 
@@ -78,7 +78,7 @@ fn import_is_not_called_a_success_if_the_storage_refuses_it() {
     let mut state = at("#/");
     state.handle(Transfer::Import(backup(&outlined(WEEK)).into()));
     assert!(state.notice().is_some_and(|notice| notice.starts_with("Imported")));
-    state.handle(Transfer::StorageRefused);
+    state.handle(Transfer::StorageRefused(vec![paxoscope::app::Work::Lectures]));
     assert_eq!(state.notice(), None);
     assert!(state.problem.is_some_and(|problem| problem.words().contains("Keep the file")));
 }

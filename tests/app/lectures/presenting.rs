@@ -208,3 +208,21 @@ fn live_duel_keeps_its_buttons_beside_the_algorithm() {
         assert_eq!(state.slide_has_stage(), has_stage);
     }
 }
+
+#[test]
+fn reload_keeps_a_live_run_that_has_branches_and_is_too_long_for_a_link() {
+    let mut state =
+        presented(&outlined(&super::lecture("## A\n```show\nsandbox: #/sandbox?protocol=raft\n```")), "1");
+    for key in ["1", "ArrowLeft", "2"] {
+        press(&mut state, key);
+    }
+    let session = state.session_mut().expect("a run");
+    while session.link().is_ok() {
+        let choices = session.history.world().progress();
+        session.act(&choices[session.history.len() * 7919 % choices.len()]).expect("a possible step");
+    }
+    press(&mut state, "1");
+    let [before, after] =
+        [state.clone(), reloaded(&state)].map(|state| state.session().expect("a run").run());
+    assert!(after == before && state.session().expect("a run").history.branches().count() > 1);
+}

@@ -37,6 +37,10 @@ fn class(state: &AppState) -> &Class {
     state.class().expect("a class")
 }
 
+fn csv(state: &AppState) -> String {
+    class(state).votes.csv(|start| (start / 1_000_000).to_string())
+}
+
 fn update(state: &AppState) -> Value {
     serde_json::from_str(&class(state).relay_update()).expect("JSON")
 }
@@ -176,10 +180,10 @@ fn counts_survive_a_restart_of_the_relay_and_a_reload_of_the_page() {
     assert_eq!(class(&state).panel().count, "5 of 10 have answered");
 
     let reloaded = lecture(&state.address(), &class(&state).saved(NOW));
-    assert_eq!(class(&reloaded).csv(), class(&state).csv());
+    assert_eq!(csv(&reloaded), csv(&state));
     let counts: Vec<String> =
-        class(&state).csv().lines().skip(1).map(|row| row[row.len() - 11..].replace('"', "")).collect();
-    assert_eq!(counts, ["0,1,0", "1,3,0", "0,0,1"]);
+        csv(&state).lines().skip(1).map(|row| row[row.len() - 15..].replace('"', "")).collect();
+    assert_eq!(counts, ["0,1,0,0", "1,3,0,0", "0,0,1,0"]);
 }
 
 #[test]

@@ -128,10 +128,10 @@ fn next_lecture_keeps_the_key_and_asks_afresh() {
     let mut after = step_to_question(presenting(LESSON, ClassVisit { key: Some("new".into()), ..next_day }));
     assert_eq!((&update(&after)["key"], &update(&after)["admitted"]), (&json!(KEY), &Value::Null));
     assert_eq!((&poll(&after)["phase"], &poll(&after)["round"]), (&json!("open"), &json!(1)));
-    assert_eq!(class(&after).csv(), class(&before).csv());
+    assert_eq!(csv(&after), csv(&before));
     vote(&mut after, &[2]);
-    assert_eq!(class(&after).csv().lines().count(), 1 + 3);
-    assert_ne!(class(&after).csv(), class(&before).csv());
+    assert_eq!(csv(&after).lines().count(), 1 + 3 + 3);
+    assert!(csv(&after).starts_with(&csv(&before)));
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn closing_the_room_admits_the_members_that_the_lecturer_saw() {
 #[test]
 fn new_code_asks_the_question_afresh_and_keeps_the_counts() {
     let mut state = with_three_votes();
-    let csv = class(&state).csv();
+    let counts = csv(&state);
     let first_poll = poll(&state);
     state.handle(ClassAction::ToggleAdmission);
     state.handle(ClassAction::StartAfresh("new".into()));
@@ -176,9 +176,9 @@ fn new_code_asks_the_question_afresh_and_keeps_the_counts() {
     );
     assert_eq!((&poll(&state)["phase"], &poll(&state)["round"]), (&json!("open"), &json!(1)));
     assert_ne!(poll(&state)["id"], first_poll["id"]);
-    assert_eq!((class(&state).panel().count.as_str(), class(&state).csv()), ("0 of 0 have answered", csv));
+    assert_eq!((class(&state).panel().count.as_str(), csv(&state)), ("0 of 0 have answered", counts));
     vote(&mut state, &[1]);
-    assert_eq!(class(&state).csv().matches(r#"?","2","#).count(), 3, "the new votes are round 2");
+    assert_eq!(csv(&state).matches(r#"?","2","#).count(), 3, "the new votes are round 2");
 }
 
 #[test]

@@ -47,15 +47,6 @@ impl Scores {
         finished.map(|(seed, sitting)| (seed, sitting.clone())).collect()
     }
 
-    /// Takes over what another tab has stored, and keeps what this one has not stored yet.
-    pub(in crate::app::course) fn adopt(&mut self, stored: &Scores) {
-        let mut next = stored.clone();
-        next.add(self);
-        // A test that has been finished cannot be taken again.
-        next.tests.extend(stored.finished_since(&Scores::default()));
-        *self = next;
-    }
-
     /// Adds the results of a backup. Where both have one, the better counts.
     pub(crate) fn add(&mut self, other: &Scores) {
         self.add_lessons(other);

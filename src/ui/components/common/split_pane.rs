@@ -1,7 +1,7 @@
 //! A pane on the left of the page, whose edge can be dragged or moved with the arrow keys.
 
 use super::words::localized_attr;
-use crate::ui::platform::{saved, window};
+use crate::ui::platform::{saved, storage, window};
 use std::ops::RangeInclusive;
 use web_sys::Element;
 use yew::prelude::*;
@@ -20,8 +20,7 @@ pub struct SplitPaneProps {
 #[component]
 pub fn SplitPane(SplitPaneProps { label, children }: &SplitPaneProps) -> Html {
     let width = use_state_eq(|| {
-        saved::EDITOR_WIDTH
-            .read()
+        storage::get(saved::EDITOR_WIDTH_KEY)
             .parse()
             .ok()
             .filter(|percent| WIDTHS.contains(percent))
@@ -31,7 +30,7 @@ pub fn SplitPane(SplitPaneProps { label, children }: &SplitPaneProps) -> Html {
     let setter = width.setter();
     let resize = Callback::from(move |width: f64| {
         let width = width.clamp(*WIDTHS.start(), *WIDTHS.end());
-        saved::EDITOR_WIDTH.save(&format!("{width:.1}"));
+        storage::replace(saved::EDITOR_WIDTH_KEY, &format!("{width:.1}"));
         setter.set(width);
     });
     let onpointerdown = |event: PointerEvent| {

@@ -132,12 +132,40 @@ fn actions(dispatch: &Dispatch, view: &LabView, percent: Option<u32>) -> Html {
                 if view.has_hint {
                     { minor("lab-hint", LabAction::Hint) }
                 } else if site_catalogue().shows_solutions() {
-                    { minor("lab-solve", LabAction::Solve) }
+                    <SolutionButton key={view.stage.key()} is_point_at_stake={view.is_point_at_stake} />
                 }
                 if view.is_changed { { minor("lab-reset", LabAction::Reset) } }
                 if view.has_earlier { { minor("lab-restore", LabAction::RestoreEarlier) } }
             }
             { minor("lab-download", LabAction::Download) }
         </p>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SolutionProps {
+    is_point_at_stake: bool,
+}
+
+/// Asks first if the solution would cost the stage's point.
+#[component]
+fn SolutionButton(&SolutionProps { is_point_at_stake }: &SolutionProps) -> Html {
+    use_language();
+    let dispatch = use_dispatch();
+    let is_asking = use_state_eq(|| false);
+    let is_shown = is_point_at_stake && *is_asking;
+    let toggle = Callback::from(move |_| is_asking.set(!is_shown));
+    let solve = send(&dispatch, LabAction::Solve);
+    let onclick = if is_point_at_stake { toggle } else { solve.clone() };
+    html! {
+        <>
+            <button type="button" class="lab-minor" aria-expanded={is_point_at_stake.then(|| flag(is_shown))} {onclick}>{ localized("lab-solve") }</button>
+            if is_shown {
+                <span class="lab-cost">
+                    <span role="alert">{ localized("lab-solve-cost") }</span>
+                    { button("line small", localized("lab-solve-anyway"), solve) }
+                </span>
+            }
+        </>
     }
 }

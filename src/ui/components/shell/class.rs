@@ -127,7 +127,12 @@ fn room_menu(dispatch: &Dispatch, class: &Class, panel: &ClassPanel) -> Html {
 
 fn download_counts(class: &Rc<Class>) -> Callback<MouseEvent> {
     let class = Rc::clone(class);
-    Callback::from(move |_| download("votes.csv", &class.csv()))
+    // This locale writes dates as in 2026-01-31 14:00:00.
+    #[expect(clippy::cast_precision_loss, reason = "a time in milliseconds fits")]
+    let date = |ms: u64| {
+        js_sys::Date::new(&(ms as f64).into()).to_locale_string("sv-SE", &js_sys::Object::new()).into()
+    };
+    Callback::from(move |_| download("votes.csv", &class.votes.csv(date)))
 }
 
 fn address(room: &Room) -> Html {

@@ -40,7 +40,12 @@ pub fn choice(places: &Places) -> Html {
 /// The slide at which the reader goes on, and the words for that.
 fn way_in(construction: &Construction, places: &Places) -> (LectureRoute, String) {
     if let Some(stage) = places.unfinished(construction) {
-        return (stage.route, say("construction-continue", &[("stage", stage.name.into())]));
+        let key = if places.is_finished(construction) {
+            "construction-continue-again"
+        } else {
+            "construction-continue"
+        };
+        return (stage.route, say(key, &[("stage", stage.name.into())]));
     }
     let key = if places.is_finished(construction) { "construction-again" } else { "construction-start" };
     (

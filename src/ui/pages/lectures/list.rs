@@ -35,7 +35,7 @@ pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> H
             </p>
             { group("lectures-course", named(&catalogue.course_lectures())) }
             { group("lectures-own", own) }
-            if !lectures.saved.list().is_empty() { <div class="backup">{ backup_controls(dispatch) }</div> }
+            <div class="backup">{ backup_controls(dispatch) }</div>
             { group("lectures-ready", named(&ours)) }
             { group("lectures-decks", named(&of_decks)) }
         </>

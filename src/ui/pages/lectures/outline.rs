@@ -79,9 +79,7 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
     let dialog = |label, dialog| action(dispatch, "line", label, LectureAction::Toggle(dialog).into());
     let mut status = lecture.length();
     let first = if let LectureKey::Saved(_) = lecture.key {
-        if state.lectures().saved.is_stored()
-            && crate::ui::platform::pictures::count_unsaved(&lecture.source) == 0
-        {
+        if !state.refused_work().contains(&crate::app::Work::Lectures) {
             status.extend([" · ", &say("lecture-saved", &[])]);
         }
         icon_button(

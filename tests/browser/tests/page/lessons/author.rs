@@ -157,7 +157,7 @@ async fn unsaved_draft_shows_a_warning() -> Result<()> {
         page.keys(&["ArrowRight", "l"]).await?;
         page.click("button", "Record as a lesson").await?;
         page.wait_until("document.body.innerText.includes('Your draft is not saved')").await?;
-        page.by_role("button", "Download the draft").await.map(drop)
+        page.by_role("button", "Export a backup").await.map(drop)
     })
     .await
 }

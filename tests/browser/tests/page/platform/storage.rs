@@ -51,7 +51,7 @@ async fn unsaved_progress_is_reported_and_a_backup_restores_it() -> Result<()> {
         )
         .await?;
         drop_file(page, &name, backup).await?;
-        wait_for_text(page, "Imported 0 drafts and your progress in 1 lesson.").await?;
+        wait_for_text(page, "Imported your progress in 1 lesson.").await?;
         page.reload().await?;
         page.wait_for("[data-reading=done]").await.map(drop)
     })

@@ -36,19 +36,16 @@ async fn click_at_random(page: &Visit, query: &str, clicks: usize) -> Result<Vec
 
 #[tokio::test]
 async fn random_clicks_move_no_control_and_open_no_panel_in_chromium() -> Result<()> {
-    /// The browser keeps eight runs. With more, a notice resizes the stage whenever the next save happens.
-    const RUNS_PER_VISIT: usize = 6;
     let others = sweep(Setup::keys(), 0).map(|key| format!("protocol={key}"));
     let queries: Vec<_> = SANDBOXES.map(String::from).into_iter().chain(others).collect();
     let screens = [("#/", LAPTOP), ("?present#/sandbox", PROJECTOR), ("#/", PHONE)];
-    let visits = queries.chunks(RUNS_PER_VISIT).flat_map(|group| screens.map(|screen| (screen, group)));
-    for ((address, window), group) in visits {
+    for (address, window) in screens {
         first_visit(address, async |page| {
             page.prefer_reduced_motion().await?;
             page.resize(window).await?;
             install_checks(page).await?;
             let mut faults = Vec::new();
-            for query in group {
+            for query in &queries {
                 faults.extend(click_at_random(page, query, 16).await?);
             }
             ensure!(faults.is_empty(), "{} px: {faults:#?}", window.width);

@@ -82,24 +82,26 @@ async fn step_and_save(page: &Visit) -> Result<()> {
 }
 
 #[tokio::test]
-async fn presentation_defers_an_eviction_notice_but_not_a_storage_failure() -> Result<()> {
-    const HAS_NO_WARNING: &str = "document.querySelector('.problem').textContent === ''";
+async fn full_storage_is_reported_while_presenting_and_runs_are_deleted_only_on_request() -> Result<()> {
+    const RUNS: &str = "localStorage['paxoscope.run.1@' + location.pathname].split('\\n\\n').length";
+    const REFUSE_GROWTH: &str = "{ const set = Storage.prototype.setItem;
+        Storage.prototype.setItem = function (key, value) {
+            if (key.includes('.run.') && value.length > this.getItem(key).length) throw new Error('full');
+            set.call(this, key, value);
+        } }";
     first_visit("?present#/sandbox", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
-        // The ninth run evicts the first.
         for protocol in Setup::keys().take(9) {
             page.goto_route(&format!("#/sandbox?protocol={protocol}")).await?;
             step_and_save(page).await?;
         }
-        ensure!(page.holds(HAS_NO_WARNING).await?);
-        page.key("Escape").await?;
-        page.wait_for_alert("an older one was removed").await?;
-
-        page.key("F5").await?;
-        page.wait_for(".hall").await?;
-        page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
+        page.client.execute(REFUSE_GROWTH, Vec::new()).await?;
+        page.goto_route("#/sandbox?acceptors=7").await?;
         step_and_save(page).await?;
-        page.wait_for_alert("can’t store your run").await
+        page.wait_for_alert("Your run is not saved").await?;
+        ensure!(page.holds(&format!("{RUNS} === 9")).await?);
+        page.click("button", "Export, then delete earlier runs").await?;
+        page.wait_until(&format!("{RUNS} === 1 && !document.querySelector('.unsaved')")).await
     })
     .await
 }

@@ -64,7 +64,7 @@ async fn full_storage_is_reported_and_the_backup_has_the_pictures_in_chromium() 
         )
         .await?;
         drop_pictures(page).await?;
-        wait_for_text(page, ".unsaved-lecture", "storage is full").await?;
+        wait_for_text(page, ".unsaved", "storage is full").await?;
         ensure!(download(page, "Export a backup").await?.matches("data:image/svg+xml;base64,").count() == 2);
         Ok(())
     })
@@ -77,7 +77,7 @@ async fn import_into_full_storage_is_not_called_a_success_in_chromium() -> Resul
     first_visit("#/", async |page| {
         page.evaluate("void (IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); })").await?;
         drop_file(page, "backup.json", BACKUP).await?;
-        wait_for_text(page, ".unsaved-lecture", "pictures (1) are only in this tab").await?;
+        wait_for_text(page, ".unsaved", "pictures (1) are only in this tab").await?;
         wait_for_text(page, ".bars", "Keep the file").await?;
         ensure!(!page.eval_text("document.querySelector('.notice').textContent").await?.contains("Imported"));
         Ok(())

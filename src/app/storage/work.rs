@@ -1,0 +1,271 @@
+//! The kinds of work that the browser stores. Saving, the merge between tabs, the warning about full storage and the backup
+//! all go through [`Work`], so the compiler lists what a new kind needs.
+
+use super::drafts::{Drafts, merge_drafts};
+use super::runs::merge_changed;
+use super::site::merge_fields;
+use crate::app::construction::Places;
+use crate::app::{
+    Alert, AppState, Backup, CourseAction, Download, Effect, LabAction, LabRecord, Progress, Scores,
+};
+use crate::text::say;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use strum::IntoEnumIterator;
+
+/// A kind of stored work. Its name is its field in a backup.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::EnumIter, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum Work {
+    /// Progress in lessons, challenge results and settings.
+    Progress,
+    Scores,
+    /// Newest first, separated by U+001E.
+    Drafts,
+    Lab,
+    /// The reader's place in each construction.
+    Constructions,
+    /// Newest first, separated by blank lines. Each run is a line with its address, and then its packed branches.
+    Runs,
+    /// The counts of live questions.
+    Votes,
+    /// Like the drafts, each after a line with its id. They come last in a backup, because they hold its pictures.
+    Lectures,
+}
+
+/// What a tab finds in storage.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Stored {
+    pub text: Rc<str>,
+    /// What this tab has written since it last reported the stored text.
+    pub written: Option<Rc<str>>,
+}
+
+/// What a tab knows about the browser's storage.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Storage {
+    /// The last text that was reported for each kind.
+    pub seen: BTreeMap<Work, Rc<str>>,
+    /// The kinds whose latest changes the browser has refused.
+    pub refused: Vec<Work>,
+}
+
+impl Work {
+    #[doc(hidden)]
+    pub fn all() -> impl Iterator<Item = Work> {
+        Work::iter()
+    }
+
+    #[doc(hidden)]
+    pub fn key(self) -> &'static str {
+        match self {
+            Work::Progress => "paxoscope.progress.2",
+            Work::Scores => "paxoscope.scores.1",
+            Work::Drafts => "paxoscope.lesson.1",
+            Work::Lab => "paxoscope.lab.1",
+            Work::Constructions => "paxoscope.constructions.1",
+            Work::Runs => "paxoscope.run.1",
+            Work::Votes => "paxoscope.votes.1",
+            Work::Lectures => "paxoscope.lectures.1",
+        }
+    }
+
+    /// Merges this tab's text with the stored one. Whatever differs from `base` is this tab's change.
+    #[doc(hidden)]
+    pub fn merge(self, here: &str, base: &str, stored: &str) -> String {
+        let texts = [here, base, stored];
+        match self {
+            Work::Progress => {
+                let [here, base, stored] = texts.map(|json| Progress::from_storage(json, ""));
+                here.merge(&base, &stored).to_json()
+            }
+            Work::Scores => {
+                let [here, base, stored] = texts.map(Scores::from_json);
+                here.merge(&base, &stored).to_json()
+            }
+            Work::Constructions => {
+                let [here, base, stored] = texts.map(Places::from_json);
+                here.merge(&base, &stored).to_json()
+            }
+            Work::Drafts | Work::Lectures if here == base => stored.to_owned(),
+            Work::Drafts | Work::Lectures => merge_drafts(here, base, stored),
+            Work::Lab | Work::Votes => merge_fields(here, base, stored),
+            Work::Runs => merge_changed(here, base, stored),
+        }
+    }
+
+    /// Whether a tab shows other tabs' changes at once. Two tabs that each note their own place would otherwise take
+    /// turns for ever.
+    #[doc(hidden)]
+    pub fn is_followed(self) -> bool {
+        match self {
+            Work::Scores | Work::Lab | Work::Lectures => true,
+            Work::Progress | Work::Drafts | Work::Constructions | Work::Runs | Work::Votes => false,
+        }
+    }
+}
+
+impl AppState {
+    /// This tab's work of a kind, in its storage format.
+    #[doc(hidden)]
+    pub fn work(&self, kind: Work) -> String {
+        match kind {
+            Work::Progress => self.progress.to_json(),
+            Work::Scores => self.scores().to_json(),
+            Work::Drafts => self.author.kept.to_string(),
+            Work::Lab => self.lab().record().to_json(),
+            Work::Constructions => self.construction_places().to_json(),
+            Work::Runs => self.to_save().unwrap_or_default(),
+            Work::Votes => self.extension().classroom.votes().to_json(),
+            Work::Lectures => self.lectures().saved.text().to_owned(),
+        }
+    }
+
+    /// Whether there is anything of a kind that the user would miss.
+    #[doc(hidden)]
+    pub fn has_work(&self, kind: Work) -> bool {
+        match kind {
+            Work::Progress => {
+                self.progress.lessons.values().any(|reached| reached.is_done)
+                    || !self.progress.solved.is_empty()
+            }
+            Work::Scores => **self.scores() != Scores::default(),
+            Work::Drafts => !self.author.kept.is_empty(),
+            Work::Lab => self.lab().record().has_code(),
+            Work::Constructions => !self.construction_places().is_empty(),
+            Work::Runs => self.page.has_changes() || self.has_earlier_runs(),
+            Work::Votes => !self.extension().classroom.votes().is_empty(),
+            Work::Lectures => !self.lectures().saved.text().is_empty(),
+        }
+    }
+
+    /// Whether a kind of work may differ from that of an earlier state. Unlike [`Self::work`], this is cheap.
+    #[doc(hidden)]
+    pub fn has_changed(&self, kind: Work, earlier: &AppState) -> bool {
+        let run = |state: &AppState| {
+            let session = state.session()?;
+            let history = &session.history;
+            Some((
+                session.is_playing,
+                history.len(),
+                history.cursor(),
+                history.line().len(),
+                history.undo_count(),
+            ))
+        };
+        match kind {
+            Work::Progress => self.progress != earlier.progress,
+            Work::Scores => self.scores() != earlier.scores(),
+            Work::Drafts => self.author.kept != earlier.author.kept,
+            Work::Lab => self.lab().record() != earlier.lab().record(),
+            Work::Constructions => self.construction_places() != earlier.construction_places(),
+            Work::Runs => run(self) != run(earlier) || self.saved.runs != earlier.saved.runs,
+            Work::Votes => self.extension().classroom.votes() != earlier.extension().classroom.votes(),
+            Work::Lectures => self.lectures().saved != earlier.lectures().saved,
+        }
+    }
+
+    /// The last text that was reported for a kind. The page reports every kind when it starts.
+    #[cfg(feature = "ui")]
+    pub(crate) fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
+        &self.extension().storage.seen[&kind]
+    }
+
+    #[doc(hidden)]
+    pub fn refused_work(&self) -> &[Work] {
+        &self.extension().storage.refused
+    }
+
+    /// Takes over the stored work of a kind, and keeps what this tab has not stored yet.
+    pub(in crate::app) fn follow_storage(&mut self, kind: Work, stored: Stored) -> Vec<Effect> {
+        let text = self.merged_with(kind, &stored);
+        self.extension_mut().storage.seen.insert(kind, stored.text);
+        match kind {
+            Work::Progress => self.progress = Progress::from_storage(&text, ""),
+            Work::Scores => return vec![Effect::request(CourseAction::Restore(Scores::from_json(&text)))],
+            Work::Drafts => self.author.kept = text.into(),
+            Work::Lab => return vec![Effect::request(LabAction::Load(LabRecord::from_json(&text)))],
+            Work::Constructions => self.lectures_mut().places = Places::from_json(&text),
+            Work::Runs => self.take_up(&text),
+            Work::Votes => self.extension_mut().classroom.add_votes(&text),
+            Work::Lectures => return Vec::from_iter(self.lectures_mut().replace_saved(&text)),
+        }
+        Vec::new()
+    }
+
+    /// The work of all tabs. Before its first report, a tab has none of its own.
+    fn merged_with(&self, kind: Work, stored: &Stored) -> String {
+        match stored.written.as_ref().or(self.extension().storage.seen.get(&kind)) {
+            Some(base) => kind.merge(&self.work(kind), base, &stored.text),
+            None => stored.text.to_string(),
+        }
+    }
+
+    /// Adds the work in a backup. Nothing is replaced by anything worse, and the settings stay.
+    fn add_work(&mut self, kind: Work, text: &str) {
+        let catalogue = self.catalogue();
+        match kind {
+            Work::Progress => self.progress.add(&Progress::from_storage(text, "")),
+            Work::Scores => {
+                let effects = self.extension_mut().study.add_scores(&Scores::from_json(text), catalogue);
+                self.perform(effects);
+            }
+            Work::Drafts => {
+                let drafts = Drafts::parse(&self.author.kept).append(Drafts::parse(text).into_iter());
+                self.author.kept = drafts.write().into();
+            }
+            Work::Lab => {
+                let record = LabRecord::from_json(text);
+                let effects = self.kept.extension.lab.add_record(&record, &mut self.page, catalogue);
+                self.perform(effects);
+            }
+            Work::Constructions => self.lectures_mut().places.add(&Places::from_json(text)),
+            Work::Runs => self.add_runs(text),
+            Work::Votes => self.extension_mut().classroom.add_votes(text),
+            Work::Lectures => _ = self.lectures_mut().saved.import(Drafts::parse(text).into_iter()),
+        }
+    }
+
+    /// Downloads this tab's work, together with what other tabs have stored.
+    pub(crate) fn export_backup(&self, stored: &BTreeMap<Work, Stored>) -> Effect {
+        let text_of =
+            |kind| stored.get(&kind).map_or_else(|| self.work(kind), |stored| self.merged_with(kind, stored));
+        Effect::Download {
+            kind: Download::Backup,
+            name: "paxoscope-backup.json".to_owned(),
+            text: Backup::write(text_of).into(),
+        }
+    }
+
+    /// Adds the contents of a backup file, and says what it held.
+    pub(crate) fn import_backup(&mut self, text: &str) {
+        self.set_dialog(None);
+        match Backup::parse(text) {
+            Ok(backup) => {
+                for (kind, text) in backup.contents() {
+                    self.add_work(kind, text);
+                }
+                let notice = backup.import_notice();
+                self.extension_mut().import_notice = Some(notice.clone());
+                self.extension_mut().notice = Some(notice);
+            }
+            Err(reason) => self.alert(Alert::Unreadable(reason)),
+        }
+    }
+
+    pub(crate) fn has_just_imported(&self) -> bool {
+        self.notice().is_some() && self.notice() == self.extension().import_notice.as_deref()
+    }
+
+    /// Notes what the browser refuses to store, and then takes back the notice of a successful import.
+    pub(crate) fn note_refusals(&mut self, refused: Vec<Work>) {
+        let is_import_refused = !refused.is_empty() && self.has_just_imported();
+        self.extension_mut().storage.refused = refused;
+        if is_import_refused {
+            self.extension_mut().notice = None;
+            self.alert(Alert::Warning(say("backup-not-stored", &[])));
+        }
+    }
+}
