@@ -1,6 +1,7 @@
 //! The command line. Usage errors exit with 2.
 #![expect(clippy::doc_markdown, reason = "these comments are help text")]
 
+use crate::course::Weights;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{ArgGroup, Args, CommandFactory, Parser, Subcommand};
@@ -39,7 +40,7 @@ pub enum Command {
     Check(Check),
     /// Grade the files that students have handed in
     #[command(
-        after_help = "Exit status: 0 if every file was graded, 1 if one has a problem: it is broken, foreign or a duplicate, or needs your decision."
+        after_help = "Exit status: 0 if every file was graded, 1 if one has a problem and gets no total, or if it is unclear what counts."
     )]
     Grade(Grade),
 }
@@ -107,7 +108,7 @@ pub struct Grade {
     /// Also write the grades for a spreadsheet, with a column for each lesson and stage; - is standard output
     #[arg(long, value_name = "FILE")]
     pub csv: Option<PathBuf>,
-    /// A CSV sheet exported from Moodle or Canvas. A copy with the totals is written beside it, as NAME-graded.csv
+    /// A CSV sheet exported from Moodle or Canvas. The file to import is written beside it, as NAME-graded.csv
     #[arg(long, value_name = "FILE")]
     pub gradebook: Option<PathBuf>,
     /// The gradebook's column for the totals, by its title. It is added if there is none
@@ -116,6 +117,12 @@ pub struct Grade {
     /// The points for full marks in that column, if the gradebook does not state them
     #[arg(long, value_name = "POINTS", requires = "gradebook", value_parser = points)]
     pub maximum: Option<f64>,
+    /// The lessons that count: their names, own or learn-paxos (default: `graded` in course.toml)
+    #[arg(long, value_name = "LESSON,…", value_delimiter = ',')]
+    pub graded: Option<Vec<String>>,
+    /// The points for lessons, first-try, test and lab, as in lessons=60,lab=40 (default: [weights] in course.toml)
+    #[arg(long, value_name = "SCORE=POINTS,…")]
+    pub weights: Option<Weights>,
     #[command(flatten)]
     pub time_limit: TimeLimit,
 }
@@ -315,7 +322,7 @@ pub enum Model {
     Spec(ExploreSpec),
 }
 
-#[derive(Args, Default)]
+#[derive(Args, Default, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "command-line flags")]
 pub struct ExploreProtocol {
     /// A protocol, such as synod or multi-paxos; or a run to start from: a run file, a lesson file, a link or lesson:SLUG:STEP
@@ -351,7 +358,7 @@ pub struct ExploreProtocol {
     /// Write the run that is found as a run file
     #[arg(long, value_name = "FILE")]
     pub json: Option<PathBuf>,
-    /// Write the run that is found as a lesson
+    /// Write the run that is found as a lesson; a file that differs is kept as NAME.bak
     #[arg(long, value_name = "FILE")]
     pub lesson: Option<PathBuf>,
 }

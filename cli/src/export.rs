@@ -2,7 +2,7 @@
 
 use paxoscope::share::{
     EVENTS_MAX, FILE_MAX, MarkedRun, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning,
-    parse_cluster, parse_file, stream_itf, write_events, write_link, write_shiviz, write_shiviz_file,
+    parse_cluster, stream_itf, write_events, write_link, write_shiviz, write_shiviz_file,
 };
 use std::path::Path;
 use std::rc::Rc;
@@ -10,7 +10,9 @@ use std::rc::Rc;
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::lesson::{self, Entry, Manuscript, library, start_library};
-use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export, export_explanation, export_grid};
+use paxoscope::picture::{
+    Form, Motif, Subject, Theme, Wanted, export, export_explanation, export_grid, mermaid_warning,
+};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch, erratum_notice};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
@@ -20,6 +22,7 @@ use paxoscope::tools::read_run;
 use crate::arguments::Export;
 use crate::fenced_run::fenced_run;
 use crate::files;
+use crate::outputs::{self, Output};
 
 /// A run to export. The history's cursor marks the step that the network picture shows.
 pub struct LoadedRun {
@@ -30,8 +33,6 @@ pub struct LoadedRun {
     pub title: String,
     /// The run with its branches, names and schedule, if it came from a file or a link.
     pub tree: Option<MarkedRun>,
-    /// Whether the source is a run file that was read without dropping anything.
-    pub is_complete_file: bool,
 }
 
 /// The default number of steps for a sandbox.
@@ -60,40 +61,33 @@ pub fn run(options: &Export) -> Result<()> {
     };
     let marked = MarkedRun::of_line(&run.history, run.terms, None);
     let line = &marked.run;
-    let formats: [(_, &dyn Fn() -> Result<Output>); 9] = [
-        (&options.svg, &|| picture(Form::Svg).map(Output::Text)),
-        (&options.tikz, &|| picture(tikz).inspect(|tikz| warn_of_missing_characters(tikz)).map(Output::Text)),
-        (&options.mermaid, &|| picture(Form::Mermaid).map(Output::Text)),
-        (&options.json, &|| Ok(Output::Text(run_file(run.tree.as_ref().unwrap_or(&marked))))),
-        (&options.itf, &|| Ok(Output::Trace)),
-        (&options.shiviz, &|| Ok(Output::Text(write_shiviz(line)))),
-        (&options.shiviz_file, &|| Ok(Output::Text(write_shiviz_file(line)))),
-        (&options.events, &|| Ok(Output::Text(write_events(line)))),
-        (&options.link, &|| Ok(Output::Text(write_link(line).map_err(|why| anyhow!(why.words()))? + "\n"))),
+    let formats: [(_, &dyn Fn() -> Result<Contents>); 9] = [
+        (&options.svg, &|| picture(Form::Svg).map(Contents::Text)),
+        (&options.tikz, &|| {
+            picture(tikz).inspect(|tikz| warn_of_missing_characters(tikz)).map(Contents::Text)
+        }),
+        (&options.mermaid, &|| {
+            picture(Form::Mermaid).inspect(|text| warn_of_mermaid_size(text)).map(Contents::Text)
+        }),
+        (&options.json, &|| Ok(Contents::Text(run_file(run.tree.as_ref().unwrap_or(&marked))))),
+        (&options.itf, &|| Ok(Contents::Trace)),
+        (&options.shiviz, &|| Ok(Contents::Text(write_shiviz(line)))),
+        (&options.shiviz_file, &|| Ok(Contents::Text(write_shiviz_file(line)))),
+        (&options.events, &|| Ok(Contents::Text(write_events(line)))),
+        (&options.link, &|| Ok(Contents::Text(write_link(line).map_err(|why| anyhow!(why.words()))? + "\n"))),
     ];
+    let wanted = formats.iter().filter_map(|(file, render)| Some((file.as_deref()?, render)));
+    let files: Vec<_> = wanted.clone().map(|(file, _)| Output::Generated(file)).collect();
+    outputs::check(&files, &[options.source.as_ref()])?;
     // Nothing is written until every output is ready.
-    let mut outputs: Vec<(&Path, Output)> = Vec::new();
-    for (file, render) in formats {
-        let is_lossless = run.is_complete_file && *file == options.json;
-        let Some(file) = file else { continue };
-        let name = file.display();
-        ensure!(
-            is_lossless || !files::is_same(file, options.source.as_ref()),
-            "replacing the input {name} would lose data; choose another file"
-        );
-        ensure!(
-            !outputs.iter().any(|(other, _)| files::is_same(file, other)),
-            "{name} is used for two outputs"
-        );
-        outputs.push((file, render()?));
-    }
+    let outputs = wanted.map(|(file, render)| Ok((file, render()?))).collect::<Result<Vec<_>>>()?;
     outputs.iter().try_for_each(|(file, output)| match output {
-        Output::Text(text) => files::write(file, text),
-        Output::Trace => write_trace(file, line),
+        Contents::Text(text) => files::write(file, text),
+        Contents::Trace => write_trace(file, line),
     })
 }
 
-enum Output {
+enum Contents {
     Text(String),
     /// An ITF trace, which may not fit in memory.
     Trace,
@@ -112,6 +106,12 @@ fn write_trace(file: &Path, run: &Run) -> Result<()> {
         eprintln!("warning: {}", itf_warning());
     }
     files::stream(file, |out| stream_itf(run, out))
+}
+
+fn warn_of_mermaid_size(diagram: &str) {
+    if let Some(warning) = mermaid_warning(diagram) {
+        eprintln!("warning: {warning}");
+    }
 }
 
 fn warn_of_missing_characters(tikz: &str) {
@@ -193,28 +193,18 @@ fn import_run(source: &str) -> Result<LoadedRun> {
         }
         return play_lesson(&lesson, None).map_err(|error| anyhow!("{source}:{error}"));
     }
-    // Writing the run back would lose the Markdown around it.
-    let is_whole_file = fenced.is_none();
     let text = fenced.unwrap_or(text);
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
     let marked = MarkedRun::read_from(run, &text);
     let run = &marked.run;
     let history = marked.history().map_err(|why| anyhow!(why.words()))?;
-    let warnings = ignored_settings(&text, run);
-    for warning in &warnings {
+    for warning in ignored_settings(&text, run) {
         eprintln!("warning: {warning}");
     }
     if let Some(notice) = erratum_notice(&run.setup) {
         eprintln!("warning: {notice}");
     }
-    let is_complete_file = is_whole_file && warnings.is_empty() && parse_file(&text).is_ok();
-    Ok(LoadedRun {
-        history,
-        terms: run.terms,
-        title: title_of(&run.setup),
-        tree: Some(marked),
-        is_complete_file,
-    })
+    Ok(LoadedRun { history, terms: run.terms, title: title_of(&run.setup), tree: Some(marked) })
 }
 
 /// Loads a whole lesson or scenario, positioned at the given step or else at the last one.
@@ -242,7 +232,7 @@ fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun>
     history.seek(at.events);
     // Use the title in the current language, as the page does.
     let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
-    Ok(LoadedRun { history, terms: lesson.terms, title, tree: None, is_complete_file: false })
+    Ok(LoadedRun { history, terms: lesson.terms, title, tree: None })
 }
 
 /// Runs a sandbox cluster under a scheduler.
@@ -259,7 +249,7 @@ fn sandbox_run(query: &str, options: &Export) -> Result<LoadedRun> {
     let setup = history.world().setup();
     let terms = Terms::usual(setup);
     let title = title_of(setup);
-    Ok(LoadedRun { history, terms, title, tree: None, is_complete_file: false })
+    Ok(LoadedRun { history, terms, title, tree: None })
 }
 
 #[cfg(test)]

@@ -51,7 +51,7 @@ pub fn stream(file: &Path, produce: impl FnOnce(&mut dyn Write) -> io::Result<()
 
 /// Like [`write()`], but first copies a file with other contents to an unused `.bak` name.
 pub fn write_with_backup(file: &Path, text: &str) -> Result<()> {
-    if file.exists() && fs::read(file)? != text.as_bytes() {
+    if file != "-" && file.is_file() && fs::read(file)? != text.as_bytes() {
         let extensions =
             ["bak".to_owned()].into_iter().chain((2..u32::MAX).map(|number| format!("{number}.bak")));
         let backup = extensions
@@ -64,10 +64,30 @@ pub fn write_with_backup(file: &Path, text: &str) -> Result<()> {
     write(file, text)
 }
 
-/// Whether writing to one path would replace the file at the other.
+/// Whether a file is one of the backups that [`write_with_backup`] makes of another.
+pub fn is_backup_of(file: &Path, original: &Path) -> bool {
+    let unnumbered = file.with_extension("");
+    has_extension(file, "bak")
+        && (is_same(&unnumbered, original) || is_same(&unnumbered.with_extension(""), original))
+}
+
+pub fn has_extension(path: impl AsRef<Path>, extension: &str) -> bool {
+    path.as_ref().extension().is_some_and(|actual| actual.eq_ignore_ascii_case(extension))
+}
+
+/// Whether writing to one path would replace the file at the other. A device such as `/dev/null` is never replaced.
 pub fn is_same(a: &Path, b: &Path) -> bool {
-    let resolve = |path: &Path| -> Option<PathBuf> {
-        fs::canonicalize(path).or_else(|_| std::path::absolute(path)).ok()
+    let [a, b] = [a, b].map(resolved);
+    // The usual file systems there ignore letter case.
+    let ignores_case = cfg!(any(windows, target_os = "macos"));
+    (a.is_file() || !a.exists()) && (a == b || ignores_case && a.as_os_str().eq_ignore_ascii_case(&b))
+}
+
+/// The absolute path without links or `..`, also of a file that does not exist yet.
+pub fn resolved(path: &Path) -> PathBuf {
+    let in_folder = || {
+        let path = std::path::absolute(path).ok()?;
+        Some(path.parent()?.canonicalize().ok()?.join(path.file_name()?))
     };
-    a != "-" && (a.is_file() || !a.exists()) && resolve(a) == resolve(b)
+    path.canonicalize().ok().or_else(in_folder).unwrap_or_else(|| path.to_owned())
 }

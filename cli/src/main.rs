@@ -10,6 +10,7 @@ mod fenced_run;
 mod files;
 mod grade;
 mod lessons;
+mod outputs;
 mod page;
 mod reach;
 #[cfg(test)]

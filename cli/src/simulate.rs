@@ -3,6 +3,7 @@
 use crate::arguments::{Export, Simulate};
 use crate::export::load_run;
 use crate::files;
+use crate::outputs::{self, Output};
 use anstream::println;
 use anyhow::{Context, Result, anyhow, ensure};
 use paxoscope::picture::{Theme, export_chart};
@@ -16,14 +17,8 @@ use std::path::Path;
 pub fn run(options: &Simulate) -> Result<()> {
     let measurement = configure(&load(&options.source)?, options)?;
     let outputs: Vec<&Path> = [&options.csv, &options.svg].into_iter().flatten().map(AsRef::as_ref).collect();
-    for (index, file) in outputs.iter().enumerate() {
-        ensure!(
-            !files::is_same(file, options.source.as_ref()),
-            "{} is the source; write to another file",
-            file.display()
-        );
-        ensure!(!outputs[..index].contains(file), "--csv and --svg both name {}", file.display());
-    }
+    let files: Vec<_> = outputs.iter().map(|file| Output::Generated(file)).collect();
+    outputs::check(&files, &[options.source.as_ref()])?;
     let mut results = vec![Distribution::default(); measurement.timings.len()];
     match &options.csv {
         Some(file) => {

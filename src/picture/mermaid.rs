@@ -3,7 +3,7 @@
 use super::Theme;
 use crate::protocol::FieldKey;
 use crate::scene::{Band, Diagram, End, Flight, Happening, Span, SpanKind};
-use crate::text::{Terms, say};
+use crate::text::{Terms, grouped, say};
 
 /// Writes a range of steps as a `sequenceDiagram`. Each message appears at the step that delivered or lost it, local
 /// events and state changes appear as notes, and messages still in flight come last.
@@ -132,6 +132,16 @@ impl Script<'_> {
         }
         self.line(&format!("n{}{arrow}n{}: {}", flight.from, flight.to, escape(&text)));
     }
+}
+
+/// Returns a warning if a diagram is longer than Mermaid renders with its default `maxTextSize`.
+#[doc(hidden)]
+pub fn mermaid_warning(diagram: &str) -> Option<String> {
+    const TEXT_MAX: u64 = 50_000;
+    // Mermaid measures a JavaScript string.
+    let length = diagram.encode_utf16().count() as u64;
+    let sizes = [("length", grouped(length).into()), ("limit", grouped(TEXT_MAX).into())];
+    (length > TEXT_MAX).then(|| say("export-mermaid-too-long", &sizes))
 }
 
 /// Escapes text for Mermaid. Characters other than letters, digits and safe punctuation become numeric entities.

@@ -18,7 +18,7 @@ mod tikz;
 mod warning;
 
 pub use latex::latex;
-pub use mermaid::mermaid;
+pub use mermaid::{mermaid, mermaid_warning};
 pub use number::{decimal, number};
 pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};

@@ -26,6 +26,17 @@ pub(crate) enum Erratum {
     IgnoredHeartbeats,
     /// Textbook Multi-Paxos: `reads: local` has no effect without a list of operations.
     LoggedReads,
+    /// Multi-Paxos: a leader proposes another command in a slot that it has learned.
+    ReusedSlots,
+}
+
+/// The corrections under which a run is known to be recorded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
+pub(crate) enum Corrections {
+    Unmarked,
+    /// All but [`Erratum::ReusedSlots`].
+    First,
+    Second,
 }
 
 impl Erratum {
@@ -45,6 +56,7 @@ impl Erratum {
             Erratum::RememberedStart => ("wiped", "as-at-start"),
             Erratum::IgnoredHeartbeats => ("old-heartbeats", "ignored"),
             Erratum::LoggedReads => ("unlisted-reads", "log"),
+            Erratum::ReusedSlots => ("learned-slots", "reused"),
         }
     }
 
@@ -84,9 +96,24 @@ impl Setup {
         settings.filter(|(key, value)| self.clone().cluster_mut().set(key, value).is_ok()).map(|(key, _)| key)
     }
 
-    /// Returns the cluster with the behaviour of released versions, or `None` if that behaviour is the same. The
-    /// proposers must still be in the order in which they were listed.
-    pub(crate) fn as_released(&self) -> Option<Setup> {
+    /// Returns the cluster under each combination of earlier rules that data with this mark may depend on. The last one
+    /// has them all. The proposers must still be in the order in which they were listed.
+    pub(crate) fn earlier_rules(&self, mark: Corrections) -> Vec<Setup> {
+        let first = self.before_first_corrections().filter(|_| mark < Corrections::First);
+        let second = |setup: &Setup| setup.before_second_corrections().filter(|_| mark < Corrections::Second);
+        let both = first.as_ref().and_then(second);
+        [first, second(self), both].into_iter().flatten().collect()
+    }
+
+    fn before_second_corrections(&self) -> Option<Setup> {
+        let mut earlier =
+            matches!(self, Setup::Ladder(config) if config.keeps_learned()).then(|| self.clone())?;
+        let (key, value) = Erratum::ReusedSlots.setting();
+        earlier.cluster_mut().set(key, value).ok()?;
+        Some(earlier)
+    }
+
+    fn before_first_corrections(&self) -> Option<Setup> {
         let synod_erratum = |config: &synod::Config| match config.numbering {
             Numbering::Plain => (config.layout == Layout::Together).then_some(Erratum::SharedBallots),
             _ => (self.clone().ranked() != *self).then_some(Erratum::ListedRanks),

@@ -4,35 +4,57 @@
 //! therefore read under the rule that released versions had. If each of its steps is also possible under the corrected
 //! rule, the run continues under that one. Otherwise it keeps the old rule, which its cluster names as a deliberate bug.
 //!
-//! A writer marks a run as *corrected* if this procedure would change it. A marked run is read without migration.
+//! If this procedure would change a new run, its writer marks it with the corrections that it was recorded under.
 
 use super::Run;
 use super::run::WEIGHT_MAX;
+use crate::protocol::errata::Corrections;
 use crate::protocol::{Act, Setup};
 use crate::sim::{Event, MsgId, Packet, World, translate_event};
 use crate::text::{Notation, Terms};
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 use std::rc::Rc;
+use strum::VariantArray;
 
-/// Reads an unmarked run. `read` parses the events for a cluster, and `listed` has its nodes in the stored order.
-pub(super) fn read_unmarked<E>(listed: &Setup, read: impl Fn(Setup) -> Result<Run, E>) -> Result<Run, E> {
-    let corrected = listed.clone().ranked();
-    let stored = listed.as_released().and_then(|released| read(released).ok());
-    match stored.and_then(|stored| migrate(stored, &corrected)) {
-        Some(run) => Ok(run),
-        None => read(corrected),
+/// Reads a stored run. `read` parses the events for a cluster, and `listed` has its nodes in the stored order.
+pub(super) fn read_stored<E>(
+    listed: &Setup,
+    mark: Corrections,
+    read: impl Fn(Setup) -> Result<Run, E>,
+) -> Result<Run, E> {
+    let corrected = if mark == Corrections::Unmarked { listed.clone().ranked() } else { listed.clone() };
+    let mut earlier = listed.earlier_rules(mark);
+    let Some(stored) = earlier.pop().and_then(|oldest| read(oldest).ok()) else { return read(corrected) };
+    // Keep as few of the old rules as possible.
+    for setup in [&corrected].into_iter().chain(&earlier) {
+        match migrate(&stored, setup) {
+            Some(Migration::Moved(run)) => return Ok(run),
+            Some(Migration::Impossible) => {}
+            None => return read(corrected.clone()),
+        }
     }
+    Ok(stored)
 }
 
-/// Whether a run must be marked as corrected, because migration would otherwise change it.
-pub(super) fn needs_mark(run: &Run) -> bool {
-    let released = run.setup.as_released().map(|setup| Run { setup: Rc::new(setup), ..run.clone() });
-    released.and_then(|released| migrate(released, &run.setup)).is_some_and(|migrated| migrated != *run)
+/// The least mark with which migration leaves a run unchanged.
+pub(super) fn mark_for(run: &Run) -> Corrections {
+    let is_kept = |mark: &Corrections| {
+        let read = |setup| Ok::<_, Infallible>(Run { setup: Rc::new(setup), ..run.clone() });
+        run.setup.earlier_rules(*mark).is_empty()
+            || read_stored(&run.setup, *mark, read).is_ok_and(|read| read == *run)
+    };
+    Corrections::VARIANTS.iter().copied().find(is_kept).unwrap_or(Corrections::Second)
 }
 
-/// Converts a run to the corrected rule if all its steps are possible there, and otherwise returns it unchanged.
-/// Returns `None` if the run is invalid.
-fn migrate(stored: Run, corrected: &Setup) -> Option<Run> {
+enum Migration {
+    Moved(Run),
+    /// A step is not possible under the other rules.
+    Impossible,
+}
+
+/// Converts a run to other rules. Returns `None` if the run is invalid.
+fn migrate(stored: &Run, corrected: &Setup) -> Option<Migration> {
     stored.check_moments().ok()?;
     let corrected = Rc::new(corrected.clone());
     let forks: BTreeSet<usize> = (stored.events.iter().enumerate())
@@ -63,8 +85,8 @@ fn migrate(stored: Run, corrected: &Setup) -> Option<Run> {
         }
     }
     Some(match events {
-        Some(events) => Run { setup: corrected, events, ..stored },
-        None => stored,
+        Some(events) => Migration::Moved(Run { setup: corrected, events, ..stored.clone() }),
+        None => Migration::Impossible,
     })
 }
 

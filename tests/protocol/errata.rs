@@ -27,6 +27,9 @@ fn reported_schedules_end_as_expected() {
     for name in [
         "ballot-order",
         "both-roles-first-vote",
+        "learned-slot-command",
+        "learned-slot-gap",
+        "learned-slot-rung",
         "not-stuck",
         "pmmc-decided-never-executed",
         "proposer-first-vote",

@@ -13,7 +13,8 @@ use paxoscope::share::{
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
-const AFFECTED: [(&str, &str, Option<Property>); 5] = [
+const AFFECTED: [(&str, &str, Option<Property>); 6] = [
+    ("reused-slots", "in a slot that it has learned", Some(Property::SlotAgreement)),
     ("remembered-start", "remembers the first election", None),
     ("overwritten-slots", "an executed slot can be overwritten", Some(Property::SlotAgreement)),
     ("stale-reports", "trusts stale reports", Some(Property::SameDecision)),
@@ -140,4 +141,18 @@ fn stored_runs_tell_new_requests_from_retries() {
 fn setting_that_is_written_only_when_changed_is_read_back() {
     let history = crate::common::lessons::played("protocol: multi-paxos\nno-ops: yes", "C1 asks");
     assert_round_trips(&Run::of_line(&history, Terms::Standard, None), "no-ops");
+}
+
+#[test]
+fn mark_of_the_first_corrections_does_not_exclude_the_second() {
+    let marked = case("errata/reused-slots.json").replacen('{', "{\"corrected\": true,", 1);
+    assert_eq!(parse_file(&marked).expect("a valid file"), stored("reused-slots"));
+
+    let lesson = parse("", &case("verdicts/learned-slot-command.md")).expect("a lesson");
+    let history = run(&lesson).expect("it plays").history(&lesson).expect("valid");
+    let corrected = Run::of_line(&history, Terms::Standard, None);
+    assert!(
+        erratum_notice(&corrected.setup).is_none() && write_file(&corrected).contains("\"corrected\": 2")
+    );
+    assert_round_trips(&corrected, "learned-slot-command");
 }

@@ -24,7 +24,10 @@ mod summary;
 mod template;
 mod weights;
 
+pub use diagnostic::suggestion;
+pub use paths::slug_of;
 pub use preview::preview;
+pub use settings::{FILE as SETTINGS_FILE, LEARN_PAXOS};
 pub use template::create;
 pub use weights::Weights;
 
@@ -55,6 +58,8 @@ pub struct CourseFolder {
     pub diagnostics: Vec<Diagnostic>,
     /// `None` if `course.toml` sets none.
     pub weights: Option<Weights>,
+    /// The lessons that count towards a grade, if `course.toml` names them.
+    pub graded: Option<Vec<String>>,
     /// The course as the page needs it, but without the sources and diagnostics above.
     syllabus: Syllabus,
     /// The pictures that lessons show, by their name on the site.
@@ -113,6 +118,7 @@ impl CourseFolder {
             files,
             diagnostics,
             weights: settings.weights(),
+            graded: settings.graded(),
             syllabus,
             pictures: BTreeMap::new(),
             paths,

@@ -17,11 +17,11 @@ use toml::de::{DeTable, Deserializer};
 
 pub const FILE: &str = "course.toml";
 
-/// The name of the Learn Paxos course in `built-in`.
-const LEARN_PAXOS: &str = "learn-paxos";
+/// The name of the Learn Paxos course in `built-in` and `graded`.
+pub const LEARN_PAXOS: &str = "learn-paxos";
 
 /// Each setting, with advice for a value that cannot be read.
-const KEYS: [(&str, &str); 11] = [
+const KEYS: [(&str, &str); 12] = [
     ("title", r#"Put text in quotes, as in title = "My course"."#),
     ("description", r#"Put text in quotes, as in description = "Three weeks of consensus"."#),
     ("order", r#"Write a list of names in quotes, as in order = ["week2", "week1"]."#),
@@ -38,6 +38,10 @@ const KEYS: [(&str, &str); 11] = [
     ),
     ("personal-test", "Write personal-test = true or false, in lower case and without quotes."),
     ("solutions", "Write solutions = true or false, in lower case and without quotes."),
+    (
+        "graded",
+        r#"Write a list of names in quotes, as in graded = ["own"] or graded = ["week1", "learn-paxos"]."#,
+    ),
     ("weights", WEIGHTS_ADVICE),
 ];
 const WEIGHTS_ADVICE: &str = "End the file with [weights], and below it lines such as lessons = 40, for lessons, first-try, test and lab. All other settings go above it.";
@@ -55,6 +59,7 @@ struct Values {
     publish_speaker_notes: bool,
     personal_test: bool,
     solutions: Option<bool>,
+    graded: Option<Vec<String>>,
     weights: Option<Weights>,
 }
 
@@ -148,6 +153,10 @@ impl Settings {
                 diagnostics.push(self.diagnostic(severity, name.span().start, message));
             }
         }
+    }
+
+    pub fn graded(&self) -> Option<Vec<String>> {
+        self.values.graded.clone()
     }
 
     pub fn weights(&self) -> Option<Weights> {

@@ -1,6 +1,7 @@
 //! The `[weights]` of `course.toml`: the points that each score is worth in a student's total.
 
 use serde::Deserialize;
+use std::str::FromStr;
 
 /// Valid weights: none is negative, and one is positive.
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -30,6 +31,15 @@ impl TryFrom<Table> for Weights {
         let weights = Weights(table);
         let is_valid = weights.all().iter().all(|&weight| weight >= 0.0) && weights.sum().is_normal();
         is_valid.then_some(weights).ok_or("No weight may be negative, and one must be above 0")
+    }
+}
+
+/// Reads `lessons=60,lab=40`.
+impl FromStr for Weights {
+    type Err = String;
+
+    fn from_str(list: &str) -> Result<Self, String> {
+        toml::from_str(&list.replace(',', "\n")).map_err(|error| error.message().to_owned())
     }
 }
 

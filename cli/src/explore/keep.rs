@@ -3,32 +3,18 @@
 use super::Exploration;
 use crate::arguments::ExploreProtocol;
 use crate::files;
+use crate::outputs::{self, Output};
 use anyhow::{Result, anyhow, ensure};
 use paxoscope::lesson::record;
 use paxoscope::scene::event_words;
 use paxoscope::share::{Run, write_file, write_link};
 use paxoscope::sim::{Event, History};
 use paxoscope::text::say;
-use std::path::Path;
 
-/// Rejects output paths that would lose data. This runs before the search, which may take long.
 pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
-    let source = Path::new(&options.protocol);
-    for file in [&options.json, &options.lesson].into_iter().flatten() {
-        ensure!(
-            !source.is_file() || !files::is_same(file, source),
-            "replacing the input {} would lose data; choose another file",
-            file.display()
-        );
-    }
-    if let (Some(json), Some(lesson)) = (&options.json, &options.lesson) {
-        ensure!(
-            json != lesson && !files::is_same(json, lesson),
-            "{} is used for two outputs",
-            json.display()
-        );
-    }
-    Ok(())
+    let files =
+        [options.json.as_deref().map(Output::Generated), options.lesson.as_deref().map(Output::Editable)];
+    outputs::check(&Vec::from_iter(files.into_iter().flatten()), &[options.protocol.as_ref()])
 }
 
 /// Appends the events to the run that the search started from, prints the result and writes the requested files.
@@ -64,7 +50,7 @@ pub(super) fn print_and_save(
         let lesson = record(&title, &history, terms).map_err(|step| {
             anyhow!("a lesson cannot express step {step} of this run; save it with --json")
         })?;
-        files::write(file, &lesson)?;
+        files::write_with_backup(file, &lesson)?;
     }
     Ok(())
 }

@@ -19,7 +19,7 @@ use paxoscope::protocol::Setup;
 use paxoscope::scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
 use paxoscope::sim::{Event, History, World};
 use paxoscope::text::{grouped, say};
-use problem::Problem;
+use problem::{Problem, is_plain};
 use std::process::ExitCode;
 use std::rc::Rc;
 use std::time::Instant;
@@ -164,9 +164,36 @@ impl Exploration<'_> {
         Ok(Ending::Found)
     }
 
-    /// Runs the exhaustive search, followed by the other parts if this is a standard check.
-    #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
     fn exhaustive(&self) -> Result<Ending> {
+        let (mut ending, counts) = self.search()?;
+        if ending != Ending::Found && is_plain(self.options) {
+            match self.standard_check()? {
+                Ending::Nothing if ending == Ending::Stopped => self.line(
+                    "The standard check passed, but the first search did not decide. To run the check alone, use --preset",
+                ),
+                standard => ending = standard,
+            }
+        }
+        self.line(&counts);
+        Ok(ending)
+    }
+
+    /// Runs the standard check with the same settings.
+    fn standard_check(&self) -> Result<Ending> {
+        self.line("\nSome bugs need more than these bounds, so the standard check follows. To skip it, give --bounds.");
+        let options = ExploreProtocol { preset: true, symmetry: false, ..self.options.clone() };
+        match Problem::of(&options) {
+            Ok(problem) => Ok(Exploration { options: &options, problem }.search()?.0),
+            Err(error) => {
+                self.line(&format!("inconclusive: the standard check cannot start: {error}"));
+                Ok(Ending::Stopped)
+            }
+        }
+    }
+
+    /// Runs the exhaustive search, followed by the other parts if this is a standard check. Also returns its counts.
+    #[expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
+    fn search(&self) -> Result<(Ending, String)> {
         let started = Instant::now();
         let finder = self.finder()?;
         let by_ballot = self.problem.preset.as_ref().map_or(&[][..], |preset| &preset.by_ballot);
@@ -194,8 +221,7 @@ impl Exploration<'_> {
             ending = if random == Ending::Found { random } else { ending };
         }
         let SearchProgress { states, generated, depth, .. } = check.exhaustive().progress();
-        self.line(&counts(states, generated, depth, seconds));
-        Ok(ending)
+        Ok((ending, counts(states, generated, depth, seconds)))
     }
 
     /// Prints a description of the exhaustive search and creates it.
@@ -248,6 +274,7 @@ impl Exploration<'_> {
             self.line(&coverage_words(&coverage, self.root().setup()));
             let is_out_of_memory = finder.outcome() == Some(&Outcome::Stopped(Limit::Memory));
             if !self.options.preset
+                && !is_plain(self.options)
                 && self.root().steps() == 0
                 && (!coverage.is_adequate() || is_out_of_memory)
             {

@@ -29,7 +29,7 @@ pub(super) struct Problem {
 
 impl Problem {
     pub fn of(options: &ExploreProtocol) -> Result<Self> {
-        let is_protocol = Setup::keys().any(|key| key.eq_ignore_ascii_case(&options.protocol));
+        let is_protocol = names_protocol(options);
         let (start, terms) = if is_protocol {
             let setup = with_settings(&format!("protocol={}", options.protocol), options)?;
             let terms = Terms::usual(&setup);
@@ -91,6 +91,16 @@ impl Problem {
             sampled_goals,
         })
     }
+}
+
+fn names_protocol(options: &ExploreProtocol) -> bool {
+    Setup::keys().any(|key| key.eq_ignore_ascii_case(&options.protocol))
+}
+
+/// Whether the user only asks whether a protocol is correct, and leaves the search to us.
+pub(super) fn is_plain(options: &ExploreProtocol) -> bool {
+    let ExploreProtocol { bounds, goals, preset, random, .. } = options;
+    names_protocol(options) && bounds.trim().is_empty() && goals.is_empty() && !preset && !random
 }
 
 /// Returns the preset, with the given settings applied to each of its clusters. `--random` samples the given cluster

@@ -1,7 +1,7 @@
 //! Finds the hand-in files in folders and archives. Nothing is extracted to disk.
 
 use super::uploader::{System, Uploader};
-use crate::files;
+use crate::files::{self, has_extension};
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::homework::{HandIn, HandInError};
 use paxoscope::share::decode_text;
@@ -49,7 +49,8 @@ pub fn read(inputs: &[PathBuf], others: &[&Path], visit: Visit<'_>) {
             let name = path.display().to_string();
             let uploader = Uploader::in_path(&name.replace(MAIN_SEPARATOR, "/"));
             let source = Source { path: name, uploader, size: 0 };
-            let is_other = || others.iter().any(|other| files::is_same(other, path));
+            let is_other =
+                || others.iter().any(|other| files::is_same(other, path) || files::is_backup_of(path, other));
             let result = match &entry {
                 Ok(entry) if entry.file_type().is_dir() || is_other() => Ok(()),
                 Ok(entry) if entry.depth() > 0 && !entry.file_type().is_file() => {
@@ -82,10 +83,6 @@ pub fn estimate_count(inputs: &[PathBuf]) -> usize {
     let files =
         inputs.iter().flat_map(|input| walk(input)).flatten().filter(|entry| entry.file_type().is_file());
     files.map(|entry| members(entry.path()).unwrap_or(1)).sum()
-}
-
-pub fn has_extension(path: impl AsRef<Path>, extension: &str) -> bool {
-    path.as_ref().extension().is_some_and(|actual| actual.eq_ignore_ascii_case(extension))
 }
 
 /// Whether a file or folder is one that an operating system adds. An editor's backup is not: it may be a student's only file.

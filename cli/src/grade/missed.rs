@@ -16,7 +16,7 @@ struct Missed {
 
 /// Lists the questions, tasks and test problems that the most students got wrong at the first try.
 pub fn summary(key: &AnswerKey, rows: &[Row]) -> String {
-    let counted = rows.iter().filter(|row| row.counts());
+    let counted = rows.iter().filter(|row| row.is_current());
     let class: Vec<&Marks> = counted.filter_map(|row| Some(&row.work.as_ref()?.marks)).collect();
     let mut list = Vec::new();
     for (index, lesson) in key.lessons().iter().enumerate() {

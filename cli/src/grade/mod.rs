@@ -1,6 +1,7 @@
 //! `grade`: marks the files that students hand in. docs/reference/grading.md describes the output.
 
-mod composition;
+mod basis;
+mod duplicates;
 mod output;
 mod gradebook;
 mod inputs;
@@ -15,8 +16,10 @@ mod work;
 use crate::arguments::Grade;
 use crate::course::{Audience, CourseFolder, Weights};
 use crate::files;
+use crate::outputs::{self, Output};
 use anstream::eprintln;
 use anyhow::{Result, anyhow, ensure};
+use basis::{Basis, Choice};
 use gradebook::Gradebook;
 use indicatif::{ProgressBar, ProgressStyle};
 use inputs::Source;
@@ -45,7 +48,7 @@ struct Results {
 }
 
 impl Results {
-    /// A file's weighted share of the points, from 0 to 1.
+    /// A file's weighted share of the points, from 0 to 1, even if the file does not count.
     fn share(&self, row: &Row) -> Option<f64> {
         Some(row.work.as_ref()?.share(&self.key, &self.verdicts, self.weights?))
     }
@@ -53,39 +56,41 @@ impl Results {
 
 pub fn run(options: &Grade) -> Result<ExitCode> {
     let course = options.course.as_deref().map(read_course).transpose()?;
-    let key = AnswerKey::new(course.as_ref().map(CourseFolder::syllabus))
+    let mut key = AnswerKey::new(course.as_ref().map(CourseFolder::syllabus))
         .map_err(|(slug, error)| anyhow!("{slug}: {}", error.message))?;
-    // Checking the code can take long, so find every mistake in the options first.
+    // Checking the code can take long, so find every other mistake first.
+    let choice = Choice::new(options, course.as_ref());
+    choice.apply(&mut key)?;
     let gradebook = options
         .gradebook
         .as_deref()
         .map(|file| Gradebook::read(file, options.column.as_deref(), options.maximum))
         .transpose()?;
-    let mut own_files: Vec<&Path> = gradebook.iter().flat_map(Gradebook::files).collect();
-    if let Some(csv) = options.csv.as_deref().filter(|csv| *csv != "-") {
-        output::check_destination(csv)?;
-        ensure!(
-            !own_files.iter().any(|file| files::is_same(file, csv)),
-            "--csv would replace {}",
-            csv.display()
-        );
-        own_files.push(csv);
-    }
-    let weights = choose_weights(&key, course.and_then(|course| course.weights), gradebook.is_some())?;
+    let own_files = check_outputs(options, gradebook.as_ref())?;
 
     let mut programs = Programs::new()?;
     let mut rows = mark_files(&key, &options.inputs, &own_files, &mut programs)?;
     ensure!(!rows.is_empty(), "there are no files to grade");
+    let basis = Basis { choice: &choice, key: &key, class: rows.iter().flat_map(|row| &row.work).collect() };
+    let (mut warnings, mut problems) = (Vec::new(), Vec::new());
+    if !basis.class.is_empty() {
+        let doubts = basis.doubts();
+        ensure!(
+            doubts.is_empty(),
+            "it is unclear what counts, so nothing was graded:\n- {}",
+            doubts.join("\n- ")
+        );
+        (warnings, problems) = (basis.warnings(), basis.duplicates());
+    }
+    let mut summary = basis.summary();
+
     let verdicts = programs.check(options.time_limit.duration())?;
     if let Some(gradebook) = &gradebook {
         gradebook.confirm(&mut rows);
     }
     roster::review(&key, &mut rows, &verdicts);
-
-    let mut results = Results { key, rows, verdicts, weights, problems: Vec::new() };
-    results.problems = results.duplicates();
-    let filled = gradebook.map(|gradebook| gradebook.fill(&mut results)).transpose()?.unwrap_or_default();
-    let summary = results.composition() + &filled;
+    let mut results = Results { key, rows, verdicts, weights: choice.weights(), problems };
+    summary += &gradebook.map(|gradebook| gradebook.fill(&mut results)).transpose()?.unwrap_or_default();
     if let Some(csv) = &options.csv {
         output::save(csv, &results.csv(), &mut results.problems);
     }
@@ -97,7 +102,20 @@ pub fn run(options: &Grade) -> Result<ExitCode> {
     } else {
         anstream::eprint!("{summary}");
     }
-    Ok(conclude(&results))
+    Ok(conclude(&results, &warnings))
+}
+
+/// Refuses outputs that would destroy something. Returns the command's own files, which may lie among the submissions.
+fn check_outputs<'a>(options: &'a Grade, gradebook: Option<&'a Gradebook>) -> Result<Vec<&'a Path>> {
+    let csv = options.csv.as_deref().filter(|csv| *csv != "-");
+    csv.map(output::check_destination).transpose()?;
+    let written: Vec<&Path> = csv.into_iter().chain(gradebook.map(Gradebook::import_file)).collect();
+    let inputs = options.inputs.iter().chain(&options.course).chain(&options.gradebook);
+    outputs::check(
+        &written.iter().copied().map(Output::Editable).collect::<Vec<_>>(),
+        &inputs.map(PathBuf::as_path).collect::<Vec<_>>(),
+    )?;
+    Ok(written.into_iter().chain(options.gradebook.as_deref()).collect())
 }
 
 fn mark_files(
@@ -139,8 +157,8 @@ fn generate_tests<'a>(key: &AnswerKey, files: impl Iterator<Item = &'a HandIn>) 
 }
 
 /// Prints the warnings and problems last, where they are seen.
-fn conclude(results: &Results) -> ExitCode {
-    for warning in results.untouched_parts() {
+fn conclude(results: &Results, warnings: &[String]) -> ExitCode {
+    for warning in warnings {
         eprintln!("warning: {warning}");
     }
     for problem in &results.problems {
@@ -148,7 +166,10 @@ fn conclude(results: &Results) -> ExitCode {
     }
     let faulty = results.rows.iter().filter(|row| !row.problems.is_empty()).count();
     if faulty > 0 {
-        eprintln!("error: {faulty} of {} files had a problem; their rows give the cause", results.rows.len());
+        eprintln!(
+            "error: {faulty} of {} files had a problem and do not count; their rows give the cause",
+            results.rows.len()
+        );
     }
     if faulty == 0 && results.problems.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
@@ -159,30 +180,4 @@ fn read_course(folder: &Path) -> Result<CourseFolder> {
     course.diagnostics.iter().for_each(|diagnostic| eprintln!("{diagnostic}"));
     ensure!(course.error_count() == 0, "the course has errors, so nothing was graded");
     Ok(course.edition(folder, Audience::Lecturer))
-}
-
-fn choose_weights(
-    key: &AnswerKey,
-    configured: Option<Weights>,
-    needs_total: bool,
-) -> Result<Option<Weights>> {
-    if configured.is_none() && needs_total {
-        // Files from a site without a course cannot be graded with one, so it is too late for weights.
-        let remedy = match key.course() {
-            Some(_) => "add [weights] to course.toml",
-            None => "add up their columns from --csv; [weights] need a site that was published with --course",
-        };
-        eprintln!(
-            "warning: only the lessons count towards the total. To count the test or the lab, {remedy}."
-        );
-    }
-    let weights = configured.or(needs_total.then(Weights::default));
-    for (column, weight) in work::columns(key).iter().zip(weights.iter().flat_map(|weights| weights.all())) {
-        ensure!(
-            column.most > 0 || weight == 0.0,
-            "\"{}\" has a weight, but the course has no questions or tasks; set [weights] in course.toml",
-            column.name
-        );
-    }
-    Ok(weights)
 }

@@ -1,7 +1,6 @@
 //! Writes the results to files. Grading can take an hour, so a file that cannot be written must not lose them.
 
-use super::inputs::has_extension;
-use crate::files;
+use crate::files::{self, has_extension};
 use anyhow::{Result, ensure};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -22,7 +21,7 @@ pub fn check_destination(csv: &Path) -> Result<()> {
 
 /// Writes a file, or else a temporary one, and returns its path. On Windows, a file is locked while Excel has it open.
 pub fn save(file: &Path, text: &str, problems: &mut Vec<String>) -> Option<PathBuf> {
-    let Err(error) = files::write(file, text) else { return Some(file.to_owned()) };
+    let Err(error) = files::write_with_backup(file, text) else { return Some(file.to_owned()) };
     let substitute = save_temporarily(text).ok();
     let advice = substitute.as_ref().map(|path| format!("; its contents are in {}", path.display()));
     problems.push(format!("{error:#}{}", advice.unwrap_or_default()));

@@ -32,6 +32,12 @@ impl Results {
         Some(points(self.share(row)? * self.weights?.sum()))
     }
 
+    /// A file's notes. One that does not count has its total here, where no formula picks it up.
+    fn notes(&self, row: &Row) -> Vec<String> {
+        let total = self.total(row).filter(|_| !row.counts());
+        row.notes.iter().cloned().chain(total.map(|total| format!("its total would be {total}"))).collect()
+    }
+
     pub fn table(&self) -> Result<String> {
         let mut table = TabWriter::new(Vec::new());
         let columns = columns(&self.key);
@@ -44,9 +50,13 @@ impl Results {
                 cells.push(score.map(|score| format!("{score}/{}", column.most)));
             }
             if let Some(weights) = self.weights {
-                cells.push(self.total(row).map(|total| format!("{total}/{}", points(weights.sum()))));
+                cells.push(
+                    self.total(row)
+                        .filter(|_| row.counts())
+                        .map(|total| format!("{total}/{}", points(weights.sum()))),
+                );
             }
-            let remarks = [&row.problems[..], &row.notes].concat().join("; ");
+            let remarks = [&row.problems[..], &self.notes(row)].concat().join("; ");
             cells.push(Some(if row.problems.is_empty() {
                 remarks
             } else {
@@ -76,7 +86,7 @@ impl Results {
             cells.extend(
                 self.scores(row).map(|score| score.map(|points| points.to_string()).unwrap_or_default()),
             );
-            cells.extend([row.problems.join("; "), row.notes.join("; "), row.path.clone()]);
+            cells.extend([row.problems.join("; "), self.notes(row).join("; "), row.path.clone()]);
             if let Some(work) = &row.work {
                 cells.push(work.created.clone());
                 let verdict =
@@ -89,7 +99,7 @@ impl Results {
             cells.resize(details_end, String::new());
             cells.push(row.uploader.as_ref().map(Uploader::label).unwrap_or_default());
             cells.push(if row.counts() { "yes" } else { "no" }.to_owned());
-            cells.extend(self.weights.map(|_| self.total(row).unwrap_or_default()));
+            cells.extend(self.weights.map(|_| self.total(row).filter(|_| row.counts()).unwrap_or_default()));
             cells
         };
         write_csv([head].into_iter().chain(self.rows.iter().map(cells)))

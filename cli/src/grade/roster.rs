@@ -1,13 +1,14 @@
 //! Decides whose work each file is, and which of a student's files counts.
 //!
-//! A student can type any name and number, so only a file of the same person may replace another. Wherever two people seem
-//! to be involved, both files count and the lecturer is told.
+//! A student can type any name and number, so only a file of the same person may replace another. A file with a problem does not
+//! count, and the lecturer is told.
 
 use super::inputs::Source;
 use super::lab::{Programs, Verdicts};
 use super::names::{Fit, Name, normal_number};
 use super::uploader::Uploader;
 use super::work::{Work, shortened};
+use crate::files::has_extension;
 use anyhow::Result;
 use paxoscope::app::homework::{AnswerKey, HandIn, Student};
 use std::cmp::Reverse;
@@ -20,13 +21,14 @@ pub struct Row {
     pub student: Option<Student>,
     pub typed_name: Name,
     pub typed_number: String,
-    /// Whether the gradebook gives the typed number to the uploader. Another name is then only a nickname.
+    /// Whether the gradebook gives the typed number to the file's student. If that is its uploader, another name is only
+    /// a nickname.
     pub is_confirmed: bool,
     /// `None` if the file could not be marked.
     pub work: Option<Work>,
     /// Whether a newer file replaces it. It is marked all the same, so that the lecturer can choose.
     pub is_replaced: bool,
-    /// What the lecturer must look at.
+    /// Why the file does not count.
     pub problems: Vec<String>,
     pub notes: Vec<String>,
 }
@@ -61,8 +63,20 @@ impl Row {
         Ok(row)
     }
 
-    pub fn counts(&self) -> bool {
+    /// Whether the file is marked, and is the newest of its student.
+    pub fn is_current(&self) -> bool {
         self.work.is_some() && !self.is_replaced
+    }
+
+    pub fn counts(&self) -> bool {
+        self.work.is_some() && self.problems.is_empty()
+    }
+
+    pub fn has_more_than(&self, other: &Row, verdicts: &Verdicts) -> bool {
+        self.work
+            .as_ref()
+            .zip(other.work.as_ref())
+            .is_some_and(|(own, theirs)| own.has_more_than(theirs, verdicts))
     }
 
     pub fn uploader_name(&self) -> Option<Name> {
@@ -113,7 +127,7 @@ fn of_course(key: &AnswerKey, file: HandIn) -> Result<HandIn, String> {
 pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
     // Moodle stores a student's remark beside their file.
     let served: Vec<Uploader> =
-        rows.iter().filter(|row| row.counts()).filter_map(|row| row.uploader.clone()).collect();
+        rows.iter().filter(|row| row.is_current()).filter_map(|row| row.uploader.clone()).collect();
     let is_remark = |row: &Row| row.work.is_none() && row.path.contains("_assignsubmission_onlinetext");
     rows.retain(|row| {
         !is_remark(row) || row.uploader.as_ref().is_none_or(|uploader| !served.contains(uploader))
@@ -129,7 +143,7 @@ pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
             row.problems
                 .push(format!("the file is in the name of {}, who is not its uploader", student.name));
         }
-        match newer.iter_mut().find(|other| other.counts() && other.is_same_person(row)) {
+        match newer.iter_mut().find(|other| other.is_current() && other.is_same_person(row)) {
             Some(newest) => replace(row, newest, verdicts),
             None => newer
                 .iter_mut()
@@ -137,7 +151,21 @@ pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
                 .for_each(|other| compare_people(row, other)),
         }
     }
+    flag_unreadable_versions(rows);
     rows.sort_by_cached_key(|row| (row.name().is_none(), row.name().map(slug::slugify)));
+}
+
+/// A file that cannot be marked may be the one that its uploader meant.
+fn flag_unreadable_versions(rows: &mut [Row]) {
+    let unmarked = rows.iter().filter(|row| row.work.is_none() && has_extension(&row.path, "json"));
+    let unmarked: Vec<(Uploader, String)> =
+        unmarked.filter_map(|row| Some((row.uploader.clone()?, row.path.clone()))).collect();
+    for (uploader, path) in unmarked {
+        for row in rows.iter_mut().filter(|row| row.is_current() && row.uploader.as_ref() == Some(&uploader))
+        {
+            add_once(&mut row.problems, "its uploader has another file, which cannot be marked:", &path);
+        }
+    }
 }
 
 fn replace(older: &mut Row, newest: &mut Row, verdicts: &Verdicts) {
@@ -150,10 +178,8 @@ fn replace(older: &mut Row, newest: &mut Row, verdicts: &Verdicts) {
     };
     older.problems.push(format!("duplicate: {why} {}", newest.path));
     older.is_replaced = true;
-    // The student may have changed browsers, and handed in only part of their work the second time.
-    let [old, new] = [old, new].map(|work| work.scores(verdicts).map(|score| score.unwrap_or(0)));
-    if old.iter().zip(&new).any(|(old, new)| old > new) {
-        add_once(&mut newest.problems, "an older file has a higher score:", &older.path);
+    if older.has_more_than(newest, verdicts) {
+        add_once(&mut newest.problems, "an older file has points that this one lacks:", &older.path);
     }
 }
 
@@ -162,13 +188,20 @@ fn compare_people(older: &mut Row, newer: &mut Row) {
     const COPY: &str = "duplicate: apart from the name and number, the same as";
     const NUMBER: &str = "the same student number is in the file of another person:";
     let hash = |row: &Row| row.work.as_ref().map(|work| work.hash);
-    if hash(older) == hash(newer) {
-        add_once(&mut older.problems, COPY, &newer.path);
-        add_once(&mut newer.problems, COPY, &older.path);
-    } else if older.typed_number == newer.typed_number && newer.counts() {
-        add_once(&mut older.notes, NUMBER, &newer.path);
-        add_once(&mut newer.problems, NUMBER, &older.path);
-    }
+    let kind = if hash(older) == hash(newer) {
+        COPY
+    } else if older.typed_number == newer.typed_number && newer.is_current() {
+        NUMBER
+    } else {
+        return;
+    };
+    // Nobody can take a classmate's marks away by using their file or their number.
+    let flag = |row: &mut Row, other: &Row, owns_number: bool| {
+        let is_innocent = !row.names_another() && (other.names_another() || kind == NUMBER && owns_number);
+        add_once(if is_innocent { &mut row.notes } else { &mut row.problems }, kind, &other.path);
+    };
+    flag(older, newer, older.is_confirmed || !newer.is_confirmed);
+    flag(newer, older, newer.is_confirmed);
 }
 
 /// Adds a remark about another file, unless there is one of its kind. A whole class may share one file.

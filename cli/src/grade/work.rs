@@ -87,14 +87,36 @@ impl Work {
         verdicts.get(self.programs.iter().find(|program| program.stage == stage)?)
     }
 
+    pub fn has_code(&self) -> bool {
+        !self.programs.is_empty()
+    }
+
+    pub fn has_begun(&self, lesson: usize) -> bool {
+        self.marks.lessons[lesson].iter().any(Option::is_some)
+    }
+
+    fn earns_point(&self, stage: Stage, verdicts: &Verdicts) -> bool {
+        self.verdict(stage, verdicts).is_some_and(Verdict::is_pass) && !self.solutions_shown.contains(&stage)
+    }
+
+    /// Whether this file has a point that another lacks. A student who changes browsers may hand in two halves.
+    pub fn has_more_than(&self, other: &Work, verdicts: &Verdicts) -> bool {
+        let is_right = |mark: &Option<ItemMark>| mark.is_some_and(|mark| mark.latest);
+        let mut items = self.marks.lessons.iter().flatten().zip(other.marks.lessons.iter().flatten());
+        let mut scores = self.scores(verdicts).into_iter().zip(other.scores(verdicts));
+        items.any(|(own, theirs)| is_right(own) && !is_right(theirs))
+            || Stage::all()
+                .any(|stage| self.earns_point(stage, verdicts) && !other.earns_point(stage, verdicts))
+            || scores.any(|(own, theirs)| own.unwrap_or(0) > theirs.unwrap_or(0))
+    }
+
     /// The scores under [`columns`]. A test that was not taken, and a lab without code, have none.
     pub fn scores(&self, verdicts: &Verdicts) -> [Option<usize>; 4] {
-        let stages: Vec<_> = Stage::all().filter_map(|stage| self.verdict(stage, verdicts)).collect();
         [
             Some(count(self.marks.lessons.iter().flatten(), |mark| mark.latest)),
             Some(count(self.marks.lessons.iter().flatten(), |mark| mark.first)),
             self.marks.test.as_ref().map(|test| test.iter().filter(|mark| **mark == Some(true)).count()),
-            (!stages.is_empty()).then(|| stages.iter().filter(|verdict| verdict.is_pass()).count()),
+            self.has_code().then(|| Stage::all().filter(|&stage| self.earns_point(stage, verdicts)).count()),
         ]
     }
 
@@ -118,12 +140,18 @@ impl Work {
             .then(|| "took a test that is not the one for this number".to_owned());
         self.unmatched
             .clone()
+            .filter(|_| !self.is_complete())
             .into_iter()
             .chain(other_test)
             .chain(guessed)
             .chain(failed)
             .chain(stopped)
             .collect()
+    }
+
+    /// Whether every question has an answer, so that an unmatched one cannot cost a point.
+    fn is_complete(&self) -> bool {
+        self.marks.lessons.iter().flatten().all(Option::is_some)
     }
 
     /// What else the lecturer should know about the scores.
@@ -136,7 +164,8 @@ impl Work {
                 "identical questions were matched by their order in",
                 &self.lessons_with(key, Caveat::MatchedByOrder),
             ),
-            list("saw the lab's solution for", &helped),
+            self.unmatched.clone().filter(|_| self.is_complete()),
+            list("no point, because the solution was shown, for the lab's", &helped),
             tests,
             self.time.is_none().then(|| format!("\"{}\" is not a valid time", self.created)),
         ];

@@ -85,8 +85,8 @@ fn reach_shows_several_arguments_as_one_log_each() {
 #[test]
 fn search_that_can_decide_nothing_names_the_bound() {
     for (arguments, advice) in [
-        ("raft --set votes=any-log", "--bounds timers=1"),
-        ("election", "--bounds timers=1"),
+        ("raft --set votes=any-log --bounds drops=0", "--bounds timers=1"),
+        ("election --bounds drops=0", "--bounds timers=1"),
         ("two-phase-commit --bounds proposals=0", "--bounds proposals=1"),
         ("raft --set requests=0 --bounds timers=1", "no client has a request"),
     ] {

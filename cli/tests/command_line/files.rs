@@ -21,15 +21,18 @@ fn export_in_place(contents: &str, format: &str) -> Result<(String, String)> {
 
 #[test]
 fn json_export_keeps_the_whole_tree() -> Result<()> {
-    let (after, errors) = export_in_place(BRANCHES, "--json")?;
-    assert_eq!(errors, "");
-    assert_eq!(parse_file(&after).expect("a run"), parse_file(BRANCHES).expect("a run"));
+    let output = paxoscope(&["export", "../tests/cases/run-branches.json", "--json", "-"]);
+    assert!(output.stderr.is_empty());
+    assert_eq!(
+        parse_file(&String::from_utf8(output.stdout)?).expect("a run"),
+        parse_file(BRANCHES).expect("a run")
+    );
     Ok(())
 }
 
 #[test]
-fn lossy_format_never_replaces_the_input() -> Result<()> {
-    for format in ["--svg", "--itf", "--link", "--events", "--shiviz"] {
+fn export_never_replaces_its_input() -> Result<()> {
+    for format in ["--json", "--svg", "--itf", "--link", "--events", "--shiviz"] {
         let (after, errors) = export_in_place(BRANCHES, format)?;
         assert!(after == BRANCHES && errors.contains("would lose data"), "{format}: {errors}");
     }
@@ -42,6 +45,74 @@ fn misspelt_settings_are_named_and_kept() -> Result<()> {
     assert!(errors.contains("mean “keep-promise”") && errors.contains("mean “accept_quorum”"), "{errors}");
     assert_eq!(after, MISSPELT);
     Ok(())
+}
+
+/// Runs a command in a folder with a course, a lesson, a program and a hand-in file.
+fn run_among_files(line: &str) -> Result<(tempfile::TempDir, String)> {
+    let folder = tempfile::tempdir()?;
+    let hand_in = crate::grade::file("Ada", "1", 1).to_string();
+    for (name, text) in [
+        ("course/course.toml", "title = 'A'"),
+        ("course/part/week.md", "Mine"),
+        ("course/photo.png", "Mine"),
+        ("bare/week.md", "# Mine\n"),
+        ("lesson.md", "# Mine\n"),
+        ("code.rhai", "Mine"),
+        ("old.md", "sequenceDiagram\n"),
+        ("old.svg", "<svg/>"),
+        ("class/ada.json", &hand_in),
+        ("class/grades.csv", "Mine"),
+    ] {
+        crate::publishing::write(folder.path(), name, text)?;
+    }
+    let mut command = Command::new(env!("CARGO_BIN_EXE_paxoscope"));
+    let output = command.args(line.split(' ')).current_dir(&folder).output()?;
+    Ok((folder, String::from_utf8(output.stderr)?))
+}
+
+#[test]
+fn no_command_replaces_a_source_or_writes_one_file_twice() -> Result<()> {
+    for (line, cause) in [
+        ("export lesson:duel --mermaid course/part/week.md", "source of a course"),
+        ("export lesson:duel --svg course/photo.png", "source of a course"),
+        ("export lesson:duel --mermaid lesson.md", "is a lesson"),
+        ("explore synod --set adoption=own --json code.rhai", "a program"),
+        ("explore synod --set adoption=own --lesson course/part/week.md", "source of a course"),
+        ("simulate synod --runs 1 --csv course/course.toml", "source of a course"),
+        ("grade class --course bare --csv bare/week.md", "source of a course"),
+        ("grade class --csv class/ada.json", "would replace"),
+        ("export lesson:duel --svg new --tikz course/../new", "two outputs"),
+        ("explore synod --json new --lesson ./new", "two outputs"),
+        ("simulate synod --runs 1 --csv new --svg ./new", "two outputs"),
+    ] {
+        let (folder, errors) = run_among_files(line)?;
+        assert!(errors.contains(cause) && !folder.path().join("new").exists(), "{line}: {errors}");
+    }
+    Ok(())
+}
+
+#[test]
+fn pictures_are_replaced_and_edited_files_are_backed_up() -> Result<()> {
+    let (folder, errors) = run_among_files("export lesson:duel --mermaid old.md --svg old.svg")?;
+    assert!(errors.is_empty() && fs::read_to_string(folder.path().join("old.md"))?.contains("participant"));
+    let (folder, _) = run_among_files("explore synod --set adoption=own --lesson lesson.md")?;
+    assert_eq!(fs::read_to_string(folder.path().join("lesson.md.bak"))?, "# Mine\n");
+    let (folder, _) = run_among_files("grade class --csv class/grades.csv")?;
+    let class = folder.path().join("class");
+    assert_eq!(fs::read_to_string(class.join("grades.csv.bak"))?, "Mine");
+    let again =
+        paxoscope(&["grade", &class.to_string_lossy(), "--csv", &class.join("grades.csv").to_string_lossy()]);
+    assert!(again.status.success(), "the backup is no submission");
+    Ok(())
+}
+
+#[test]
+fn mermaid_export_warns_above_the_size_that_mermaid_renders() {
+    for (steps, is_long) in [("40", false), ("2000", true)] {
+        let output = paxoscope(&["export", "sandbox:protocol=raft", "--steps", steps, "--mermaid", "-"]);
+        let warns = String::from_utf8_lossy(&output.stderr).contains("at most 50,000");
+        assert_eq!((output.stdout.len() > 50_000, warns), (is_long, is_long), "{steps}");
+    }
 }
 
 #[test]

@@ -141,15 +141,15 @@ fn typed_number_does_not_displace_a_classmate() {
     let rows: Vec<csv::StringRecord> = reader.records().map(Result::unwrap).collect();
     for (path, name, is_counted, problem) in [
         ("ada.json", "Ada Ng", "yes", ""),
-        ("bob.json", "Bob Ng", "yes", "the same student number is in the file of another person"),
-        ("cy.json", "Cy Ng", "yes", "in the name of Ada Ng"),
+        ("bob.json", "Bob Ng", "no", "the same student number is in the file of another person"),
+        ("cy.json", "Cy Ng", "no", "in the name of Ada Ng"),
         ("di-old.json", "Di Ng", "no", "duplicate: the same student number as the newer"),
-        ("di-new.json", "Di Ng", "yes", "an older file has a higher score"),
+        ("di-new.json", "Di Ng", "no", "an older file has points that this one lacks"),
         ("eve-undated.json", "Eve Ng", "no", "duplicate"),
         ("eve.json", "Eve Ng", "yes", ""),
-        ("fay.json", "Fay Ng", "yes", "another person"),
-        ("gil.json", "Gil Ng", "yes", "apart from the name and number"),
-        ("hal.json", "Hal Ng", "yes", "apart from the name and number"),
+        ("fay.json", "Fay Ng", "no", "another person"),
+        ("gil.json", "Gil Ng", "no", "apart from the name and number"),
+        ("hal.json", "Hal Ng", "no", "apart from the name and number"),
         ("ivy.pdf", "Ivy Ng", "no", "not a hand-in file"),
     ] {
         let row = rows.iter().find(|row| row[8].ends_with(path)).unwrap();

@@ -2,12 +2,14 @@
 
 mod check;
 mod course;
+mod deliberate_bugs;
 mod exit_codes;
 mod explore;
 mod external;
 mod files;
 mod grade;
 mod gradebook;
+mod marks;
 mod publishing;
 mod simulate;
 

@@ -20,6 +20,7 @@ const MOVES_MAX: usize = 5_000;
 #[doc(hidden)]
 pub struct AnswerKey {
     catalogue: Catalogue,
+    /// Those that count come first. The others are needed to recognize their answers.
     lessons: Vec<KeyLesson>,
     tests: TestKeys,
 }
@@ -32,6 +33,9 @@ pub struct KeyLesson {
     pub slug: &'static str,
     /// The questions and tasks, in order.
     pub items: Vec<KeyItem>,
+    /// Whether the course folder has or lists the lesson. The others belong to Learn Paxos.
+    pub is_in_course: bool,
+    counts: bool,
     played: PlayedLesson,
     /// The same lesson under the first clock, with which a student may have earned a point.
     first_clock: Option<Box<KeyLesson>>,
@@ -138,7 +142,14 @@ impl AnswerKey {
     /// The lessons that count, in teaching order.
     #[doc(hidden)]
     pub fn lessons(&self) -> &[KeyLesson] {
-        &self.lessons
+        &self.lessons[..self.lessons.partition_point(|lesson| lesson.counts)]
+    }
+
+    /// Leaves the other lessons out of the marks.
+    #[doc(hidden)]
+    pub fn count_only(&mut self, counts: impl Fn(&KeyLesson) -> bool) {
+        self.lessons.iter_mut().for_each(|lesson| lesson.counts = counts(lesson));
+        self.lessons.sort_by_key(|lesson| !lesson.counts);
     }
 
     /// The lesson that teaches each problem of the final test.
@@ -180,7 +191,7 @@ impl AnswerKey {
     pub(in crate::app) fn mark_lessons(&self, responses: &Responses) -> Marks {
         let mut marks = Marks::default();
         let matching::Matches { matches, mut unmatched } = matching::find(&self.lessons, responses);
-        for (index, lesson) in self.lessons.iter().enumerate() {
+        for (index, lesson) in self.lessons().iter().enumerate() {
             let mut mark = |(position, item): (usize, &KeyItem)| {
                 let is_here =
                     |found: &&Match<'_>| found.place.lesson == index && found.place.item == position;
@@ -203,7 +214,11 @@ impl AnswerKey {
         }
         // A skipped item had no point to lose.
         let answered = unmatched.into_iter().filter(|origin| origin.response.latest != Answer::Skipped);
+        let is_uncounted = |slug: &str| {
+            self.catalogue.find(slug).is_some() && self.lessons().iter().all(|lesson| lesson.slug != slug)
+        };
         marks.unmatched = answered
+            .filter(|origin| !is_uncounted(origin.slug))
             .map(|origin| Unmatched {
                 lesson: origin.slug.to_owned(),
                 position: origin.response.item.position,
@@ -232,7 +247,8 @@ impl KeyLesson {
             Some(KeyItem { text, options, id, fingerprint, wording: joined, typos: OnceCell::new(), place })
         };
         let items: Vec<KeyItem> = played.graded().filter_map(item).collect();
-        KeyLesson { slug: entry.slug, items, played, first_clock: None }
+        let is_in_course = catalogue.is_in_course(entry.slug);
+        KeyLesson { slug: entry.slug, items, is_in_course, counts: true, played, first_clock: None }
     }
 
     /// Whether an answer was right under the first clock, and the student's page had that clock's key.

@@ -6,6 +6,7 @@
 use super::import::Import;
 use crate::app::storage::runs::SavedRun;
 use crate::app::{Alert, Effect, ExportFormat, Problem, Session};
+use crate::picture::{Form, Wanted, mermaid_warning};
 use crate::scene::causes::Why;
 use crate::share::{FILE_MAX, Qr, STATES_MAX};
 use crate::text::say;
@@ -251,8 +252,11 @@ impl RequestQueue {
             (Purpose::Save(format, name), Ok(text)) => {
                 let states = session.map_or(0, |session| session.history.line().len());
                 let is_large = text.len() > FILE_MAX;
-                self.finished.push(Finished { id, parcel: format, name, text });
+                self.finished.push(Finished { id, parcel: format, name, text: Rc::clone(&text) });
                 match format {
+                    ExportFormat::Picture(Wanted { form: Form::Mermaid, .. }) => {
+                        Vec::from_iter(mermaid_warning(&text).map(Alert::Warning).map(Effect::alert))
+                    }
                     ExportFormat::Itf if is_large || states > STATES_MAX => {
                         vec![Effect::alert(Alert::LargeTrace)]
                     }

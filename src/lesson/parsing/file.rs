@@ -14,6 +14,7 @@ use crate::lesson::script::line;
 use crate::lesson::source::Span;
 use crate::lesson::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, lecture, prose, run_stored};
 use crate::protocol::Setup;
+use crate::protocol::errata::Corrections;
 use crate::text::Label as _;
 use crate::text::Notation;
 use std::rc::Rc;
@@ -88,15 +89,15 @@ fn read_stored(
     catalogue: Catalogue,
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
-    let mut released = None;
+    let mut released = Vec::new();
     let cluster = |listed: Setup| {
-        released = listed.as_released();
+        released = listed.earlier_rules(Corrections::Unmarked);
         listed.ranked()
     };
     let current = read(slug, source, catalogue, cluster, warnings);
     let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
     let mut readings = current.as_ref().map(earlier_readings).unwrap_or_default();
-    if released.is_none() && readings.is_empty() {
+    if released.is_empty() && readings.is_empty() {
         return current;
     }
     match current.as_ref().map(|lesson| (lesson, run_stored(lesson))) {
@@ -105,8 +106,9 @@ fn read_stored(
         Ok((lesson, Err(failure))) if is_election_claim(lesson, &failure) => return current,
         _ => {}
     }
-    let released = released.and_then(|setup| read(slug, source, catalogue, |_| setup, &mut Vec::new()).ok());
-    if let Some(lesson) = released {
+    for lesson in
+        released.into_iter().flat_map(|setup| read(slug, source, catalogue, |_| setup, &mut Vec::new()))
+    {
         let both = earlier_readings(&lesson);
         readings.push((lesson, Vec::new()));
         readings.extend(both);

@@ -2,6 +2,7 @@
 
 use super::textbook::Reads;
 use super::{Config, Executes, Gaps, Leaders, Rung, Takeover, textbook};
+use crate::protocol::errata::Erratum;
 use crate::protocol::settings::{NO_YES, option};
 use crate::protocol::{
     Act, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, Sequence,
@@ -47,6 +48,11 @@ const OPTIONS: [(&str, &[&str]); 13] = [
 ];
 
 impl Config {
+    fn executed_rule(&self) -> Option<(&'static str, String)> {
+        let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
+        matters.then(|| ("executed", EXECUTED[usize::from(self.overwrites_executed)].to_owned()))
+    }
+
     /// Returns the default cluster, if `key` names a rung or textbook Multi-Paxos.
     pub fn usual(key: &str) -> Option<Self> {
         Rung::named(key).map(Config::of_rung).or_else(|| Config::usual_textbook(key))
@@ -233,18 +239,17 @@ impl Cluster for Config {
             settings.extend(self.textbook_settings());
         } else {
             settings.extend(self.fills_gaps.then(|| ("no-ops", "yes".to_owned())));
-            settings.extend(self.rules().into_iter().filter(|_| self.overwrites_executed));
+            settings.extend(self.executed_rule().filter(|_| self.overwrites_executed));
         }
+        settings.extend(Erratum::ReusedSlots.rule(self.reuses_learned_slots));
         settings
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
-        if self.is_textbook() {
-            return self.textbook_rules();
-        }
-        let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
-        let executed = EXECUTED[usize::from(self.overwrites_executed)];
-        matters.then(|| ("executed", executed.to_owned())).into_iter().collect()
+        let mut rules =
+            if self.is_textbook() { self.textbook_rules() } else { Vec::from_iter(self.executed_rule()) };
+        rules.extend(Erratum::ReusedSlots.rule(self.reuses_learned_slots));
+        rules
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
@@ -254,6 +259,7 @@ impl Cluster for Config {
             "clients" => self.clients = u8::try_from(count(6)?).expect("at most 6"),
             "requests" => self.requests = count(REQUESTS_MAX)?,
             "executed" if !self.is_textbook() => self.overwrites_executed = option(&EXECUTED, value)? == 1,
+            "learned-slots" => self.reuses_learned_slots = Erratum::ReusedSlots.parse(value)?,
             "no-ops" if !self.is_textbook() => self.fills_gaps = option(&NO_YES, value)? == 1,
             _ => {
                 let enumerated = self.enumerated().find(|(other, _)| *other == key);

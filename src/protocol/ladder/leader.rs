@@ -72,8 +72,15 @@ impl Server {
         let reports = std::mem::take(&mut self.reports);
         let settled = if ctx.config.recovers_own_backlog() { self.done } else { self.reported_done };
         let no_op = || ctx.config.fills_gaps.then(Request::no_op);
-        let command = |slot| Some((slot, reports.get(slot).map(|vote| vote.request.clone()).or_else(no_op)?));
-        self.resend = (settled + 1..=reports.highest()).filter_map(command).collect();
+        let command = |slot| match (reports.get(slot), self.learned_command(ctx, slot)) {
+            (Some(vote), _) => Some(vote.request.clone()),
+            (None, Some(_)) if ctx.config.recovers_own_backlog() && slot > reports.highest() => None,
+            (None, learned) => learned.or_else(no_op),
+        };
+        let known = self.done + 1..=self.learns.highest().max(self.commits.highest());
+        let last_learned = known.rev().find(|&slot| self.learned_command(ctx, slot).is_some());
+        let slots = settled + 1..=reports.highest().max(last_learned.unwrap_or(0));
+        self.resend = slots.filter_map(|slot| Some((slot, command(slot)?))).collect();
         if !self.resend.is_empty() {
             out.rule(self.must_resend());
         }
@@ -84,10 +91,27 @@ impl Server {
     }
 
     /// The slots to propose again, each with its decided command if it has one, and otherwise with the reported command.
-    pub(super) fn resends(&self, ctx: Context<'_>) -> impl Iterator<Item = (u32, &Request)> {
-        self.resend
-            .iter()
-            .map(move |(&slot, reported)| (slot, self.conflict(ctx, slot, reported).unwrap_or(reported)))
+    pub(super) fn resends(&self, ctx: Context<'_>) -> impl Iterator<Item = (u32, Request)> {
+        self.resend.iter().map(move |(&slot, reported)| {
+            let decided =
+                self.conflict(ctx, slot, reported).cloned().or_else(|| self.learned_command(ctx, slot));
+            (slot, decided.unwrap_or_else(|| reported.clone()))
+        })
+    }
+
+    /// The command of a slot that this server has learned, but not executed. After a lost disk, no promise may report it.
+    fn learned_command(&self, ctx: Context<'_>, slot: u32) -> Option<Request> {
+        let is_open = ctx.config.keeps_learned() && slot > self.done;
+        is_open.then(|| self.learned_entry(ctx, slot))?.map(|entry| entry.request)
+    }
+
+    /// The slot for a new command.
+    pub(super) fn next_slot(&self, ctx: Context<'_>) -> u32 {
+        let mut slot = self.first_free_slot();
+        while self.learned_command(ctx, slot).is_some() {
+            slot = self.accepted.free_from(slot + 1);
+        }
+        slot
     }
 
     /// The requests that the leader may propose: none until the reported slots and its last proposal are settled.
@@ -120,7 +144,7 @@ impl Server {
 
     /// Phase 2a for a new command (slides 10 and 13).
     pub(super) fn propose(&mut self, ctx: Context<'_>, request: Request, out: &mut Out) {
-        let slot = self.first_free_slot();
+        let slot = self.next_slot(ctx);
         out.rule(Rule::OrderNumbered { value: request.value.clone(), slot });
         self.send_accepts(ctx, slot, request, out);
     }

@@ -103,6 +103,8 @@ pub struct Config {
     firsts: Vec<Value>,
     /// Deliberate bug: an executed slot can be overwritten with another command.
     overwrites_executed: bool,
+    /// Deliberate bug: a leader can propose another command in a slot that it has learned.
+    reuses_learned_slots: bool,
     /// Whether a new leader proposes no-ops for the empty slots below the highest reported one.
     fills_gaps: bool,
     /// The options of textbook Multi-Paxos; `None` on the deck's rungs.
@@ -218,6 +220,11 @@ impl Config {
     /// is not decided, so it must accept another one.
     pub(crate) fn keeps_executed(&self) -> bool {
         self.executes != Executes::OnAccept && !self.overwrites_executed
+    }
+
+    /// Whether a new leader respects the slots that it has learned. Its quorum reports them anyway, unless a disk is lost.
+    pub(crate) fn keeps_learned(&self) -> bool {
+        self.promise_carries && !self.reuses_learned_slots
     }
 
     /// Whether the leader proposes a command only once a majority has voted for the previous one.

@@ -139,6 +139,7 @@ impl Config {
             is_single_decree: false,
             firsts: Vec::new(),
             overwrites_executed: false,
+            reuses_learned_slots: false,
             fills_gaps: false,
             textbook: None,
         };

@@ -108,9 +108,7 @@ impl Server {
         let request = match act {
             Act::Propose { place } => leader::proposable(self, ctx).into_iter().nth(place as usize),
             Act::Execute { place } => replica::executable(self, ctx).into_iter().nth(place as usize),
-            Act::Resend { place } => {
-                self.resends(ctx).nth(place as usize).map(|(_, request)| request.clone())
-            }
+            Act::Resend { place } => self.resends(ctx).nth(place as usize).map(|(_, request)| request),
             Act::Reply { place } => self.owed.get(place as usize).map(|(request, _)| request.clone()),
             _ => None,
         };
@@ -261,10 +259,10 @@ impl Server {
             fields.push(volatile(FieldKey::Promises, FieldValue::Count(count)));
         }
         if config.promise_carries {
-            let entry = |(slot, request): (u32, &Request)| SlotEntry {
+            let entry = |(slot, request): (u32, Request)| SlotEntry {
                 slot,
                 round: Ballot::UNNUMBERED,
-                value: request.value.clone(),
+                value: request.value,
             };
             let entries = self.resends(ctx).take(SHOWN_MAX).map(entry).collect();
             fields.push(volatile(FieldKey::Resend, FieldValue::Slots(entries)));

@@ -6,8 +6,9 @@ pub(crate) mod lint;
 pub(crate) mod schema;
 
 use super::MarkedRun;
-use super::migration::{needs_mark, read_unmarked};
+use super::migration::{mark_for, read_stored};
 use super::{Run, RunError};
+use crate::protocol::errata::Corrections;
 use crate::protocol::saturating_u32;
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::MomentId;
@@ -128,7 +129,11 @@ fn write_marked(run: &Run, unsent: &[MomentId]) -> String {
 /// Returns the members that every run file starts with.
 pub(super) fn header(run: &Run) -> Document {
     let document = Document::default().member(VERSION_KEY, &VERSION);
-    let document = if needs_mark(run) { document.member("corrected", &true) } else { document };
+    let document = match mark_for(run) {
+        Corrections::Unmarked => document,
+        Corrections::First => document.member("corrected", &true),
+        Corrections::Second => document.member("corrected", &2),
+    };
     document.member("cluster", &cluster_json(&run.setup)).member("terms", &terms_json(run.terms))
 }
 
@@ -149,13 +154,18 @@ pub fn parse_file(text: &str) -> Result<Run, FileError> {
         _ => return Err(FileError::NotOurs),
     }
     let listed = read_setup(&json)?;
-    let run = if optional(&json, "corrected", Json::as_bool)? == Some(true) {
-        read_run(&json, listed)?
-    } else {
-        read_unmarked(&listed, |setup| read_run(&json, setup))?
-    };
+    let mark = optional(&json, "corrected", read_mark)?.unwrap_or(Corrections::Unmarked);
+    let run = read_stored(&listed, mark, |setup| read_run(&json, setup))?;
     run.history().map_err(FileError::Run)?;
     Ok(run)
+}
+
+fn read_mark(json: &Json) -> Option<Corrections> {
+    match json.as_bool() {
+        Some(false) => Some(Corrections::Unmarked),
+        Some(true) => Some(Corrections::First),
+        None => (as_number::<u32>(json)? == 2).then_some(Corrections::Second),
+    }
 }
 
 fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {

@@ -2,6 +2,7 @@
 //! values.
 
 use super::bits::{BitReader, BitWriter};
+use crate::protocol::errata::Corrections;
 use crate::protocol::synod::{Config, ProposerConfig, Setting};
 use crate::protocol::{Cluster, Setup, Value, script};
 use crate::share::keys::{TERMS, Table, index_and_name};
@@ -14,19 +15,12 @@ use crate::text::Terms;
 pub(crate) struct Head {
     /// The cluster, with its nodes in the stored order.
     pub setup: Setup,
-    /// The rules that the events were recorded under.
-    pub rules: Rules,
+    /// The mark that the events were recorded under.
+    pub mark: Corrections,
     /// The terminology to display.
     pub terms: Terms,
     /// The scheduler, if included.
     pub schedule: Option<Schedule>,
-}
-
-/// Whether a run is marked as recorded under the corrected rules (see `share/migration.rs`).
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Rules {
-    Unmarked,
-    Corrected,
 }
 
 /// The binary encoding of single-decree Paxos with separate roles.
@@ -35,22 +29,29 @@ const SYNOD: u64 = 0;
 const URL_QUERY: u64 = 1;
 /// Like [`URL_QUERY`], but shorter: it omits the `protocol=` prefix and most escaping.
 const COMPACT_QUERY: u64 = 2;
-/// Like [`COMPACT_QUERY`], marked as [`Rules::Corrected`]. [`SYNOD`] needs no mark, because no correction changes the
+/// Like [`COMPACT_QUERY`], marked with [`Corrections::First`]. [`SYNOD`] needs no mark, because no correction changes the
 /// meaning of its events.
 const CORRECTED: u64 = 3;
 /// A student's code: the other settings as in [`COMPACT_QUERY`], then the deflated source.
 const SCRIPT: u64 = 4;
+/// Like [`COMPACT_QUERY`], marked with [`Corrections::Second`].
+const CORRECTED_TWICE: u64 = 5;
 /// The maximum length of a query, in characters.
 const QUERY_MAX: usize = 1200;
 
 /// Writes the cluster, terminology and scheduler of a run.
-pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run, rules: Rules) {
+pub(crate) fn write_cluster(bits: &mut BitWriter, run: &Run, mark: Corrections) {
     if let Some(config) = run.setup.apart() {
         write_synod(bits, config);
     } else if let Some(config) = run.setup.script() {
         write_script(bits, config);
     } else {
-        bits.number(if rules == Rules::Corrected { CORRECTED } else { COMPACT_QUERY }, 0);
+        let encoding = match mark {
+            Corrections::Unmarked => COMPACT_QUERY,
+            Corrections::First => CORRECTED,
+            Corrections::Second => CORRECTED_TWICE,
+        };
+        bits.number(encoding, 0);
         bits.mixed(&format_settings(&run.setup, |value| value.replace('%', "%25").replace('&', "%26")));
     }
     bits.number(index_and_name(&TERMS, &run.terms).0 as u64, 0);
@@ -95,16 +96,22 @@ fn write_synod(bits: &mut BitWriter, config: &Config) {
 /// Reads the output of [`write_cluster`].
 pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> {
     let encoding = bits.number(0)?;
-    let rules = if encoding == CORRECTED { Rules::Corrected } else { Rules::Unmarked };
+    let mark = match encoding {
+        CORRECTED => Corrections::First,
+        CORRECTED_TWICE => Corrections::Second,
+        _ => Corrections::Unmarked,
+    };
     let setup = match encoding {
         SYNOD => Setup::Synod(read_synod(bits)?),
         URL_QUERY => parse_query(&bits.text(QUERY_MAX)?)?,
-        COMPACT_QUERY | CORRECTED => parse_query(&["protocol=", &bits.mixed(QUERY_MAX)?].concat())?,
+        COMPACT_QUERY | CORRECTED | CORRECTED_TWICE => {
+            parse_query(&["protocol=", &bits.mixed(QUERY_MAX)?].concat())?
+        }
         SCRIPT => read_script(bits)?,
         _ => return Err(LinkError::Newer),
     };
     let terms = choose(bits, &TERMS)?;
-    Ok(Head { setup, rules, terms, schedule: read_schedule(bits)? })
+    Ok(Head { setup, mark, terms, schedule: read_schedule(bits)? })
 }
 
 /// Parses named settings. An unknown protocol or setting is attributed to a newer version.

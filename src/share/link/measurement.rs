@@ -10,9 +10,10 @@
 //! 5. A `0`, which a later version may change to signal more data.
 
 use super::bits::{BitReader, BitWriter};
-use super::cluster::{Rules, read_cluster, write_cluster};
+use super::cluster::{read_cluster, write_cluster};
 use super::events::{read_event, read_timing, write_timing};
 use super::{LinkError, read_count, read_end, seal, unseal, write_branch};
+use crate::protocol::errata::Corrections;
 use crate::share::Run;
 use crate::sim::{Measurement, Time, World};
 use crate::text::Terms;
@@ -26,7 +27,7 @@ pub fn write_measurement(measurement: &Measurement) -> String {
     }
     let mut bits = BitWriter::default();
     let opening = Run::of_line(&measurement.opening(), Terms::Standard, None);
-    write_cluster(&mut bits, &opening, Rules::Corrected);
+    write_cluster(&mut bits, &opening, Corrections::First);
     let (events, count) = write_branch(&opening);
     bits.number(count as u64, 2);
     bits.append(&events);

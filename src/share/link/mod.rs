@@ -22,15 +22,16 @@ pub(crate) mod measurement;
 pub(crate) mod packed;
 pub(crate) mod qr;
 
-use super::migration::read_unmarked;
+use super::migration::read_stored;
 use super::run::WorkLimit;
 use super::{Run, RunError};
+use crate::protocol::errata::Corrections;
 use crate::protocol::script::remote;
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::{MomentId, World};
 use base64::{Signs, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
-use cluster::{Head, Rules, read_cluster, write_cluster};
+use cluster::{Head, read_cluster, write_cluster};
 use events::{read_event, write_event};
 use std::rc::Rc;
 
@@ -78,19 +79,21 @@ pub struct LinkTooLong {
 /// Encodes the current branch as a link starting at `#`, without other branches or moment names. An invalid run is
 /// truncated before the first event that is not enabled.
 pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
-    let unmarked = encode_link(run, Rules::Unmarked)?;
     let line = run.line().unwrap_or_default();
     let is_misread =
         |read: Run| read.setup != run.setup || read.line().is_ok_and(|read| !line.starts_with(&read));
-    if run.setup.as_released().is_some() && parse_link(&unmarked).is_ok_and(is_misread) {
-        return encode_link(run, Rules::Corrected);
+    for mark in [Corrections::Unmarked, Corrections::First] {
+        let link = encode_link(run, mark)?;
+        if run.setup.earlier_rules(mark).is_empty() || !parse_link(&link).is_ok_and(is_misread) {
+            return Ok(link);
+        }
     }
-    Ok(unmarked)
+    encode_link(run, Corrections::Second)
 }
 
-fn encode_link(run: &Run, rules: Rules) -> Result<String, LinkTooLong> {
+fn encode_link(run: &Run, mark: Corrections) -> Result<String, LinkTooLong> {
     let mut bits = BitWriter::default();
-    write_cluster(&mut bits, run, rules);
+    write_cluster(&mut bits, run, mark);
     let (events, count) = write_branch(run);
     bits.number(count as u64, 6);
     bits.bit(run.position() < count);
@@ -126,10 +129,7 @@ pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     }
     let (head, bytes) = opened?;
     let read = |setup| BitReader::resume(&bytes, &mut position.clone(), |bits| read_run(bits, &head, setup));
-    let decode = || match head.rules {
-        Rules::Unmarked => read_unmarked(&head.setup, read),
-        Rules::Corrected => read(head.setup.clone()),
-    };
+    let decode = || read_stored(&head.setup, head.mark, read);
     remote::replaying(|| [PREFIX, payload].concat(), decode)
 }
 

@@ -15,17 +15,19 @@
 //! Every later version must read this format, because a browser may store a run for years.
 
 use super::bits::{BitReader, BitWriter};
-use super::cluster::{Head, Rules, read_cluster, write_cluster};
+use super::cluster::{Head, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
 use super::{read_count, read_end, seal, unseal};
 use crate::protocol::Setup;
+use crate::protocol::errata::Corrections;
 use crate::protocol::script::remote;
-use crate::share::migration::read_unmarked;
+use crate::share::migration::read_stored;
 use crate::share::run::HistoryBuilder;
 use crate::share::{LinkError, MOMENT_NAME_MAX, MarkedRun, Run};
 use crate::sim::{Event, History, MomentId, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use strum::VariantArray;
 
 /// Encodes a run with all its branches.
 pub fn write_packed(run: &Run) -> String {
@@ -45,8 +47,8 @@ impl MarkedRun {
 fn pack(run: &Run, unsent: &[MomentId]) -> String {
     let mut bits = BitWriter::default();
     // Finding out whether the mark is needed would take another replay.
-    let rules = if run.setup.as_released().is_some() { Rules::Corrected } else { Rules::Unmarked };
-    write_cluster(&mut bits, run, rules);
+    let mark = Corrections::VARIANTS.iter().find(|mark| run.setup.earlier_rules(**mark).is_empty());
+    write_cluster(&mut bits, run, *mark.expect("the last mark has every correction"));
     bits.number(run.events.len() as u64, 6);
     // The state is updated in place, and copied only where another branch starts.
     let forks: BTreeSet<usize> = run
@@ -109,12 +111,12 @@ impl Unpacker {
         let bytes = unseal(text)?;
         let mut position = 0;
         let head = BitReader::resume(&bytes, &mut position, read_cluster)?;
-        if head.rules == Rules::Corrected || head.setup.as_released().is_none() {
+        if head.setup.earlier_rules(head.mark).is_empty() {
             let start = || Self::at(bytes, position, &head, head.setup.clone());
             return remote::replaying(|| text.to_owned(), start);
         }
         let read = |setup| Ok(Self::at(bytes.clone(), position, &head, setup)?.finish()?.0);
-        let migrated: Result<Run, LinkError> = read_unmarked(&head.setup, read);
+        let migrated: Result<Run, LinkError> = read_stored(&head.setup, head.mark, read);
         Self::new(&write_packed(&migrated?))
     }
 

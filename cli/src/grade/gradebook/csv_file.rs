@@ -17,9 +17,8 @@ pub struct CsvFile {
 
 impl CsvFile {
     pub fn read(file: &Path) -> Result<Self> {
-        let is_workbook = ["xlsx", "xls", "ods"]
-            .iter()
-            .any(|extension| crate::grade::inputs::has_extension(file, extension));
+        let is_workbook =
+            ["xlsx", "xls", "ods"].iter().any(|extension| crate::files::has_extension(file, extension));
         ensure!(
             !is_workbook,
             "{} is a workbook; export the grades as CSV (plain text) instead",
@@ -60,23 +59,23 @@ impl CsvFile {
         &self.rows[0]
     }
 
+    /// Adds an empty column, and returns its index.
+    pub fn add_column(&mut self, title: &str) -> usize {
+        self.rows[0].push(title.to_owned());
+        self.rows[1..].iter_mut().for_each(|row| row.push(String::new()));
+        self.titles().len() - 1
+    }
+
     /// The first column with one of these titles.
     pub fn find(&self, titles: &[&str]) -> Option<usize> {
         self.titles().iter().position(|own| titles.iter().any(|title| own.trim().eq_ignore_ascii_case(title)))
     }
 
-    pub fn insert_column(&mut self, index: usize, title: &str, blank: &str) {
-        for row in &mut self.rows {
-            row.insert(index, blank.to_owned());
-        }
-        title.clone_into(&mut self.rows[0][index]);
-    }
-
-    /// Canvas reads no tabs, and Moodle expects commas and UTF-8 unless it is told otherwise.
-    pub fn to_text(&self) -> Result<String> {
+    /// Writes other rows. Canvas reads no tabs, and Moodle expects commas and UTF-8 unless it is told otherwise.
+    pub fn write_like(&self, rows: &[Vec<String>]) -> Result<String> {
         let start = if self.has_byte_order_mark { BYTE_ORDER_MARK } else { "" };
         let mut writer = csv::Writer::from_writer(Vec::from(start));
-        self.rows.iter().try_for_each(|row| writer.write_record(row))?;
+        rows.iter().try_for_each(|row| writer.write_record(row))?;
         Ok(String::from_utf8(writer.into_inner()?)?)
     }
 }

@@ -2,6 +2,7 @@
 //! student has typed.
 
 use super::layout::Enrolled;
+use crate::grade::lab::Verdicts;
 use crate::grade::names::{Fit, LOST_LETTER, Name, normal_number};
 use crate::grade::roster::Row;
 use std::cmp::Reverse;
@@ -27,19 +28,20 @@ enum Evidence {
 
 type Found<'a> = Result<(&'a Candidate<'a>, Evidence), String>;
 
-/// Marks the files whose uploader and typed number are one student's, unless they have a classmate's name in them.
+/// Marks the files whose student has the typed number, unless they have a classmate's name in them.
 pub fn confirm(students: &[Enrolled], rows: &mut [Row]) {
     let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
-    for row in rows.iter_mut().filter(|row| row.names_another()) {
-        let uploader = candidates.iter().find(|candidate| candidate.has_id_of(row));
-        row.is_confirmed = uploader.is_some_and(|student| {
-            student.has_number_of(row) && named_classmate(&candidates, student, row).is_none()
+    for row in rows {
+        row.is_confirmed = find(&candidates, row).is_ok_and(|(student, evidence)| {
+            student.has_number_of(row)
+                && named_classmate(&candidates, student, row).is_none()
+                && (evidence == Evidence::UploaderId || !row.names_another())
         });
     }
 }
 
 /// Returns the index of each student's file, by their row in the sheet. Adds a problem to each file that fits badly.
-pub fn assign(students: &[Enrolled], rows: &mut [Row]) -> BTreeMap<usize, usize> {
+pub fn assign(students: &[Enrolled], rows: &mut [Row], verdicts: &Verdicts) -> BTreeMap<usize, usize> {
     let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
     let current = rows.iter().enumerate().filter(|(_, row)| !row.is_replaced);
     let mut found: Vec<(usize, Found<'_>)> =
@@ -49,7 +51,7 @@ pub fn assign(students: &[Enrolled], rows: &mut [Row]) -> BTreeMap<usize, usize>
         let row = &rows[*index];
         let time = row.work.as_ref().and_then(|work| work.time);
         (
-            !row.counts(),
+            !row.is_current(),
             row.names_another(),
             found.as_ref().ok().map(|(student, evidence)| (*evidence, Reverse(student.fit(&row.typed_name)))),
             Reverse(time),
@@ -64,14 +66,18 @@ pub fn assign(students: &[Enrolled], rows: &mut [Row]) -> BTreeMap<usize, usize>
         let problem = match found {
             Ok((student, evidence)) => match *files.entry(student.enrolled.row).or_insert(index) {
                 first if first == index => doubt(&candidates, student, evidence, &rows[index]),
-                first => Some(format!(
-                    "not in the gradebook: that student's row has the total of {}",
-                    rows[first].path
-                )),
+                first => {
+                    if !rows[index].names_another() && rows[index].has_more_than(&rows[first], verdicts) {
+                        let problem =
+                            format!("another file has points that this one lacks: {}", rows[index].path);
+                        rows[first].problems.push(problem);
+                    }
+                    Some(format!("not in the gradebook: that student's file is {}", rows[first].path))
+                }
             },
             Err(problem) => Some(format!("not in the gradebook: {problem}")),
         };
-        if rows[index].counts() {
+        if rows[index].is_current() {
             rows[index].problems.extend(problem);
         }
     }
@@ -254,7 +260,7 @@ fn named_classmate<'a>(
     candidates.iter().find(|other| other.is_called(&row.typed_name))
 }
 
-/// Says why the lecturer should check that the right student has got a file's marks.
+/// Says why a file may not be the student's.
 fn doubt(
     candidates: &[Candidate<'_>],
     student: &Candidate<'_>,
@@ -278,9 +284,7 @@ fn doubt(
     }
     let listed = student.listed_number()?;
     let is_by_name = matches!(evidence, Evidence::UploaderName | Evidence::TypedName);
-    is_by_name.then(|| {
-        format!("found only by name, so check the cell of {}, whose number is {listed}", student.label())
-    })
+    is_by_name.then(|| format!("found only by name: the number of {} is {listed}", student.label()))
 }
 
 /// A student who types another number gets another personal test.

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// The title of a new column.
 const DEFAULT_TITLE: &str = "Paxoscope";
-const POINTS_POSSIBLE: &str = "Points Possible";
+pub const POINTS_POSSIBLE: &str = "Points Possible";
 
 /// Canvas takes any column with one of these in its title for a total of its own.
 const CANVAS_TOTALS: [&str; 9] = [
@@ -50,7 +50,7 @@ pub enum Submission {
 
 impl Enrolled {
     pub fn label(&self) -> String {
-        format!("{} (row {} of the copy)", self.name, self.row + 1)
+        format!("{} (row {} of the sheet)", self.name, self.row + 1)
     }
 }
 
@@ -58,11 +58,11 @@ pub struct Layout {
     pub students: Vec<Enrolled>,
     /// The column for the totals.
     pub column: usize,
+    /// The columns of the file to import: ours, and those that the importer needs to place a total.
+    pub imported: Vec<usize>,
     pub maximum: Maximum,
-    /// The row in which Canvas expects the maximum.
-    pub points_row: Option<usize>,
-    /// Why the importer would refuse the sheet, or skip the whole column.
-    pub obstacle: Option<&'static str>,
+    /// Whether the importer expects a row with the maximum.
+    pub needs_points_row: bool,
     pub has_decimal_comma: bool,
     /// What the lecturer must know to import the sheet.
     pub advice: String,
@@ -74,14 +74,11 @@ pub enum Maximum {
     Given(f64),
     /// The import creates the assignment, with the maximum that we write.
     Ours,
-    /// This kind of sheet never has one.
-    NotExported,
-    /// It has been removed from the sheet.
-    Missing,
+    Unknown,
 }
 
 impl Layout {
-    /// Finds the column with this title, or else the likeliest one. A column is added if there is none.
+    /// Finds the column with this title, or else the one that is named after Paxoscope. A column is added if there is none.
     pub fn of(sheet: &mut CsvFile, title: Option<&str>) -> Result<Self> {
         if let (Some(0), Some(id)) = (sheet.find(&["Student", "LastName"]), sheet.find(&["ID"])) {
             canvas(sheet, id, title)
@@ -101,59 +98,44 @@ impl Layout {
 }
 
 fn canvas(sheet: &mut CsvFile, id: usize, title: Option<&str>) -> Result<Layout> {
-    let identity_end = sheet.find(&["Section"]).unwrap_or(id) + 1;
+    let section = sheet.find(&["Section"]).filter(|&section| section > id);
+    let section = section.context("Canvas needs the column \"Section\"; export a fresh sheet")?;
     // An assignment's title ends with its id, as in "Homework 1 (4711)".
     let is_assignment = |title: &str| split_suffix(title).is_some_and(|(_, id)| id.parse::<u64>().is_ok());
     let assignments: Vec<usize> =
-        (identity_end..sheet.titles().len()).filter(|&index| is_assignment(&sheet.titles()[index])).collect();
-    let end = assignments.last().map_or(identity_end, |last| last + 1);
-    let column = choose_or_add(sheet, &assignments, title, end, "")?;
-    let is_new = !assignments.contains(&column);
+        (section + 1..sheet.titles().len()).filter(|&index| is_assignment(&sheet.titles()[index])).collect();
+    let column = choose_or_add(sheet, &assignments, title)?;
+    let points_row = sheet.rows.iter().find(|row| row[0].trim() == POINTS_POSSIBLE);
+    let maximum = points_row.map_or("", |row| &row[column]);
     let is_total = CANVAS_TOTALS.iter().any(|total| sheet.titles()[column].contains(total));
-    let is_student = |row: &Vec<String>| !row[id].trim().is_empty();
-    let points_row =
-        sheet.rows.iter().position(|row| row[0].trim() == POINTS_POSSIBLE).unwrap_or_else(|| {
-            let index = 1 + sheet.rows[1..].iter().take_while(|row| !is_student(row)).count();
-            let mut row = vec![String::new(); sheet.titles().len()];
-            row[0] = format!("    {POINTS_POSSIBLE}");
-            sheet.rows.insert(index, row);
-            index
-        });
-    let rows = sheet.rows.iter().enumerate().skip(1).filter(|(_, row)| is_student(row));
+    ensure!(
+        !is_total && !maximum.contains("read only"),
+        "Canvas takes the column for one of its own totals; rename the assignment, or choose another --column"
+    );
+    let rows = sheet.rows.iter().enumerate().skip(1).filter(|(_, row)| !row[id].trim().is_empty());
     let students = rows.map(|(index, row)| Enrolled {
         row: index,
         name: row[..id].join(", "),
         id: Some((System::Canvas, row[id].trim().to_owned())),
-        numbers: row[id + 1..identity_end.max(id + 2) - 1].to_vec(),
+        numbers: row[id + 1..section].to_vec(),
         submission: None,
         obstacle: row[column]
             .trim()
             .eq_ignore_ascii_case("N/A")
             .then_some("Canvas says N/A, so the assignment is not theirs or is still anonymous"),
     });
-    let maximum = &sheet.rows[points_row][column];
-    let obstacle = if is_total || maximum.contains("read only") {
-        Some(
-            "Canvas takes the column for one of its own totals; rename the assignment, or choose another --column",
-        )
-    } else {
-        sheet
-            .find(&["Section"])
-            .is_none()
-            .then_some("Canvas needs the column \"Section\"; export a fresh sheet")
-    };
     Ok(Layout {
         // Canvas lists the account behind its Student View.
         students: students.filter(|student| student.name != "Student, Test").collect(),
         column,
-        maximum: if is_new {
-            Maximum::Ours
+        imported: (0..=section).chain([column]).collect(),
+        maximum: if assignments.contains(&column) {
+            number(maximum).map_or(Maximum::Unknown, Maximum::Given)
         } else {
-            number(maximum).map_or(Maximum::Missing, Maximum::Given)
+            Maximum::Ours
         },
-        points_row: Some(points_row),
-        obstacle,
-        has_decimal_comma: sheet.rows[points_row].iter().any(|cell| has_decimal_comma(cell)),
+        needs_points_row: true,
+        has_decimal_comma: points_row.into_iter().flatten().any(|cell| has_decimal_comma(cell)),
         advice: "Import it in Canvas under Grades > Import.".to_owned(),
     })
 }
@@ -180,14 +162,17 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
     let identity = 1..status.unwrap_or(column);
     let changeable = sheet.find(&["Grade can be changed", "Bewertung kann geändert werden"]);
     let modified = sheet.find(&["Last modified (grade)", "Zuletzt geändert (Bewertung)"]);
-    let says = |row: &[String], column: Option<usize>, starts: [&str; 2]| {
+    let modified =
+        modified.context("Moodle needs the column \"Last modified (grade)\"; download a fresh worksheet")?;
+    let says = |row: &[String], column: Option<usize>, starts: &[&str]| {
         column.is_some_and(|column| starts.iter().any(|start| row[column].trim().starts_with(start)))
     };
     let submission = |row: &[String]| {
-        if says(row, status, ["Submitted", "Zur Bewertung abgegeben"]) {
+        if says(row, status, &["Submitted", "Zur Bewertung abgegeben"]) {
             Some(Submission::Submitted)
         } else {
-            says(row, status, ["Draft", "Entwurf"]).then_some(Submission::Draft)
+            says(row, status, &["Draft", "Entwurf", "Reopened", "Erneut geöffnet"])
+                .then_some(Submission::Draft)
         }
     };
     let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
@@ -197,7 +182,7 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
         id: Some((System::Moodle, row[0].chars().filter(char::is_ascii_digit).collect())),
         numbers: row[identity.clone()].to_vec(),
         submission: submission(row),
-        obstacle: says(row, changeable, ["No", "Nein"])
+        obstacle: says(row, changeable, &["No", "Nein"])
             .then_some("Moodle says that the grade cannot be changed")
             .or(number(&row[0])
                 .map(|_| "Moodle needs the identifier as it exported it, as in \"Participant 12\"")),
@@ -205,14 +190,11 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
     Ok(Layout {
         students: students.collect(),
         column,
-        maximum: maximum.and_then(|cell| number(cell)).map_or(Maximum::Missing, Maximum::Given),
-        points_row: None,
-        obstacle: modified
-            .is_none()
-            .then_some("Moodle needs the column \"Last modified (grade)\"; download a fresh worksheet"),
+        imported: (0..identity.end.min(column)).chain([column, modified]).collect(),
+        maximum: maximum.and_then(|cell| number(cell)).map_or(Maximum::Unknown, Maximum::Given),
+        needs_points_row: false,
         has_decimal_comma: maximum.is_some_and(|cell| has_decimal_comma(cell)),
-        advice: "Upload it in the assignment under \"Upload grading worksheet\". Allow updating records that have been \
-                 modified more recently, or Moodle may skip the students who already have a grade.".to_owned(),
+        advice: "Upload it in the assignment under \"Upload grading worksheet\".".to_owned(),
     })
 }
 
@@ -223,33 +205,34 @@ fn moodle_gradebook(sheet: &mut CsvFile, [first, last]: [usize; 2], title: Optio
     let is_total = |title: &str| [" total (", " gesamt (", "Summe "].iter().any(|word| title.contains(word));
     let grades: Vec<usize> = (0..titles.len()).filter(|&index| has_points(&titles[index])).collect();
     let items: Vec<usize> = grades.iter().copied().filter(|&index| !is_total(&titles[index])).collect();
-    let end = sheet
-        .find(&["Last downloaded from this course", "Zuletzt aus diesem Kurs geladen"])
-        .unwrap_or(titles.len());
-    let identity_end = grades.first().copied().unwrap_or(end);
-    let column = choose_or_add(sheet, &items, title, end, "-")?;
-    let key = identifying_column(sheet);
+    // By this time, Moodle notices grades that have changed since the export.
+    let exported = sheet.find(&["Last downloaded from this course", "Zuletzt aus diesem Kurs geladen"]);
+    // Every grade's title ends with its kind, as in "Essay (Percentage)".
+    let identity: Vec<usize> = (0..grades.first().copied().or(exported).unwrap_or(titles.len()))
+        .filter(|&index| split_suffix(&titles[index]).is_none())
+        .collect();
+    let column = choose_or_add(sheet, &items, title)?;
+    let key = identifying_column(sheet).context(
+        "Moodle needs an intact column of email addresses, ID numbers or usernames; export a fresh sheet",
+    )?;
     let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
         row: index,
         name: format!("{} {}", row[first], row[last]),
         id: None,
-        numbers: row[..identity_end].to_vec(),
+        numbers: identity.iter().map(|&column| row[column].clone()).collect(),
         submission: None,
         obstacle: None,
     });
-    let mapping = key.map(|key| format!(" Map \"{}\" and this one column.", sheet.titles()[key].trim()));
     Ok(Layout {
         students: students.collect(),
         column,
-        maximum: Maximum::NotExported,
-        points_row: None,
-        obstacle: key.is_none().then_some(
-            "Moodle needs an intact column of email addresses, ID numbers or usernames; export a fresh sheet",
-        ),
+        imported: identity.into_iter().chain([column]).chain(exported).collect(),
+        maximum: Maximum::Unknown,
+        needs_points_row: false,
         has_decimal_comma: false,
         advice: format!(
-            "Import it in Moodle under Grades > Import > CSV file.{}",
-            mapping.unwrap_or_default()
+            "Import it in Moodle under Grades > Import > CSV file. Map \"{}\" and this one column.",
+            sheet.titles()[key].trim()
         ),
     })
 }
@@ -266,15 +249,8 @@ fn identifying_column(sheet: &CsvFile) -> Option<usize> {
     })
 }
 
-/// Chooses among the columns for grades. Without a title, it takes the one that is named after Paxoscope, or the only one if
-/// that is still empty. A new column is inserted at `end`.
-fn choose_or_add(
-    sheet: &mut CsvFile,
-    columns: &[usize],
-    title: Option<&str>,
-    end: usize,
-    blank: &str,
-) -> Result<usize> {
+/// Chooses among the columns for grades. Without a title, it takes the one that is named after Paxoscope.
+fn choose_or_add(sheet: &mut CsvFile, columns: &[usize], title: Option<&str>) -> Result<usize> {
     let wanted = title.unwrap_or(DEFAULT_TITLE).trim();
     let title_of = |index: usize| sheet.titles()[index].trim();
     let names = |index: usize| {
@@ -290,19 +266,14 @@ fn choose_or_add(
     if found.is_empty() && title.is_none() {
         found = having(&|index| title_of(index).to_lowercase().contains(&wanted.to_lowercase()));
     }
-    let is_empty = |index: usize| {
-        sheet.rows[1..].iter().all(|row| row[0].trim() == POINTS_POSSIBLE || number(&row[index]).is_none())
-    };
-    match (&found[..], columns) {
-        (&[index], _) => Ok(index),
-        ([], &[index]) if title.is_none() && is_empty(index) => Ok(index),
-        ([], _) => {
+    match found[..] {
+        [index] => Ok(index),
+        [] => {
             ensure!(
                 sheet.find(&[wanted]).is_none(),
                 "the column \"{wanted}\" is not an assignment's; export a fresh sheet, or choose another --column"
             );
-            sheet.insert_column(end, wanted, blank);
-            Ok(end)
+            Ok(sheet.add_column(wanted))
         }
         _ => {
             let titles: Vec<&str> = found.iter().map(|&index| title_of(index)).collect();

@@ -63,17 +63,16 @@ fn lead_if_promised(server: &mut Server, ctx: Context<'_>, out: &mut Out) {
 
 pub fn proposable(server: &Server, ctx: Context<'_>) -> Vec<Request> {
     let config = ctx.config;
-    if !config.has_leader || config.is_single_decree && server.first_free_slot() > 1 {
+    if !config.has_leader || config.is_single_decree && server.next_slot(ctx) > 1 {
         Vec::new()
     } else if config.stops_and_waits {
         server.proposable()
-    } else if server.leads() && server.resend.is_empty() && server.may_propose(ctx, server.first_free_slot())
-    {
+    } else if server.leads() && server.resend.is_empty() && server.may_propose(ctx, server.next_slot(ctx)) {
         let mut requests = server.unordered();
         requests.retain(|request| !server.queue.contains(request));
         // Without further requests, no-ops complete the old configuration (*Paxos Made Simple* §3).
         if requests.is_empty()
-            && server.first_new_slot(ctx).is_some_and(|first| server.first_free_slot() < first)
+            && server.first_new_slot(ctx).is_some_and(|first| server.next_slot(ctx) < first)
         {
             requests.push(Request::no_op());
         }
@@ -104,8 +103,7 @@ pub fn propose(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Ou
 
 /// Slide 76: a new leader resends a reported request in its own round.
 pub fn propose_again(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Out) {
-    let Some((slot, request)) = server.resends(ctx).nth(index).map(|(slot, request)| (slot, request.clone()))
-    else {
+    let Some((slot, request)) = server.resends(ctx).nth(index) else {
         return;
     };
     let overwrite = overwrite(server, ctx, slot, &request);

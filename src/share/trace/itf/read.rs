@@ -1,6 +1,7 @@
 //! Imports a trace by searching for the events that connect its states.
 
 use super::{CONTENTS, tagged, to_itf, variable, variables};
+use crate::protocol::errata::Corrections;
 use crate::protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::read_setup;
@@ -72,8 +73,13 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
         Ok((setup, Explainer { states, recorded, work: 0, hints: OnceCell::new() }.explain(start)?))
     };
     // The states may be possible only under a rule that has since been corrected.
-    let (setup, events) = explain(listed.clone().ranked())
-        .or_else(|error| listed.as_released().and_then(|released| explain(released).ok()).ok_or(error))?;
+    let (setup, events) = explain(listed.clone().ranked()).or_else(|error| {
+        listed
+            .earlier_rules(Corrections::Unmarked)
+            .into_iter()
+            .find_map(|earlier| explain(earlier).ok())
+            .ok_or(error)
+    })?;
     let events = (0..).map(MomentId).zip(events).collect();
     let run = Run::new(setup, terms, events);
     run.history().map_err(TraceError::Run)?;

@@ -48,7 +48,7 @@ impl Server {
     }
 
     fn on_step(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
-        let slot = self.resend.keys().next().copied().unwrap_or_else(|| self.first_free_slot());
+        let slot = self.resend.keys().next().copied().unwrap_or_else(|| self.next_slot(ctx));
         match act {
             Act::Prepare { round } => {
                 self.on_rung(out, |server, out| leader::take_over(server, ctx, ctx.config.round(round), out));
