@@ -128,7 +128,10 @@ pub struct Grade {
 }
 
 fn points(text: &str) -> Result<f64, &'static str> {
-    text.parse().ok().filter(|points: &f64| points.is_finite() && *points > 0.0).ok_or("not a number above 0")
+    text.parse()
+        .ok()
+        .filter(|points: &f64| points.is_finite() && *points > 0.0)
+        .ok_or("expected a number above 0, such as 7.5")
 }
 
 #[derive(Args, Clone, Copy)]

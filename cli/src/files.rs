@@ -86,7 +86,8 @@ pub fn is_same(a: &Path, b: &Path) -> bool {
 /// The absolute path without links or `..`, also of a file that does not exist yet.
 pub fn resolved(path: &Path) -> PathBuf {
     let in_folder = || {
-        let path = std::path::absolute(path).ok()?;
+        let target = path.read_link().map_or_else(|_| path.to_owned(), |target| path.with_file_name(target));
+        let path = std::path::absolute(target).ok()?;
         Some(path.parent()?.canonicalize().ok()?.join(path.file_name()?))
     };
     path.canonicalize().ok().or_else(in_folder).unwrap_or_else(|| path.to_owned())

@@ -6,9 +6,12 @@ use anyhow::{Result, ensure};
 use paxoscope::lesson::is_lesson;
 use std::path::Path;
 
-/// The files of a course that no command writes. Runs and SVG pictures are exported into a course.
+/// The files of a course that no command writes. Runs and our own SVG pictures are exported into a course.
 const SOURCE_EXTENSIONS: [&str; 12] =
     ["md", "markdown", "rhai", "toml", "yml", "yaml", "png", "jpg", "jpeg", "gif", "webp", "avif"];
+
+/// Every SVG picture that we export has this font.
+const OUR_FONT: &str = "paxo-sans";
 
 /// A file that a command is asked to write.
 #[derive(Clone, Copy)]
@@ -58,7 +61,8 @@ fn is_course_source(file: &Path, inputs: &[&Path]) -> bool {
     let is_in_course = |file: &Path| file.ancestors().skip(1).any(is_course);
     // Either end of a symbolic link may be in the course.
     let folder = files::resolved(&file.with_file_name("."));
-    SOURCE_EXTENSIONS.iter().any(|extension| has_extension(file, extension))
+    let is_drawing = has_extension(file, "svg") && !files::read(file).is_ok_and(|svg| svg.contains(OUR_FONT));
+    (is_drawing || SOURCE_EXTENSIONS.iter().any(|extension| has_extension(file, extension)))
         && (is_in_course(&files::resolved(file)) || folder.ancestors().any(is_course))
 }
 

@@ -121,12 +121,11 @@ impl Basis<'_> {
             _ => !is_begun(index),
         };
         let unset = self.describe_unanswered((0..lessons.len()).filter(is_unset))?;
-        let begun: Vec<&str> =
-            (0..lessons.len()).filter(|&index| is_begun(index)).map(|index| lessons[index].slug).collect();
+        let set = (0..lessons.len()).filter(|index| is_begun(*index) && !is_unset(index));
+        let set: Vec<&str> = set.map(|index| lessons[index].slug).collect();
+        let example = if set.is_empty() { "LESSON,…".to_owned() } else { set.join(",") };
         Some(format!(
-            "{unset}. Name the lessons that count with `graded` in course.toml, or with --graded. The class has worked \
-             on: {}",
-            if begun.is_empty() { "none".to_owned() } else { begun.join(",") }
+            "{unset}. Name the lessons that count with `graded` in course.toml, or use for example --graded {example}"
         ))
     }
 

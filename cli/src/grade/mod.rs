@@ -30,6 +30,7 @@ use report::printable;
 use roster::Row;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use work::Work;
 
 /// The number of files that are in memory together, so that their tests can be generated on all cores.
 const BATCH_SIZE: usize = 16;
@@ -89,6 +90,12 @@ pub fn run(options: &Grade) -> Result<ExitCode> {
         gradebook.confirm(&mut rows);
     }
     roster::review(&key, &mut rows, &verdicts);
+    if choice.weights().is_some() {
+        // It may come from the wrong browser, or from an earlier homework.
+        for row in rows.iter_mut().filter(|row| row.work.as_ref().is_some_and(Work::is_empty)) {
+            row.problems.push("has no answer to anything that counts".to_owned());
+        }
+    }
     let mut results = Results { key, rows, verdicts, weights: choice.weights(), problems };
     summary += &gradebook.map(|gradebook| gradebook.fill(&mut results)).transpose()?.unwrap_or_default();
     if let Some(csv) = &options.csv {

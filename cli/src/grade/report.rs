@@ -17,9 +17,9 @@ pub fn printable(text: &str) -> String {
     text.replace(is_unsafe, " ")
 }
 
-/// Writes points with at most two decimals.
+/// Writes points with at most two decimals. A half is rounded up.
 pub fn points(value: f64) -> String {
-    format!("{value:.2}").trim_end_matches('0').trim_end_matches('.').to_owned()
+    format!("{:.2}", (value * 100.0).round() / 100.0).trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 impl Results {

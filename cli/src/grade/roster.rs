@@ -21,8 +21,7 @@ pub struct Row {
     pub student: Option<Student>,
     pub typed_name: Name,
     pub typed_number: String,
-    /// Whether the gradebook gives the typed number to the file's student. If that is its uploader, another name is only
-    /// a nickname.
+    /// Whether the gradebook shows whose file it is. Another name is then only a nickname, and another number a typo.
     pub is_confirmed: bool,
     /// `None` if the file could not be marked.
     pub work: Option<Work>,
@@ -157,7 +156,9 @@ pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
 
 /// A file that cannot be marked may be the one that its uploader meant.
 fn flag_unreadable_versions(rows: &mut [Row]) {
-    let unmarked = rows.iter().filter(|row| row.work.is_none() && has_extension(&row.path, "json"));
+    let may_be_work =
+        |path: &str| ["json", "zip", "rar", "7z", "gz", "tar"].iter().any(|end| has_extension(path, end));
+    let unmarked = rows.iter().filter(|row| row.work.is_none() && may_be_work(&row.path));
     let unmarked: Vec<(Uploader, String)> =
         unmarked.filter_map(|row| Some((row.uploader.clone()?, row.path.clone()))).collect();
     for (uploader, path) in unmarked {
@@ -200,7 +201,8 @@ fn compare_people(older: &mut Row, newer: &mut Row) {
         let is_innocent = !row.names_another() && (other.names_another() || kind == NUMBER && owns_number);
         add_once(if is_innocent { &mut row.notes } else { &mut row.problems }, kind, &other.path);
     };
-    flag(older, newer, older.is_confirmed || !newer.is_confirmed);
+    let is_first_to_use_it = !newer.is_confirmed && !older.typed_name.equals(&newer.typed_name);
+    flag(older, newer, older.is_confirmed || is_first_to_use_it);
     flag(newer, older, newer.is_confirmed);
 }
 

@@ -91,6 +91,12 @@ impl Work {
         !self.programs.is_empty()
     }
 
+    pub fn is_empty(&self) -> bool {
+        self.marks.lessons.iter().flatten().all(Option::is_none)
+            && self.marks.tests_taken == 0
+            && !self.has_code()
+    }
+
     pub fn has_begun(&self, lesson: usize) -> bool {
         self.marks.lessons[lesson].iter().any(Option::is_some)
     }

@@ -55,6 +55,7 @@ fn run_among_files(line: &str) -> Result<(tempfile::TempDir, String)> {
         ("course/course.toml", "title = 'A'"),
         ("course/part/week.md", "Mine"),
         ("course/photo.png", "Mine"),
+        ("course/drawing.svg", "<svg/>"),
         ("bare/week.md", "# Mine\n"),
         ("lesson.md", "# Mine\n"),
         ("code.rhai", "Mine"),
@@ -75,6 +76,7 @@ fn no_command_replaces_a_source_or_writes_one_file_twice() -> Result<()> {
     for (line, cause) in [
         ("export lesson:duel --mermaid course/part/week.md", "source of a course"),
         ("export lesson:duel --svg course/photo.png", "source of a course"),
+        ("export lesson:duel --svg course/drawing.svg", "source of a course"),
         ("export lesson:duel --mermaid lesson.md", "is a lesson"),
         ("explore synod --set adoption=own --json code.rhai", "a program"),
         ("explore synod --set adoption=own --lesson course/part/week.md", "source of a course"),
@@ -95,6 +97,10 @@ fn no_command_replaces_a_source_or_writes_one_file_twice() -> Result<()> {
 fn pictures_are_replaced_and_edited_files_are_backed_up() -> Result<()> {
     let (folder, errors) = run_among_files("export lesson:duel --mermaid old.md --svg old.svg")?;
     assert!(errors.is_empty() && fs::read_to_string(folder.path().join("old.md"))?.contains("participant"));
+    let figure = folder.path().join("course/figure.svg").display().to_string();
+    for _ in 0..2 {
+        assert!(paxoscope(&["export", "lesson:duel", "--svg", &figure]).status.success());
+    }
     let (folder, _) = run_among_files("explore synod --set adoption=own --lesson lesson.md")?;
     assert_eq!(fs::read_to_string(folder.path().join("lesson.md.bak"))?, "# Mine\n");
     let (folder, _) = run_among_files("grade class --csv class/grades.csv")?;

@@ -82,7 +82,7 @@ fn part_of_learn_paxos_that_a_whole_class_has_left_out_needs_a_choice() {
     let paths = ["a.json", "b.json", "c.json", "d.json", "e.json"];
     let class = || paths.into_iter().map(|path| (path, file(path, &path[..1], 1))).collect();
     let course = [("course.toml", "title = 'Systems'")];
-    assert_stops("The class has worked on: course-quorums", &grade(&course, class(), &[]));
+    assert_stops("for example --graded course-quorums", &grade(&course, class(), &[]));
     assert!(grade(&course, class(), &["--graded=course-quorums"]).output.contains("its total would be 25"));
 }
 
@@ -155,4 +155,43 @@ fn unmatched_answer_withholds_the_mark_only_if_it_may_cost_a_point() {
     let run = |lessons| grade(&course, vec![(ADAS, answers(lessons))], &[]);
     assert_lists("unmatched answers", &run(&["removed"]));
     assert_ada_has("10", &run(&["removed", "week1"]));
+}
+
+#[test]
+fn file_without_an_answer_that_counts_gets_no_zero() {
+    let course = [("course.toml", "title = 'Systems'"), ("week1.md", LESSON), ("week2.md", OTHER_LESSON)];
+    let outcome = grade(&course, vec![(ADAS, answers(&["week1"]))], &["--graded=week2"]);
+    assert_lists("no answer to anything that counts", &outcome);
+}
+
+#[test]
+fn shared_number_costs_no_mark_if_the_sheet_knows_both_students() {
+    let sheet = b"Student,ID,Section,Paxoscope (8)\nPoints Possible,,,16\nAda Ng,11,A,\nBob Ng,12,A,\n";
+    let uploads = vec![(ADAS, file("Ada Ng", "2", 1)), ("ngbob_12_6_a.json", file("Bob Ng", "2", 0))];
+    let Outcome { code, output, copy } = grade_files(&[("course.toml", COURSE)], uploads, sheet, &[]);
+    assert!(code == 0 && copy.ends_with("Ada Ng,11,A,3\nBob Ng,12,A,0\n"), "{output}");
+}
+
+#[test]
+fn anonymous_uploaders_of_one_persons_work_get_no_mark() {
+    let sheet =
+        b"Identifier,Grade,Maximum grade,Last modified (grade)\nParticipant 1,,16,-\nParticipant 2,,16,-\n";
+    let paths = ["Participant_1_assignsubmission_file/a.json", "Participant_2_assignsubmission_file/a.json"];
+    let uploads = paths.into_iter().zip([0, 1]).map(|(path, choice)| (path, file("Ada Ng", "1", choice)));
+    let Outcome { code, output, copy } =
+        grade_files(&[("course.toml", COURSE)], uploads.collect(), sheet, &[]);
+    assert_eq!((code, copy.lines().count()), (1, 1), "{output}");
+}
+
+#[test]
+fn similar_name_with_another_number_gets_no_mark() {
+    let outcome = grade(&[("course.toml", COURSE)], vec![(ADAS, file("Adam Ng", "2007", 1))], &[]);
+    assert_lists("neither the typed name nor the number", &outcome);
+}
+
+#[test]
+fn column_of_an_earlier_homework_is_not_taken() {
+    let sheet = CANVAS.replace("Homework", "Paxoscope 1");
+    let uploads = vec![(ADAS, file("Ada Ng", "1001", 1))];
+    assert_stops("--column", &grade_files(&[("course.toml", COURSE)], uploads, sheet.as_bytes(), &[]));
 }

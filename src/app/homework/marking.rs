@@ -164,6 +164,12 @@ impl AnswerKey {
         &self.tests
     }
 
+    /// Whether only the test that belongs to a student's number counts.
+    #[doc(hidden)]
+    pub fn has_personal_test(&self) -> bool {
+        self.catalogue.has_personal_test()
+    }
+
     /// The seeds of the tests that count in a file.
     #[doc(hidden)]
     pub fn test_seeds(&self, file: &HandIn) -> impl Iterator<Item = u32> {

@@ -74,12 +74,11 @@ impl Server {
         let no_op = || ctx.config.fills_gaps.then(Request::no_op);
         let command = |slot| match (reports.get(slot), self.learned_command(ctx, slot)) {
             (Some(vote), _) => Some(vote.request.clone()),
+            // Followers will ask for it.
             (None, Some(_)) if ctx.config.recovers_own_backlog() && slot > reports.highest() => None,
             (None, learned) => learned.or_else(no_op),
         };
-        let known = self.done + 1..=self.learns.highest().max(self.commits.highest());
-        let last_learned = known.rev().find(|&slot| self.learned_command(ctx, slot).is_some());
-        let slots = settled + 1..=reports.highest().max(last_learned.unwrap_or(0));
+        let slots = settled + 1..=reports.highest().max(self.last_learned(ctx));
         self.resend = slots.filter_map(|slot| Some((slot, command(slot)?))).collect();
         if !self.resend.is_empty() {
             out.rule(self.must_resend());
@@ -103,6 +102,12 @@ impl Server {
     fn learned_command(&self, ctx: Context<'_>, slot: u32) -> Option<Request> {
         let is_open = ctx.config.keeps_learned() && slot > self.done;
         is_open.then(|| self.learned_entry(ctx, slot))?.map(|entry| entry.request)
+    }
+
+    /// The highest slot with a [`Server::learned_command`], or 0.
+    fn last_learned(&self, ctx: Context<'_>) -> u32 {
+        let heard_of = self.done + 1..=self.learns.highest().max(self.commits.highest());
+        heard_of.rev().find(|&slot| self.learned_command(ctx, slot).is_some()).unwrap_or(0)
     }
 
     /// The slot for a new command.

@@ -2,7 +2,7 @@
 //! student has typed.
 
 use super::layout::Enrolled;
-use crate::grade::lab::Verdicts;
+use crate::grade::Results;
 use crate::grade::names::{Fit, LOST_LETTER, Name, normal_number};
 use crate::grade::roster::Row;
 use std::cmp::Reverse;
@@ -28,21 +28,28 @@ enum Evidence {
 
 type Found<'a> = Result<(&'a Candidate<'a>, Evidence), String>;
 
-/// Marks the files whose student has the typed number, unless they have a classmate's name in them.
+/// Marks the files for which two of the uploader, the name and the number are one student's, and no name is a classmate's.
 pub fn confirm(students: &[Enrolled], rows: &mut [Row]) {
     let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
     for row in rows {
         row.is_confirmed = find(&candidates, row).is_ok_and(|(student, evidence)| {
-            student.has_number_of(row)
-                && named_classmate(&candidates, student, row).is_none()
-                && (evidence == Evidence::UploaderId || !row.names_another())
+            let agrees = if evidence == Evidence::UploaderId {
+                student.has_number_of(row) || student.fit(&row.typed_name) >= Some(Fit::Respelled)
+            } else {
+                student.has_number_of(row) && !row.names_another()
+            };
+            agrees && named_classmate(&candidates, student, row).is_none()
         });
     }
 }
 
 /// Returns the index of each student's file, by their row in the sheet. Adds a problem to each file that fits badly.
-pub fn assign(students: &[Enrolled], rows: &mut [Row], verdicts: &Verdicts) -> BTreeMap<usize, usize> {
+pub fn assign(students: &[Enrolled], results: &mut Results) -> BTreeMap<usize, usize> {
+    let Results { key, rows, verdicts, .. } = results;
     let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
+    // The sheet may have numbers that students never see.
+    let are_numbers_typed =
+        rows.iter().any(|row| candidates.iter().any(|student| student.has_number_of(row)));
     let current = rows.iter().enumerate().filter(|(_, row)| !row.is_replaced);
     let mut found: Vec<(usize, Found<'_>)> =
         current.map(|(index, row)| (index, find(&candidates, row))).collect();
@@ -59,9 +66,10 @@ pub fn assign(students: &[Enrolled], rows: &mut [Row], verdicts: &Verdicts) -> B
     });
     let mut files = BTreeMap::new();
     for (index, found) in found {
-        if let Ok((student, _)) = &found {
-            let note = other_test_number(student, &rows[index]);
-            rows[index].notes.extend(note);
+        if let Some((student, _)) = found.as_ref().ok().filter(|_| key.has_personal_test()) {
+            let row = &mut rows[index];
+            let remark = other_test_number(student, row);
+            if are_numbers_typed { &mut row.problems } else { &mut row.notes }.extend(remark);
         }
         let problem = match found {
             Ok((student, evidence)) => match *files.entry(student.enrolled.row).or_insert(index) {
@@ -283,6 +291,9 @@ fn doubt(
         return Some(format!("the typed name is that of {}", owner.label()));
     }
     let listed = student.listed_number()?;
+    if student.fit(&row.typed_name) == Some(Fit::Different) {
+        return Some(format!("neither the typed name nor the number is that of {}", student.label()));
+    }
     let is_by_name = matches!(evidence, Evidence::UploaderName | Evidence::TypedName);
     is_by_name.then(|| format!("found only by name: the number of {} is {listed}", student.label()))
 }

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use std::collections::BTreeSet;
 
 /// The title of a new column.
-const DEFAULT_TITLE: &str = "Paxoscope";
+pub const DEFAULT_TITLE: &str = "Paxoscope";
 pub const POINTS_POSSIBLE: &str = "Points Possible";
 
 /// Canvas takes any column with one of these in its title for a total of its own.
@@ -253,16 +253,10 @@ fn identifying_column(sheet: &CsvFile) -> Option<usize> {
 fn choose_or_add(sheet: &mut CsvFile, columns: &[usize], title: Option<&str>) -> Result<usize> {
     let wanted = title.unwrap_or(DEFAULT_TITLE).trim();
     let title_of = |index: usize| sheet.titles()[index].trim();
-    let names = |index: usize| {
-        let whole = title_of(index);
-        let bare = split_suffix(whole).map_or(whole, |(bare, _)| bare);
-        // Moodle writes "Assignment: Homework 1 (Real)".
-        [whole, bare, bare.split_once(": ").map_or(bare, |(_, name)| name)].map(str::to_lowercase)
-    };
     let having = |test: &dyn Fn(usize) -> bool| -> Vec<usize> {
         columns.iter().copied().filter(|&index| test(index)).collect()
     };
-    let mut found = having(&|index| names(index).contains(&wanted.to_lowercase()));
+    let mut found = having(&|index| is_called(title_of(index), wanted));
     if found.is_empty() && title.is_none() {
         found = having(&|index| title_of(index).to_lowercase().contains(&wanted.to_lowercase()));
     }
@@ -280,6 +274,14 @@ fn choose_or_add(sheet: &mut CsvFile, columns: &[usize], title: Option<&str>) ->
             bail!("several columns fit; choose one with --column: {}", titles.join(", "))
         }
     }
+}
+
+/// Whether a column's title is a name, apart from what the system adds.
+pub fn is_called(title: &str, name: &str) -> bool {
+    let bare = split_suffix(title).map_or(title, |(bare, _)| bare);
+    // Moodle writes "Assignment: Homework 1 (Real)".
+    let forms = [title, bare, bare.split_once(": ").map_or(bare, |(_, name)| name)];
+    forms.map(str::to_lowercase).contains(&name.to_lowercase())
 }
 
 /// Splits `Title (suffix)`.

@@ -12,7 +12,7 @@ use super::{Results, output};
 use crate::course::Weights;
 use anyhow::{Context, Result, bail, ensure};
 use csv_file::CsvFile;
-use layout::{Enrolled, Layout, Maximum, POINTS_POSSIBLE, Submission, number};
+use layout::{DEFAULT_TITLE, Enrolled, Layout, Maximum, POINTS_POSSIBLE, Submission, is_called, number};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -90,10 +90,10 @@ impl Gradebook {
         let most = self.maximum.or(results.weights.map(Weights::sum)).unwrap_or_default();
         let tally = self.tally(results, most);
         let mut summary = tally.lists()?;
-        if !tally.changes.is_empty() && !self.is_column_named {
+        if !self.is_column_named && self.has_foreign_marks(&tally) {
             results.problems.push(format!(
                 "\"{title}\" has other marks already, which may be those of an earlier homework, so no file to import was \
-                 written. Name the right column with --column, or replace them with --column \"{title}\"",
+                 written. Name the right column with --column, or confirm this one with --column \"{title}\"",
                 title = self.title()
             ));
         } else if let Some(file) =
@@ -102,6 +102,14 @@ impl Gradebook {
             summary += &self.instructions(&tally, &file, most)?;
         }
         Ok(summary)
+    }
+
+    /// Whether the column may be another homework's. In one that is just called Paxoscope, other students' marks are ours.
+    fn has_foreign_marks(&self, tally: &Tally) -> bool {
+        let has_mark =
+            |student: &&Enrolled| number(&self.sheet.rows[student.row][self.layout.column]).is_some();
+        let has_unexplained_marks = self.layout.students.iter().filter(has_mark).count() > tally.unchanged;
+        !tally.changes.is_empty() || has_unexplained_marks && !is_called(self.title(), DEFAULT_TITLE)
     }
 
     fn title(&self) -> &str {
@@ -121,7 +129,7 @@ impl Gradebook {
     }
 
     fn tally(&self, results: &mut Results, most: f64) -> Tally {
-        let files = enrolment::assign(&self.layout.students, &mut results.rows, &results.verdicts);
+        let files = enrolment::assign(&self.layout.students, results);
         let marked = results.rows.iter().filter(|row| row.is_current()).count();
         let assigned = files.values().filter(|&&index| results.rows[index].is_current()).count();
         let mut tally = Tally { left_over: marked - assigned, ..Tally::default() };
@@ -141,7 +149,7 @@ impl Gradebook {
             let total = results.share(&results.rows[index]).map(|share| self.cell(share * most));
             let (file, old) = (&mut results.rows[index], entry[self.layout.column].trim());
             if student.submission == Some(Submission::Draft) {
-                file.problems.push("Moodle lists it as a draft that was not submitted".to_owned());
+                file.problems.push("Moodle lists it as a draft or as reopened, not as submitted".to_owned());
             }
             file.problems
                 .extend(student.obstacle.map(|why| format!("the import would skip its total: {why}")));
