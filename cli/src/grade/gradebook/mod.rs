@@ -104,12 +104,15 @@ impl Gradebook {
         Ok(summary)
     }
 
-    /// Whether the column may be another homework's. In one that is just called Paxoscope, other students' marks are ours.
+    /// Whether the column may be another homework's. In a worksheet, or a column that is just called Paxoscope, other
+    /// students' marks are ours.
     fn has_foreign_marks(&self, tally: &Tally) -> bool {
         let has_mark =
             |student: &&Enrolled| number(&self.sheet.rows[student.row][self.layout.column]).is_some();
         let has_unexplained_marks = self.layout.students.iter().filter(has_mark).count() > tally.unchanged;
-        !tally.changes.is_empty() || has_unexplained_marks && !is_called(self.title(), DEFAULT_TITLE)
+        let mentions_us = self.title().to_lowercase().contains(&DEFAULT_TITLE.to_lowercase());
+        !tally.changes.is_empty()
+            || has_unexplained_marks && mentions_us && !is_called(self.title(), DEFAULT_TITLE)
     }
 
     fn title(&self) -> &str {
