@@ -44,7 +44,7 @@ impl Site {
         let has_course =
             |file| fs::read_to_string(folder.join(file)).is_ok_and(|page| page.contains(COURSE_TAG));
         ensure!(
-            self.text(INDEX)?.contains(COURSE_TAG)
+            self.text(INDEX).is_ok_and(|page| page.contains(COURSE_TAG))
                 || !has_course(INDEX) && !(with_single_file && has_course(SINGLE_FILE)),
             "{} holds a published course, so nothing was written; update it with --course, or choose another folder",
             folder.display()
