@@ -196,7 +196,7 @@ impl CourseFolder {
         for file in &mut edition.files {
             file.listing.lacks_notes = notes == SpeakerNotes::Omitted && has_speaker_notes(&file.source);
             // The other front matter stays known, because links may use a file's aliases.
-            file.source = public_source(&file.source, notes);
+            file.source = pictures::without_embedded_metadata(&public_source(&file.source, notes));
             file.manuscript.references = Manuscript::read(&file.source).references;
         }
         edition.resolve_references(folder);

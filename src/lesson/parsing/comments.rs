@@ -35,6 +35,17 @@ impl Syntax {
             .or(liquid.map(|_| Syntax::Liquid))
     }
 
+    /// Whether a comment seems to end at a mark that was not meant for it, such as a later arrow or a `%%` in code.
+    fn seems_unclosed(self, comment: &str, after: &str) -> bool {
+        let ends_within_line = after.lines().next().is_some_and(|rest| !rest.trim().is_empty());
+        let has_paragraphs = comment.contains("\n\n");
+        match self {
+            Syntax::Html => has_paragraphs && (ends_within_line || comment[2..].contains("<!--")),
+            Syntax::Obsidian => ends_within_line && (has_paragraphs || comment.ends_with("\n%%")),
+            Syntax::Liquid | Syntax::Kramdown | Syntax::Definition => false,
+        }
+    }
+
     /// The length of the comment, if it is closed.
     fn length(self, text: &str) -> Option<usize> {
         let past = |from: usize, mark: &str| Some(from + text[from..].find(mark)? + mark.len());
@@ -76,6 +87,9 @@ pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>)
         let comment = &rest[..length];
         if syntax == Syntax::Definition && link_comment::has_unclear_end(comment) {
             warnings.push(body.part(rest).error("lesson-unclear-comment", &[]));
+        }
+        if syntax.seems_unclosed(comment, &rest[length..]) {
+            warnings.push(body.part(rest).error("lesson-runaway-comment", &[]));
         }
         text.push_str(&source[end..at]);
         if comment.contains('\n') {

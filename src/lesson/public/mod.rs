@@ -33,11 +33,12 @@ pub(crate) fn without_private_text(source: &str, notes: SpeakerNotes) -> String 
     let head = &source[..end];
     let body = without_comments(&source[end..]);
     if is_lecture(&source) {
-        return public_lecture(&[head, &body].concat(), notes).to_string();
+        return definitions::without_unused(public_lecture(&[head, &body].concat(), notes).to_string());
     }
     let front = front::parse(&source, &mut Vec::new()).ok();
     let notation = front.as_ref().map(|front| Notation { setup: &front.setup, terms: front.terms });
-    let body = with_public_blocks(&body, notation.as_ref(), notes);
+    // A footnote or link that only the notes use goes with them.
+    let body = definitions::without_unused(with_public_blocks(&body, notation.as_ref(), notes));
     let known = front.as_ref().map_or("", |front| &front.known);
     let has_only_known_entries = pairs.len() == known.lines().count() && !head.contains(['#', '%', '<', '{']);
     if has_only_known_entries { [head, &body].concat() } else { format!("---\n{known}---\n{body}") }

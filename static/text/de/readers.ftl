@@ -274,6 +274,7 @@ lesson-suspect-operation = „{ $text }“ wird als ein Befehl gelesen. Trenne O
 lesson-server-ballot = Ein Server hat kein erstes Ballot, daher gehört „from“ in „{ $text }“ zum Wert. Nenne das Ballot im Skript, etwa „S1 prepares 8“
 lesson-unclear-comment = Es ist unklar, wo dieser Kommentar endet. Prüfe, was verborgen ist, und verwende stattdessen einen HTML-Kommentar
 lesson-open-comment = Dieser Kommentar wird nie geschlossen, daher ist der Text danach verborgen. Schließ ihn oder setz einen Backslash davor
+lesson-runaway-comment = Dieser Kommentar scheint bis in späteren Text zu reichen. Schließ ihn am Ende einer Zeile oder setz einen Backslash davor
 lesson-open-details = Dieses <details> wird nie geschlossen, daher ist der ganze Text danach eingeklappt. Ergänze </details>
 lesson-html = { $tag ->
         [details] Dieses <details> wird offen gezeigt, weil es einen run-, ask-, task-, figure- oder notes-Block enthält. Setz den Block davor oder dahinter

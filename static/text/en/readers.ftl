@@ -273,6 +273,7 @@ lesson-suspect-operation = "{ $text }" is read as one command. Separate operatio
 lesson-server-ballot = A server has no first ballot, so "from" in "{ $text }" is read as part of its value. Give the ballot in the script, as in "S1 prepares 8"
 lesson-unclear-comment = It is unclear where this comment ends, so check what is hidden. Use an HTML comment instead
 lesson-open-comment = This comment is never closed, so the text after it is hidden. Close it, or put a backslash before it
+lesson-runaway-comment = This comment seems to run on into later text. Close it at the end of a line, or put a backslash before it
 lesson-open-details = This <details> is never closed, so all the text after it is folded. Add </details>
 lesson-html = { $tag ->
         [details] This <details> is shown openly, because it contains a run, ask, task, figure or notes block. Move that block out of it

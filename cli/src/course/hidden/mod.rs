@@ -86,7 +86,7 @@ impl Report<'_> {
                 } else {
                     self.add_sign(
                         warning.line,
-                        "This comment is never closed. Close it, or put a backslash before it.",
+                        "This comment is never closed, or only by a later mark. Close it, or put a backslash before it.",
                     );
                     unclosed = unclosed.or(Some(at));
                 }

@@ -2,8 +2,7 @@
 //! copy of the whole document.
 
 use super::SVG_NAMESPACE;
-use anyhow::{Context, Result};
-use base64::prelude::{BASE64_STANDARD, Engine as _};
+use anyhow::Result;
 use paxoscope::lesson::public::markdown::{Edit, edited};
 use roxmltree::{Attribute, Document, Node, ParsingOptions};
 use std::ops::Range;
@@ -24,7 +23,7 @@ pub fn without_metadata(bytes: &[u8]) -> Result<Vec<u8>> {
     let removal = |range: Range<usize>| Edit { range, text: String::new() };
     let mut edits = Vec::new();
     for node in document.descendants() {
-        edits.extend(is_metadata(node).then(|| removal(node.range())));
+        edits.extend((is_metadata(node) || is_hidden_layer(node, &text)).then(|| removal(node.range())));
         for attribute in node.attributes() {
             // draw.io keeps its own file in `content`.
             if is_foreign(attribute.namespace()) || attribute.name() == "content" {
@@ -49,16 +48,17 @@ fn is_metadata(node: Node<'_, '_>) -> bool {
         || ["metadata", "title", "desc"].contains(&name.name())
 }
 
-/// Replaces a `data:` address by one whose picture has no metadata.
+/// Whether an element is a layer that its author has hidden in Inkscape, and that nothing else shows.
+fn is_hidden_layer(node: Node<'_, '_>, text: &str) -> bool {
+    let is_layer =
+        node.attributes().any(|attribute| (attribute.name(), attribute.value()) == ("groupmode", "layer"));
+    let is_used = |id: &str| ['"', ')'].iter().any(|end| text.contains(&format!("#{id}{end}")));
+    is_layer
+        && node.attribute("style").is_some_and(|style| style.replace(' ', "").contains("display:none"))
+        && !node.descendants().filter_map(|part| part.attribute("id")).any(is_used)
+}
+
 fn embedded_picture(attribute: &Attribute<'_, '_>) -> Result<Option<Edit>> {
-    let address = attribute.value().split_once(";base64,");
-    let Some((kind, data)) = address.filter(|(kind, _)| kind.starts_with("data:image/")) else {
-        return Ok(None);
-    };
-    let picture = BASE64_STANDARD
-        .decode(data.replace(char::is_whitespace, ""))
-        .ok()
-        .context("a picture in it is damaged")?;
-    let data = BASE64_STANDARD.encode(super::without_metadata(picture)?);
-    Ok(Some(Edit { range: attribute.range_value(), text: format!("{kind};base64,{data}") }))
+    let address = super::data_address_without_metadata(attribute.value())?;
+    Ok(address.map(|text| Edit { range: attribute.range_value(), text }))
 }

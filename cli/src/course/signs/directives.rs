@@ -69,7 +69,11 @@ fn is_ordinary_text(body: &str, at: usize) -> bool {
         && (before.lines().count() < 3 && before.lines().all(|line| line.starts_with('%'))
             || before.trim_end_matches('\n').len() + 1 == at
                 && before.trim_end().ends_with(char::is_numeric));
-    is_percent_sign || before.ends_with('\\') || SET_OF_SETS.is_match(&body[at..line_end(body, at)])
+    let is_lone_brace = rest.starts_with("{%") && !rest.contains("%}");
+    is_percent_sign
+        || is_lone_brace
+        || before.ends_with('\\')
+        || SET_OF_SETS.is_match(&body[at..line_end(body, at)])
 }
 
 /// Finds the conditions of preprocessors, which are written as comments. Removing those leaves the text between them.

@@ -53,7 +53,7 @@ fn may_hide(key: &str, value: &str) -> bool {
     });
     static OPT_OUT: LazyLock<Regex> = LazyLock::new(|| {
         regex(
-            r"draft|hidden|invisible|private|secret|confidential|unlisted|headless|password|protected|instructor-?only|^(?:hide|exclude|ignore|skip|wip|internal|_build)$",
+            r"draft|entwurf|hidden|invisible|privat|geheim|secret|confidential|unlisted|headless|password|protected|instructor-?only|^(?:hide|exclude|ignore|skip|wip|internal|_build)$",
         )
     });
     static PRIVATE_STATE: LazyLock<Regex> = LazyLock::new(|| {
@@ -68,6 +68,7 @@ fn may_hide(key: &str, value: &str) -> bool {
     match &*key {
         // Web clippers note when their source was published.
         "published" | "date-published" => !is_true && !value.is_empty() && !is_past(&value),
+        "publish-date" | "publishdate" | "release-date" => !is_past(&value),
         "publish" => !is_true,
         "status" | "state" | "stage" => PRIVATE_STATE.is_match(&value),
         // MkDocs lists parts of the page's frame here.

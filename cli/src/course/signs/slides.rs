@@ -13,6 +13,7 @@ pub fn speaker_notes(file: &LessonFile) -> Vec<Sign> {
     static SEPARATOR: LazyLock<Regex> =
         LazyLock::new(|| regex(r"(?im)^(?:|notes?:.*|notes?:\n.+)\n(-{2,}) *$"));
     static HEADING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^#+ "));
+    static SECOND_SECTION: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^[^#\s].*\n+#+ "));
     let (front_matter, body) = Manuscript::split(&file.source);
     let code = Markdown::new(&body).code();
     let separators: Vec<usize> = SEPARATOR
@@ -26,13 +27,15 @@ pub fn speaker_notes(file: &LessonFile) -> Vec<Sign> {
         let end = end.or((separators.len() > 1).then_some(body.len()));
         end.is_some_and(|end| !HEADING.is_match(&body[at..end]))
     };
+    // One rule below an article with several sections, as before its references, does not make a deck.
+    let is_article = matches!(separators[..], [rule] if SECOND_SECTION.is_match(&body[..rule]));
     let is_deck = calls_itself_slides(file, &front_matter);
     let message =
         "In a file of slides, `Note:` starts the speaker notes. Put them in a `notes` block or a comment.";
     let source = [&*front_matter, &body].concat();
     NOTE.find_iter(&body)
         .map(|found| found.start())
-        .filter(|&at| !code.contains(at) && (is_deck || ends_slide(at)))
+        .filter(|&at| !code.contains(at) && (is_deck || !is_article && ends_slide(at)))
         .map(|at| Sign::at(&source, front_matter.len() + at, message.to_owned()))
         .collect()
 }

@@ -72,6 +72,8 @@ fn unknown_key_about_publishing_is_a_sign() {
         "publish: never",
         "draft: perhaps",
         "isDraft: true",
+        "privat: true",
+        "release_date: 2099-01-01",
         "visibility: staff",
         "hidden: true",
         "hide: true",
@@ -112,6 +114,8 @@ fn ordinary_notes_have_no_signs() {
         "$\\frac{{a}}{{ b }}$ and \\( x^{{n + 1}} \\)\n\n$$\n{{ a }} % b\n% c\n$$",
         "## Title {#id}\n\n`{{ a }}` and <code>{% b %}</code>\n\n    {{< c >}}",
         "% Title\n% Author\n\nAbout 50\n% of the nodes. Really!!! Why???\n\n!!! Do not forget this.",
+        "Consensus is hard.\n\n## Paxos\n\nNote: ballots are unique.\n\n---\n\n## References",
+        "---\npublish_date: 1998\n---\nWe plot {% of nodes up}.\n\n<!--\n\nA comment\n\n-->\n\n%% one\n\ntwo %%",
         "{% raw %}{{ literal }}{% endraw %}\n\n<!-- {{ a }}\nNote: b -->",
         "---\npublished: 2001-11-01\npublisher: ACM\ndraft: false\nhidden: false\nnav_exclude: true\nhide: [toc]\nstatus: done\n---\nText.",
         "---\nsummary: |\n  hidden: terminals\n---\nPrivate: keys stay on the node.",
@@ -152,5 +156,30 @@ fn mistake_in_the_settings_is_an_error_and_students_get_no_files() {
         let course = CourseFolder::read(folder.path()).unwrap();
         assert_eq!((course.error_count(), course.files.len()), (1, 1));
         assert!(course.edition(folder.path(), Audience::Students).files.is_empty());
+    }
+}
+
+#[test]
+fn comment_that_only_a_later_mark_closes_is_a_sign() {
+    for text in [
+        "The shard is key %% n.\n\n## B\n\nLater it is key %% (n+1).",
+        "Comments start with %% in Erlang.\n\nLater:\n\n```erlang\n%% promise\n```",
+        "<!-- Shorten\n\nLater:\n\nP --> A: prepare",
+        "<!-- Shorten ->\n\nLater.\n\n<!-- done -->",
+    ] {
+        let found = signs(&[("a.md", &format!("# A\n\n{text}\n"))]);
+        assert!(found[0].starts_with("a.md:3:1: This comment is never closed"), "{found:?}");
+        let files = [("course.toml", "public = ['a']"), ("a.md", text)];
+        assert_article(&read(folder(&files).path()).syllabus(), "a", &["Later"]);
+    }
+}
+
+#[test]
+fn what_only_the_notes_cite_is_left_out_with_them() {
+    let text =
+        "Text.\n\n```notes\nSee[^a] and [this][b].\n```\n\n[^a]: SECRET\n\n[b]: https://example.org/SECRET\n";
+    for head in ["# A", "---\npaxoscope-lecture: 1\ntitle: A\n---\n\n## B"] {
+        let (syllabus, _) = publish(&[("a.md", &format!("{head}\n\n{text}"))]);
+        assert!(serde_json::to_string(&syllabus).unwrap().contains("Text."));
     }
 }
