@@ -334,3 +334,14 @@ fn replaced_run_becomes_a_branch_on_return() {
     assert_eq!(history.names().map(|(_, name)| name).collect::<Vec<_>>(), ["new", "mine"]);
     assert_eq!(history.name(history.cursor()), Some("new"), "the cursor is restored");
 }
+
+#[test]
+fn reload_returns_to_this_tabs_branch_although_another_tab_saved_later() {
+    let (mut ours, mut other) = (at(first_sandbox()), at(first_sandbox()));
+    play(&mut ours, &[Action::Choose(1), Action::Step, Action::Step]);
+    play(&mut other, &[Action::Choose(4)]);
+    let stored = merge_changed(&other.to_save().expect("a run"), "", &ours.to_save().expect("a run"));
+    let mut next = next_visit(&stored, ours.route());
+    next.restore_open_run(&ours.tab_state());
+    assert_eq!(shape(&next), (5, 2, 3));
+}

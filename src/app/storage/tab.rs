@@ -10,6 +10,9 @@ use crate::sim::{MomentId, MsgId};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
+/// The most moments of a run that a tab keeps only to return to its own branch.
+const SHORT_RUN_MAX: usize = 2_000;
+
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct Tab {
@@ -138,7 +141,9 @@ impl AppState {
         let is_imported = sandbox.is_unmodified_import();
         let has_own_keeper =
             self.shown_lecture().is_some() || self.is_in_what_if() || self.page.script().is_some();
-        ((is_imported || sandbox.link.is_some()) && !has_own_keeper).then(|| OpenRun {
+        // The saved runs have this one too, but not which of their branches is this tab's. A long one is not packed twice.
+        let is_short_run = self.page.has_changes() && sandbox.session.history.len() <= SHORT_RUN_MAX;
+        ((is_imported || sandbox.link.is_some() || is_short_run) && !has_own_keeper).then(|| OpenRun {
             address: write_route(&self.route()),
             packed: pack(&sandbox.session),
             is_imported,

@@ -406,7 +406,7 @@ speaker-step = Next →
 speaker-blank = Blank
 speaker-waiting = Waiting for the presentation…
 speaker-no-notes = There are no notes for this step.
-speaker-notes-not-linked = This link has no speaker notes of its own. To get them, open the author’s file, or a link from Share with “Include my notes”.
+speaker-notes-not-linked = This link has no speaker notes of its own. To get them, open the author’s file, or a link that was made with “Include my notes”.
 speaker-notes-not-published = This site was published without the speaker notes. To see yours, run “paxoscope serve --course” on your own computer.
 
 # Questions generated from the rules.

@@ -147,7 +147,7 @@ struct SolutionProps {
     is_point_at_stake: bool,
 }
 
-/// Asks first if the solution would cost the stage's point.
+/// Asks first if the solution would cost the stage's point. Nothing moves when it asks, so a double tap cannot confirm.
 #[component]
 fn SolutionButton(&SolutionProps { is_point_at_stake }: &SolutionProps) -> Html {
     use_language();
@@ -159,10 +159,10 @@ fn SolutionButton(&SolutionProps { is_point_at_stake }: &SolutionProps) -> Html 
     let onclick = if is_point_at_stake { toggle } else { solve.clone() };
     html! {
         <>
-            <button type="button" class="lab-minor" aria-expanded={is_point_at_stake.then(|| flag(is_shown))} {onclick}>{ localized("lab-solve") }</button>
-            if is_shown {
-                <span class="lab-cost">
-                    <span role="alert">{ localized("lab-solve-cost") }</span>
+            <button type="button" class="lab-minor" aria-expanded={is_point_at_stake.then(|| flag(is_shown))} aria-describedby={is_point_at_stake.then_some("lab-cost")} {onclick}>{ localized("lab-solve") }</button>
+            if is_point_at_stake {
+                <span class="lab-cost" data-asking={flag(is_shown)}>
+                    <span id="lab-cost">{ localized("lab-solve-cost") }</span>
                     { button("line small", localized("lab-solve-anyway"), solve) }
                 </span>
             }

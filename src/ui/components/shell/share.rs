@@ -222,9 +222,10 @@ fn link_html(
         let is_large = is_large.clone();
         Callback::from(move |_: MouseEvent| is_large.set(!*is_large))
     };
+    let is_own_lecture = link.contains("#/lecture/own.");
     html! {
         <>
-            { leaf("p", "quiet", localized("share-link-hint")) }
+            { leaf("p", "quiet", localized(if is_own_lecture { "lecture-students-link-hint" } else { "share-link-hint" })) }
             { link_field(link, status) }
             if code.is_none() && is_expected {
                 <div class="qr qr-waiting"></div>
