@@ -14,7 +14,7 @@ use paxoscope::text::say;
 pub(super) fn check_outputs(options: &ExploreProtocol) -> Result<()> {
     let files =
         [options.json.as_deref().map(Output::Generated), options.lesson.as_deref().map(Output::Editable)];
-    outputs::check(&Vec::from_iter(files.into_iter().flatten()), &[options.protocol.as_ref()])
+    outputs::check(&files.into_iter().flatten().collect::<Vec<_>>(), &[options.protocol.as_ref()])
 }
 
 /// Appends the events to the run that the search started from, prints the result and writes the requested files.

@@ -83,9 +83,9 @@ pub fn write_link(run: &Run) -> Result<String, LinkTooLong> {
     let is_misread =
         |read: Run| read.setup != run.setup || read.line().is_ok_and(|read| !line.starts_with(&read));
     for mark in [Corrections::Unmarked, Corrections::First] {
-        let link = encode_link(run, mark)?;
-        if run.setup.earlier_rules(mark).is_empty() || !parse_link(&link).is_ok_and(is_misread) {
-            return Ok(link);
+        let encoded = encode_link(run, mark)?;
+        if run.setup.earlier_rules(mark).is_empty() || !parse_link(&encoded).is_ok_and(is_misread) {
+            return Ok(encoded);
         }
     }
     encode_link(run, Corrections::Second)

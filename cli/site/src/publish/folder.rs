@@ -43,9 +43,9 @@ impl Site {
         }
         let has_course =
             |file| fs::read_to_string(folder.join(file)).is_ok_and(|page| page.contains(COURSE_TAG));
+        let replaces_course = has_course(INDEX) || with_single_file && has_course(SINGLE_FILE);
         ensure!(
-            self.text(INDEX).is_ok_and(|page| page.contains(COURSE_TAG))
-                || !has_course(INDEX) && !(with_single_file && has_course(SINGLE_FILE)),
+            !replaces_course || self.text(INDEX).is_ok_and(|page| page.contains(COURSE_TAG)),
             "{} holds a published course, so nothing was written; update it with --course, or choose another folder",
             folder.display()
         );
