@@ -338,8 +338,8 @@ fn replaced_run_becomes_a_branch_on_return() {
 #[test]
 fn reload_returns_to_this_tabs_branch_although_another_tab_saved_later() {
     let (mut ours, mut other) = (at(first_sandbox()), at(first_sandbox()));
-    play(&mut ours, &[Action::Choose(1), Action::Step, Action::Step, Action::Step]);
-    play(&mut other, &[Action::Choose(4), Action::Step]);
+    play(&mut ours, &[Action::Choose(1), Action::Step, Action::Step]);
+    play(&mut other, &[Action::Choose(1), Action::Choose(4)]);
     let stored = merge_changed(&other.to_save().expect("a run"), "", &ours.to_save().expect("a run"));
     let mut next = next_visit(&stored, ours.route());
     next.restore_open_run(&ours.tab_state());
