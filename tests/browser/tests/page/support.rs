@@ -274,8 +274,9 @@ impl Visit {
 
     /// Waits until the alert contains `part`.
     pub async fn wait_for_alert(&self, part: &str) -> Result<()> {
-        let alert = "document.querySelector('[role=alert]')?.textContent";
-        if self.wait_until(&format!("{alert}?.includes({})", json!(part))).await.is_err() {
+        let alert =
+            "[...document.querySelectorAll('[role=alert]')].map(alert => alert.textContent).join(' ')";
+        if self.wait_until(&format!("{alert}.includes({})", json!(part))).await.is_err() {
             bail!("expected `{part}` in the alert {}", self.evaluate(alert).await?);
         }
         Ok(())

@@ -262,6 +262,9 @@ async fn data_saver_requires_consent_to_cache_in_chromium() -> Result<()> {
     session.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await?;
     open_twice(&session, &server.url("/")).await?;
     wait_for_offline_state(&session, "offer").await?;
+    // The offer comes before the page is live and takes keys.
+    session.wait_until("document.querySelector('main')").await?;
+    session.settle().await?;
     session.press("?").await?;
     session.click("button", "Save for offline use (3 MB)").await?;
     wait_for_offline_state(&session, "ready").await

@@ -315,12 +315,12 @@ async fn storage_failure_shows_a_persistent_alert() -> Result<()> {
     visit("#/sandbox", async |page| {
         page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })").await?;
         page.key("1").await?;
-        page.wait_for_alert("This browser can’t store your run").await?;
+        page.wait_for_alert("Your run is not saved").await?;
         // The alert stays open after another step, because the user may not have read it.
         page.key("ArrowRight").await?;
-        page.wait_for_alert("This browser can’t store your run").await?;
+        page.wait_for_alert("Your run is not saved").await?;
         page.click("button", "Close").await?;
-        page.wait_until("!document.querySelector('.problem p')").await
+        page.wait_until("!document.querySelector('.unsaved')").await
     })
     .await
 }
