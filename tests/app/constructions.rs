@@ -247,7 +247,7 @@ fn readers_failure_is_carried_from_stage_to_stage() {
     state.handle(ConstructionAction::BreakIt);
     make(&mut state, "S1 accepts?");
     assert!(matches!(carry(&mut state), Status::Neutral(text) if text.contains("has not failed")));
-    make(&mut state, "S3 accepts?; crash S2; S3>S3; S1>S1");
+    make(&mut state, "S3 accepts?; crash S2; S3>S3; S1>S1; drop S3>S1");
     assert!(
         matches!(carry(&mut state), Status::Good(text) if text.ends_with("the change “Acceptors accept every value”."))
     );
@@ -285,10 +285,13 @@ fn five_servers_repair_the_crash_of_any_two() {
         state.handle(ConstructionAction::BreakIt);
         make(&mut state, &format!("C1 sends; {crashes}"));
         let status = carry(&mut state);
-        assert!(
-            matches!(&status, Status::Good(text) if text.contains("Use five servers")),
-            "{crashes}: {status:?}"
-        );
+        // A follower of this stage executes too early, which is the next problem.
+        let is_repaired = match &status {
+            Status::Good(text) => text.contains("Use five servers"),
+            Status::Bad(text) => text.starts_with("Still fails in another order."),
+            Status::Neutral(_) => false,
+        };
+        assert!(is_repaired, "{crashes}: {status:?}");
     }
 }
 
@@ -298,6 +301,73 @@ fn failure_that_the_new_rule_does_not_address_still_fails() {
     state.handle(ConstructionAction::BreakIt);
     make(&mut state, "crash S2; crash S3; S1 accepts?");
     assert!(matches!(carry(&mut state), Status::Bad(text) if text.ends_with("blocked.")));
+}
+
+#[test]
+fn split_vote_with_accepts_in_flight_is_not_repaired() {
+    let mut state = at_beat("helwer", "First value", BeatKind::Problem);
+    state.handle(ConstructionAction::BreakIt);
+    make(&mut state, "S1 accepts?; S3 accepts?; S1>S1; S3>S3; crash S2");
+    let status = carry(&mut state);
+    assert!(matches!(&status, Status::Bad(text) if text.ends_with("unsafe.")), "{status:?}");
+    assert!(is_unsafe(history(&state).world()));
+}
+
+#[test]
+fn duel_by_hand_is_acknowledged() {
+    let slide = at_beat("helwer", "The duel", BeatKind::Problem);
+    let beat = beat(&slide).beat;
+    let duel = beat.beat().script.play().expect("a run").history;
+    let mut state = slide.clone();
+    state.handle(ConstructionAction::BreakIt);
+    let mut findings = Vec::new();
+    for event in duel.events() {
+        state.handle(Simulation::Do(event.clone()));
+        findings.push(state.attempt().expect("an attempt").finding);
+    }
+    assert_eq!(findings[findings.len() / 2], None);
+    assert!(
+        matches!(findings.last(), Some(Some(Status::Bad(text))) if text.ends_with("no progress.")),
+        "{findings:?}"
+    );
+}
+
+#[test]
+fn run_is_carried_only_to_a_stage_that_repairs_it() {
+    let offers_carry = |stage| {
+        let mut state = at_beat("marshall", stage, BeatKind::Problem);
+        state.handle(ConstructionAction::BreakIt);
+        state.attempt().expect("an attempt").carry.is_some()
+    };
+    assert_eq!(["Two-phase commit", "Three-phase commit"].map(offers_carry), [true, false]);
+}
+
+#[test]
+fn replica_without_clients_can_be_given_requests() {
+    let mut state = at("#/build/krishnamurthy/3/0");
+    state.handle(ConstructionAction::BreakIt);
+    let replica = history(&state).world().setup().node_named("R1").expect("a replica");
+    let mut commands = BTreeSet::new();
+    for _ in 0..2 {
+        let offers =
+            paxoscope::scene::offers(&state.view().expect("a run"), paxoscope::scene::Target::Node(replica));
+        let request =
+            offers.into_iter().find(|offer| matches!(offer.event, Event::Request(..))).expect("a request");
+        commands.insert(format!("{:?}", request.event));
+        state.handle(Simulation::Do(request.event));
+    }
+    assert_eq!((commands.len(), history(&state).position()), (2, 2));
+}
+
+/// Delivers the messages in flight in an order that the seed picks. Returns whether the run is unsafe at any point.
+fn goes_wrong(mut world: World, seed: usize) -> bool {
+    while !is_unsafe(&world) {
+        let moving: Vec<_> =
+            world.in_flight().iter().filter(|packet| !packet.is_held).map(|packet| packet.id).collect();
+        let Some(&id) = seed.checked_rem(moving.len()).map(|index| &moving[index]) else { return false };
+        world.apply(&Event::Deliver(id)).expect("it is in flight");
+    }
+    true
 }
 
 fn crashes(history: &History) -> Vec<Event> {
@@ -314,7 +384,7 @@ fn is_unsafe(world: &World) -> bool {
 #[test]
 fn verdict_on_a_random_failure_is_true_of_its_replay() {
     let mut verdicts = BTreeSet::new();
-    for deck in ["meling", "helwer"] {
+    for deck in Construction::decks().map(|deck| deck.key) {
         let construction = construction(deck);
         for stage in 0..construction.stages.len() {
             let mut start = at(&format!("#/build/{deck}/{}", construction.first_beat(stage)));
@@ -334,12 +404,18 @@ fn verdict_on_a_random_failure_is_true_of_its_replay() {
                 let case = format!("{deck}, stage {stage}, seed {seed}: {status:?}");
                 match &status {
                     Status::Good(_) => {
-                        assert!(!is_unsafe, "{case}");
+                        assert!(
+                            !goes_wrong(World::clone(replay.world()), seed.try_into().unwrap()),
+                            "{case}"
+                        );
                         assert_eq!(crashes(replay), crashes(&original), "{case}");
                         assert_ne!(replay.world().setup(), original.world().setup(), "{case}");
                     }
                     Status::Bad(text) => assert_eq!(text.ends_with("unsafe."), is_unsafe, "{case}"),
                     Status::Neutral(text) if text.contains("has not failed") => assert!(!is_unsafe, "{case}"),
+                    Status::Neutral(text) if text.contains("too many orders") => {
+                        assert!(!is_unsafe, "{case}");
+                    }
                     Status::Neutral(text) => assert!(text.starts_with("Does not apply."), "{case}"),
                 }
                 let (Status::Good(text) | Status::Bad(text) | Status::Neutral(text)) = status;
@@ -361,4 +437,12 @@ fn finished_construction_stays_finished_in_this_tab_and_in_others() {
     let mut next_visit = at("#/");
     hear(&mut next_visit, Work::Constructions, &Work::Constructions.merge(&other_tab, "", &finished));
     assert!(next_visit.construction_places().is_finished(&deck));
+}
+
+#[test]
+fn repair_is_credited_to_the_rule_that_takes_effect() {
+    let mut state = at_beat("marshall", "Two-phase commit", BeatKind::Problem);
+    state.handle(ConstructionAction::BreakIt);
+    make(&mut state, "C asks; C>P1; C>P2; crash C");
+    assert!(matches!(carry(&mut state), Status::Good(text) if text.contains("on a timeout")));
 }

@@ -82,7 +82,9 @@ fn reboot_that_no_later_step_notices_makes_no_difference() {
 fn answer_states_what_it_assumes_about_added_and_removed_nodes() {
     let smaller = ask(&mut at("#/lesson/course-takeover/34"), "size=2");
     assert_eq!(smaller.changed.step, "Skipped: there is no S₃.");
-    assert!(smaller.explanation.ends_with("Nobody takes over the part of S₃."));
+    assert!(
+        smaller.explanation.ends_with("part of S₃. A quorum is now 2 of 2, so now no crash is tolerated.")
+    );
     let larger = ask(&mut at("#/lesson/course-quorums/13"), "size=5");
     assert!(larger.explanation.contains("larger side of the partition"), "{}", larger.explanation);
 }

@@ -90,7 +90,7 @@ fn board_outlines_every_vote_of_a_quorum() {
 #[test]
 fn word_chosen_stands_at_the_vote_that_completes_the_quorum() {
     let board = board("chosen-word-1");
-    let (_, word) = board.texts.iter().find(|(text, _)| text == "chosen").expect("the word");
+    let (_, word) = board.texts.iter().find(|(text, _)| text.starts_with("chosen: ")).expect("the word");
     let mut outlines: Vec<f32> = board.outlines.iter().map(|(_, rect)| rect.centre().x).collect();
     outlines.sort_by(f32::total_cmp);
     assert!((word.centre().x - outlines[1]).abs() < (word.centre().x - outlines[0]).abs());

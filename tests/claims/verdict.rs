@@ -84,8 +84,15 @@ impl Trace {
 impl Runs {
     /// Whether a sentence of the verdict is true.
     pub fn bears_out(&self, sentence: &str) -> bool {
-        let judges =
-            [Self::outcome, Self::difference, Self::ending, Self::retry, Self::contention, Self::remark];
+        let judges = [
+            Self::outcome,
+            Self::tolerance,
+            Self::difference,
+            Self::ending,
+            Self::retry,
+            Self::contention,
+            Self::remark,
+        ];
         judges.iter().find_map(|judge| judge(self, sentence)).unwrap_or(false)
     }
 
@@ -103,12 +110,37 @@ impl Runs {
             "Unsafe: this run violates a safety property" => unsafe_runs() == [false, true],
             "Unsafe, with or without the change" => unsafe_runs() == [true, true],
             "Another outcome: the violation does not occur in this run" => unsafe_runs() == [true, false],
+            "The changed run looks safe at first, but its messages in flight can arrive in the order shown here" => {
+                unsafe_runs() == [true, true]
+            }
+            "Its messages in flight can arrive in too many orders to try them all" => {
+                unsafe_runs() == [true, false]
+            }
             "That is still safe: every safety property holds in this run" => !self.changed.is_ever_unsafe(),
             "Another outcome: the cluster now finishes its work" | "That is so without the change, too" => {
                 before == after
             }
             _ => return None,
         })
+    }
+
+    fn tolerance(&self, sentence: &str) -> Option<bool> {
+        let [need, voters, tolerated] = parts(sentence, "A quorum is now {} of {}, so {} tolerated")?;
+        let [before, after] = [&self.original, &self.changed].map(|trace| {
+            let quorums = trace.setup().quorums().expect("the protocol has voters");
+            let need = quorums.promise.max(quorums.accept);
+            (need, quorums.voters.len() - need)
+        });
+        let crashes = match after.1 {
+            0 => "no crash is".to_owned(),
+            1 => "only one crash is".to_owned(),
+            count => format!("{count} crashes are"),
+        };
+        let expected = format!("{} {crashes}", if before.1 == after.1 { "still" } else { "now" });
+        Some(
+            [need, voters] == [after.0, after.0 + after.1].map(|count| count.to_string())
+                && tolerated == expected,
+        )
     }
 
     fn difference(&self, sentence: &str) -> Option<bool> {

@@ -92,8 +92,9 @@ fn status_fault(trace: &Trace, status: &Safety) -> Option<String> {
 
 /// The steps that an outline encloses, with their nodes.
 fn enclosed(board: &Board, outline: Rect) -> impl Iterator<Item = (NodeId, usize)> {
-    // On a time axis, a step's box stands just after its point.
-    let is_inside = move |rect: Rect| outline.overlap(&Rect::around(rect.centre(), 30.0, 1.0)) > 0.5;
+    // On a time axis, a step's box stands at the end of its landmark.
+    let is_inside =
+        move |rect: Rect| outline.overlap(&Rect { x: rect.x + rect.width - 6.0, width: 1.0, ..rect }) > 0.5;
     board
         .landmarks
         .iter()

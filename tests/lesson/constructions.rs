@@ -1,11 +1,13 @@
 //! The constructions' files: every problem fails, and every repair mends it.
 
-use paxoscope::check::continuation::{Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
+use paxoscope::check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
+use paxoscope::check::{Property, judge, properties};
 use paxoscope::lesson::construction::{Beat, BeatKind, Construction, Script};
 use paxoscope::lesson::{Deck, index};
 use paxoscope::protocol::{Act, MessageKind, Role, Setup, Timer};
-use paxoscope::sim::{Event, History, Step};
+use paxoscope::sim::{Event, History, RandomSchedule, Schedule, Step, World};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// The decks in which every repair has all three beats.
 const COMPLETE: [&str; 2] = ["meling", "helwer"];
@@ -233,7 +235,12 @@ fn after_a_repair_the_new_rule_takes_effect_and_a_request_completes() {
 fn every_problem_is_repaired_when_it_is_carried_to_the_next_stage() {
     for_each_repair(|construction, stage, problem, again| {
         let verdict = retrial(construction, stage, &problem, again.world().setup());
-        (verdict != RetrialVerdict::Repaired).then(|| format!("{verdict:?}"))
+        // The followers of five servers may execute too early, which is the next problem.
+        let expected = match again.world().setup().key() {
+            "five-servers" => RetrialVerdict::StillFails(RunOutcome::Unsafe(Property::ExecutedIsChosen)),
+            _ => RetrialVerdict::Repaired,
+        };
+        (verdict != expected).then(|| format!("{verdict:?}"))
     });
 }
 
@@ -249,4 +256,46 @@ fn problem_is_not_repaired_by_its_own_rules() {
         };
         (!expected).then(|| format!("{verdict:?}"))
     });
+}
+
+/// Short random runs leave messages in flight.
+#[test]
+fn repair_is_judged_once_the_messages_have_arrived_in_their_worst_order() {
+    let mut outcomes = BTreeSet::new();
+    for_each_repair(|construction, stage, problem, again| {
+        let change = RuleChange {
+            faulty: &construction.stages[stage].faulty_keys(),
+            new: &construction.new_keys(stage + 1),
+        };
+        crate::common::seeds::of(0..300).find_map(|seed| {
+            let setup = problem.world().setup();
+            let schedule = Schedule::Random(RandomSchedule::stormy(seed));
+            let mut run = History::new(Rc::clone(setup));
+            for event in crate::common::runs::scheduled_events(
+                setup,
+                &schedule,
+                4 + usize::try_from(seed % 17).unwrap(),
+            ) {
+                run.act(&event).expect("a scheduled event");
+            }
+            let Retrial { verdict, history, orders } =
+                Retrial::new(&run, Setup::clone(again.world().setup()), change);
+            outcomes.insert(format!("{orders:?}"));
+            let is_repaired = verdict == RetrialVerdict::Repaired && orders == Orders::AllSafe;
+            let is_quiet = history.world().in_flight().iter().all(|packet| packet.is_held);
+            let is_true = match (verdict, orders) {
+                _ if is_repaired => is_quiet && !is_unsafe(history.world()),
+                (RetrialVerdict::StillFails(RunOutcome::Unsafe(_)), _) => is_unsafe(history.world()),
+                (_, orders) => orders != Orders::Violating,
+            };
+            (!is_true).then(|| format!("seed {seed}: {verdict:?}, {orders:?}"))
+        })
+    });
+    assert!(outcomes.contains("AllSafe") && outcomes.contains("Violating"), "{outcomes:?}");
+}
+
+fn is_unsafe(world: &World) -> bool {
+    let for_slots = Some(Property::SlotAgreement).filter(|property| property.applies_to(world.setup()));
+    let mut judged = properties(world.setup()).iter().copied().chain(for_slots);
+    judged.any(|property| property != Property::NonBlocking && judge(property, world).is_violated())
 }

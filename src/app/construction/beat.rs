@@ -27,7 +27,7 @@ pub struct BeatSlide {
     pub repair: Option<usize>,
 }
 
-fn play(script: &Script) -> ScriptedRun {
+pub(super) fn play(script: &Script) -> ScriptedRun {
     script.play().expect("the tests play every beat")
 }
 

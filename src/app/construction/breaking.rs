@@ -1,13 +1,14 @@
 //! *Break it yourself*: a stage's protocol in the sandbox, and what the next stage makes of the reader's run.
 
-use super::beat::is_fault;
+use super::beat::{is_fault, play};
 use super::view::{Status, describe_failure};
 use crate::app::{Context, Effect, Page, Sandbox, Session};
-use crate::check::continuation::{Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
-use crate::lesson::construction::{Construction, Script};
-use crate::protocol::Setup;
+use crate::check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
+use crate::lesson::construction::{BeatKind, Construction, Script};
+use crate::protocol::{Message, MessageKind, Set, Setup};
 use crate::scene::board::{Glow, Plan, PlannedRun};
 use crate::scene::event_words;
+use crate::scene::stage::refusals::ground;
 use crate::sim::{History, Step, World};
 use crate::text::{Terms, say};
 use std::cell::RefCell;
@@ -18,8 +19,10 @@ pub(crate) struct Attempt {
     construction: Rc<Construction>,
     pub stage: usize,
     setup: Rc<Setup>,
-    /// The next stage's cluster, if it has another one.
+    /// The next stage's cluster, if that stage repairs a run of this one.
     next_setup: Option<Rc<Setup>>,
+    /// Whether the stage's own problem is a duel.
+    is_about_duels: bool,
     finding: Option<Finding>,
     /// The outcome of the state that was last shown. Finding it means playing the run to its end.
     outlook: RefCell<Option<(Rc<World>, RunOutcome)>>,
@@ -70,12 +73,29 @@ fn plan(history: &History, new_keys: &[&str], glow: Glow) -> Rc<Plan> {
     })
 }
 
+/// Whether acceptors have refused the accepts of several ballots, and nothing is chosen.
+fn is_duel(run: &History) -> bool {
+    let refusals = run.steps().filter(|(_, step)| ground(run.world().setup(), step).is_some());
+    let refused = refusals.filter_map(|(_, step)| Some(&step.consumed.as_ref()?.message));
+    let accepts = refused.filter(|message| message.kind() == MessageKind::Accept);
+    let ballots: Set<_> = accepts.filter_map(Message::ballot).collect();
+    ballots.len() > 1 && run.world().ledger().all_chosen().next().is_none()
+}
+
 impl Attempt {
     fn new(construction: &Rc<Construction>, stage: usize) -> Option<Self> {
         let setup = setup_of(construction, stage)?;
-        let next_setup = setup_of(construction, stage + 1).filter(|next| *next != setup);
-        let construction = Rc::clone(construction);
-        Some(Attempt { construction, stage, setup, next_setup, finding: None, outlook: RefCell::default() })
+        let is_repaired = construction.find(stage + 1, BeatKind::Again).is_some();
+        let problem = construction.find(stage, BeatKind::Problem).map(|beat| &construction.beats[beat]);
+        Some(Attempt {
+            construction: Rc::clone(construction),
+            stage,
+            next_setup: setup_of(construction, stage + 1).filter(|next| is_repaired && *next != setup),
+            setup,
+            is_about_duels: problem.is_some_and(|problem| is_duel(&play(&problem.script).history)),
+            finding: None,
+            outlook: RefCell::default(),
+        })
     }
 
     /// Opens a stage in the sandbox, with the run that a reload has interrupted if there is one.
@@ -101,10 +121,18 @@ impl Attempt {
         None
     }
 
-    /// The name of the change that leads to the next stage.
-    fn change(&self) -> &'static str {
-        let first_rule = || self.construction.new_rules(self.stage + 1).next().map_or("", |rule| rule.text);
-        self.construction.right_repair(self.stage).map_or_else(first_rule, |repair| repair.text)
+    /// The name of the change that leads to the next stage. If a replay needs only a part of it, that part is named.
+    fn change(&self, replay: &History) -> &'static str {
+        let rules = || self.construction.new_rules(self.stage + 1).filter(|rule| !rule.keys.is_empty());
+        let (used, unused): (Vec<_>, Vec<_>) =
+            rules().partition(|rule| replay.steps().any(|(_, step)| applies(step, &rule.keys)));
+        match (self.construction.right_repair(self.stage), used.first(), unused.is_empty()) {
+            (Some(repair), None, _) | (Some(repair), _, true) => repair.text,
+            (_, Some(rule), _) => rule.text,
+            (None, None, _) => {
+                self.construction.new_rules(self.stage + 1).next().map_or("", |rule| rule.text)
+            }
+        }
     }
 
     /// Replays the open run on the next stage, and shows that replay. The attempt then goes on there.
@@ -115,16 +143,22 @@ impl Attempt {
         if *run.world().setup() != self.setup {
             return self.decline(open, "attempt-other-cluster", "");
         }
-        let failure = RunOutcome::of(&run);
+        let failure = self.outcome(&run);
         if failure == RunOutcome::Completes {
             return self.decline(open, "attempt-no-failure", "");
         }
         let new_keys = self.construction.new_keys(self.stage + 1);
         let change =
             RuleChange { faulty: &self.construction.stages[self.stage].faulty_keys(), new: &new_keys };
-        let Retrial { verdict, history } = Retrial::new(&run, Setup::clone(&next_setup), change);
+        let Retrial { verdict, history, orders } = Retrial::new(&run, Setup::clone(&next_setup), change);
         let status = match verdict {
-            RetrialVerdict::Repaired => Status::Good(self.words("attempt-repaired", self.change())),
+            RetrialVerdict::Repaired if orders == Orders::NotAllTried => {
+                Status::Neutral(self.words("attempt-not-all-orders", self.change(&history)))
+            }
+            RetrialVerdict::Repaired => Status::Good(self.words("attempt-repaired", self.change(&history))),
+            RetrialVerdict::StillFails(outcome) if orders == Orders::Violating => {
+                Status::Bad(self.words("attempt-fails-in-order", &describe_failure(outcome, &next_setup)))
+            }
             RetrialVerdict::StillFails(outcome) => {
                 let is_unsafe = |outcome| matches!(outcome, RunOutcome::Unsafe(_));
                 let is_alike = is_unsafe(outcome) == is_unsafe(failure);
@@ -151,7 +185,12 @@ impl Attempt {
     fn outcome(&self, history: &History) -> RunOutcome {
         let mut outlook = self.outlook.borrow_mut();
         outlook.take_if(|(world, _)| !Rc::ptr_eq(world, history.world()));
-        outlook.get_or_insert_with(|| (Rc::clone(history.world()), RunOutcome::of(&history.until_cursor()))).1
+        let judge = || match RunOutcome::of(&history.until_cursor()) {
+            // Left alone, a duel ends at once. The reader has shown that it need not.
+            RunOutcome::Completes if self.is_about_duels && is_duel(history) => RunOutcome::Undecided,
+            outcome => outcome,
+        };
+        outlook.get_or_insert_with(|| (Rc::clone(history.world()), judge())).1
     }
 
     pub(crate) fn view(&self, session: &Session) -> AttemptView {

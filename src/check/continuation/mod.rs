@@ -2,18 +2,20 @@
 
 pub(super) mod fair;
 mod goals;
+mod orders;
 mod outcome;
 mod remedy;
 mod retrial;
 mod run;
 
 pub(crate) use goals::{able_leaders, settled_commands, waiting_nodes};
+pub use orders::Orders;
 pub use outcome::RunOutcome;
 pub(crate) use remedy::Remedy;
 pub use retrial::{Retrial, RetrialVerdict, RuleChange, applies};
 pub(crate) use run::Horizon;
 
-use crate::check::{Property, checks, judge, properties};
+use crate::check::{Property, checks, first_violation, judge, properties};
 use crate::protocol::{Role, Value};
 use crate::sim::replay::{Change, Changes, NewNodes, Replay, Replayer};
 use crate::sim::{Event, History, World, translate_event};
@@ -35,6 +37,7 @@ pub(crate) enum Ending {
 pub(crate) struct Completed {
     pub replay: Replay,
     pub ending: Ending,
+    pub orders: Orders,
 }
 
 impl Completed {
@@ -51,7 +54,10 @@ impl Completed {
     pub fn under_assumption(&self, changes: &Changes, share: NewNodes) -> Option<Self> {
         let replayer = Replayer::under(&self.replay.history, changes, share)?;
         let requests = self.direct_requests(replayer.world(), changes);
-        Some(Self::play(Continuation::new(replayer, requests)))
+        // In a timed run, the order is part of the question.
+        let may_repair = replayer.world().time().is_none() && first_violation(self.whole().world()).is_some();
+        let run = Continuation::new(replayer, requests);
+        Some(if may_repair { Self::play_in_worst_order(run) } else { Self::play(run) })
     }
 
     /// Returns the history with its cursor at the very end.
@@ -59,6 +65,26 @@ impl Completed {
         let mut history = self.replay.history.clone();
         history.seek(usize::MAX);
         history
+    }
+
+    /// Like [`Self::play`], but if that ends well, takes an order of delivery that violates safety, if there is one.
+    fn play_in_worst_order(mut run: Continuation<'_>) -> Self {
+        let usual = Self::play(run.clone());
+        if !usual.ends_well() {
+            return usual;
+        }
+        let events = match orders::violating_order(run.world()) {
+            Ok(events) => events,
+            Err(orders) => return Completed { orders, ..usual },
+        };
+        for event in &events {
+            run.replayer.act(event);
+        }
+        // A change that lasts, such as a lost kind of message, may have prevented that order.
+        if first_violation(run.world()).is_none() {
+            return Completed { orders: Orders::NotAllTried, ..usual };
+        }
+        Completed { orders: Orders::Violating, ..Self::play(run) }
     }
 
     fn play(mut run: Continuation<'_>) -> Self {
@@ -75,7 +101,8 @@ impl Completed {
         };
         // "Still undecided" must be true of the run that is shown, so that goes on to the limit.
         let at_limit = run.at_limit.filter(|_| matches!(ending, Ending::Undecided(_)));
-        Completed { replay: at_limit.map_or(run.replayer, Rc::unwrap_or_clone).finish(), ending }
+        let replay = at_limit.map_or(run.replayer, Rc::unwrap_or_clone).finish();
+        Completed { replay, ending, orders: Orders::NotSearched }
     }
 
     /// The commands that the user gave to a server and got executed, if the replay is untimed and recognizes retries.

@@ -19,27 +19,33 @@ pub enum RunOutcome {
 }
 
 impl RunOutcome {
-    /// Continues a run without further faults, until it has done its job or has gone wrong.
+    /// Continues a run without further faults, until its messages have arrived and it has done its job or has gone wrong.
     pub fn of(run: &History) -> Self {
-        RunOutcome::at(run.world()).unwrap_or_else(|| Completed::of(run).outcome().0)
-    }
-
-    /// Returns the outcome, if this state already shows it.
-    pub fn at(world: &World) -> Option<Self> {
-        let violation = first_violation(world).map(RunOutcome::Unsafe);
-        violation.or_else(|| is_finished(world).then_some(RunOutcome::Completes))
+        first_violation(run.world()).map_or_else(|| Completed::of(run).outcome().0, RunOutcome::Unsafe)
     }
 }
 
 impl Completed {
+    pub(super) fn ends_well(&self) -> bool {
+        self.outcome().0 == RunOutcome::Completes
+    }
+
     /// Returns the outcome, and the run with its cursor where that is clear.
     pub(super) fn outcome(&self) -> (RunOutcome, History) {
         let mut run = self.whole();
-        for position in self.replay.history.position()..=run.position() {
-            if let Some(outcome) = RunOutcome::at(&run.at(position).world) {
-                run.seek(position);
-                return (outcome, run.until_cursor());
-            }
+        let end = run.position();
+        let mut continued = self.replay.history.position()..=end;
+        let world = |position: usize| &run.at(position).world;
+        let violation = |position| Some((RunOutcome::Unsafe(first_violation(world(position))?), position));
+        // Under a clock there may always be a heartbeat in flight.
+        let is_quiet = |position| position == end || world(position).in_flight().iter().all(|it| it.is_held);
+        let completion = |position| {
+            (is_quiet(position) && is_finished(world(position))).then_some((RunOutcome::Completes, position))
+        };
+        let clear = continued.find_map(|position| violation(position).or_else(|| completion(position)));
+        if let Some((outcome, position)) = clear {
+            run.seek(position);
+            return (outcome, run.until_cursor());
         }
         let is_anyone_waiting = !waiting_nodes(run.world()).is_empty();
         let outcome = match (self.ending, laggard(run.world())) {

@@ -1,8 +1,8 @@
 //! Carries a failing run to a protocol with a new rule, and finds out whether that rule repairs it.
 
 use super::run::Continuation;
-use super::{Completed, RunOutcome};
-use crate::protocol::{Act, Setup, Timer};
+use super::{Completed, Orders, RunOutcome};
+use crate::protocol::{Setup, Timer};
 use crate::sim::replay::{Fate, Replay, Replayer};
 use crate::sim::{Event, History, NotEnabled, Step};
 
@@ -29,11 +29,13 @@ pub struct Retrial {
     pub verdict: RetrialVerdict,
     /// The replay, up to the state that shows its outcome.
     pub history: History,
+    pub orders: Orders,
 }
 
 impl Retrial {
     pub fn new(run: &History, setup: Setup, change: RuleChange<'_>) -> Self {
-        let completed = Completed::play(Continuation::new(Replayer::with_new_phases(run, setup), Vec::new()));
+        let continuation = Continuation::new(Replayer::with_new_phases(run, setup), Vec::new());
+        let completed = Completed::play_in_worst_order(continuation);
         let (outcome, history) = completed.outcome();
         let replay = &completed.replay;
         let step_at = |position: usize| run.at(position).step.as_deref();
@@ -50,7 +52,7 @@ impl Retrial {
             (RunOutcome::Completes, None) => RetrialVerdict::RuleUnused,
             (_, None) => RetrialVerdict::StillFails(outcome),
         };
-        Retrial { verdict, history }
+        Retrial { verdict, history, orders: completed.orders }
     }
 }
 
@@ -69,7 +71,7 @@ fn holds_back(replay: &Replay, run: &History, faulty: &[&str]) -> bool {
 /// Losses are not among these, because a replay loses a message whenever it sends it.
 fn is_request_or_fault(step: &Step) -> bool {
     match step.event.bare() {
-        Event::Act(_, act) => matches!(act, Act::Ask | Act::Begin | Act::SendCheck | Act::Prepare { .. }),
+        Event::Act(_, act) => act.starts_proposal(),
         Event::Fire(_, timer) => *timer == Timer::Detector,
         event => event.message().is_none() && event.as_clock().is_none(),
     }

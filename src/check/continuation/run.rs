@@ -137,16 +137,22 @@ impl<'a> Continuation<'a> {
         // Within this time, a timer that misses its message runs out, and the election after it ends.
         let calm =
             (timing.longest_timeout() + timing.backoff_after(1).max + timing.delays.longest()).times(2);
+        // A run that looks finished can still go wrong while one of these is on its way.
+        let newest = self.world().in_flight().last().map(|packet| packet.id);
+        let underway = |world: &World| {
+            world.in_flight().iter().filter(|packet| !packet.is_held && Some(packet.id) <= newest).count()
+        };
         let news = |run: &Self| {
             let world = run.world();
-            (Progress::of(world), world.leaders(), world.down(), run.replayer.pending_arrivals())
+            let arrivals = (underway(world), run.replayer.pending_arrivals());
+            (Progress::of(world), world.leaders(), world.down(), arrivals)
         };
         let mut last_news = news(self);
         let mut ahead = self.clone();
         let horizon = loop {
             let world = ahead.world();
             let (time, event) = world.next_due()?;
-            let is_calm = time > self.world().time().unwrap_or_default() + calm;
+            let is_calm = time > self.world().time().unwrap_or_default() + calm && underway(world) == 0;
             if is_calm && !world.awaits_crash() && !world.awaits_start() && is_idle(world) {
                 return None;
             }

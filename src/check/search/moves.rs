@@ -3,21 +3,25 @@
 //! Identical messages to one node count as one move, because the node cannot tell them apart.
 
 use crate::check::{Bounds, checks};
-use crate::protocol::{Ballot, NodeId, NodeSet};
+use crate::protocol::{Act, Ballot, NodeId, NodeSet};
 use crate::sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
 /// Returns the events that a search considers in a state, in a fixed order. Deliveries to crashed nodes are omitted,
 /// because leaving a message in flight allows everything that losing it does.
 pub(super) fn moves(world: &World, bounds: &Bounds) -> Vec<Event> {
-    let arrives = |event: &Event| match event {
+    let is_move = |event: &Event| match event {
         Event::Deliver(id) => {
             let packet = world.packet(*id);
             packet.is_some_and(|packet| !world.is_down(packet.to)) && !is_repeated(world, *id)
         }
+        // Without a first phase, sending the value is all there is to starting a proposal.
+        Event::Act(node, Act::SendAccept) if bounds.proposals == 0 => {
+            world.node(*node).eager_act(world.setup(), *node) == Some(Act::SendAccept)
+        }
         _ => true,
     };
-    let mut moves: Vec<Event> = world.progress().into_iter().filter(arrives).collect();
+    let mut moves: Vec<Event> = world.progress().into_iter().filter(is_move).collect();
     moves.extend(requests(world));
     let is_first_copy = |id: &MsgId| !is_repeated(world, *id);
     let packets = || world.in_flight().iter().map(|packet| packet.id).filter(is_first_copy);

@@ -4,7 +4,7 @@ use super::outcome::{Outcome, result_of};
 use super::question::Heading;
 use super::steps::{describe_both, describe_change, skipped_steps};
 use super::verdict::{Played, Verdict, compare};
-use crate::check::continuation::Completed;
+use crate::check::continuation::{Completed, Orders};
 use crate::check::{first_violation, judge, properties};
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::panels::departures::is_within_model;
@@ -187,6 +187,7 @@ impl Answer {
         {
             explanation.insert(0, say("what-if-still-safe", &[]));
         }
+        explanation.extend(orders_note(with.orders));
         explanation.extend(heading.idle_losses());
         if verdict == Verdict::Same {
             explanation.extend(heading.absorbed_changes());
@@ -194,6 +195,7 @@ impl Answer {
         let excuse =
             has_other_winner.then(|| missed_messages_note(without, replay, changes, terms)).flatten();
         explanation.extend(excuse.or_else(|| membership_note(run, replay, terms, has_other_outcome)));
+        explanation.extend(tolerance_note(original_end.world(), changed_end.world()));
         let assumption = clock_assumption(changed_end.world().setup());
         if !assumption.is_empty() && changed_end.world().time().is_none() {
             explanation.push(assumption);
@@ -211,6 +213,32 @@ impl Answer {
             skipped: skipped_steps(run, replay, terms),
             skipped_count: replay.skipped().count(),
         }
+    }
+}
+
+/// Says how many crashes another quorum or number of voters tolerates, which the outcome of one run seldom shows.
+fn tolerance_note(original: &World, changed: &World) -> Option<String> {
+    let size = |world: &World| {
+        let quorums = world.setup().quorums()?;
+        Some((quorums.promise.max(quorums.accept), quorums.voters.len()))
+    };
+    let tolerated = |(need, voters): (u32, u32)| voters.saturating_sub(need);
+    let (before, now @ (need, voters)) = size(original).zip(size(changed))?;
+    let change = if tolerated(before) == tolerated(now) { "same" } else { "other" };
+    let args = [
+        ("need", need.into()),
+        ("of", voters.into()),
+        ("count", tolerated(now).into()),
+        ("change", change.into()),
+    ];
+    (before != now).then(|| say("what-if-tolerance", &args))
+}
+
+fn orders_note(orders: Orders) -> Option<String> {
+    match orders {
+        Orders::Violating => Some(say("what-if-violating-order", &[])),
+        Orders::NotAllTried => Some(say("what-if-not-all-orders", &[])),
+        Orders::NotSearched | Orders::AllSafe => None,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::check::continuation::{able_leaders, settled_commands};
 use crate::check::first_violation;
-use crate::protocol::{NodeSet, Outcome as Decision, Set, Value};
+use crate::protocol::{Map, NodeSet, Outcome as Decision, Set, Value};
 use crate::scene::{View, safety};
 use crate::sim::World;
 use crate::text::{Label as _, say};
@@ -39,11 +39,9 @@ impl Outcome {
             }
             _ => safety.chosen_words,
         };
-        let learners: NodeSet = ledger.learned.iter().map(|learned| learned.node).collect();
         let facts = [
             Some(result).filter(|text| !text.is_empty()),
-            (!learners.is_empty())
-                .then(|| say("what-if-learned", &[("nodes", view.notation().nodes(learners.iter()).into())])),
+            learned_summary(view),
             first_gap(view, &log).map(|slot| say("what-if-gap", &[("slot", slot.into())])),
             view.setup().cluster().elects().then(|| leaders_summary(view)),
             safety.standstill.map(|standstill| standstill.short),
@@ -55,6 +53,25 @@ impl Outcome {
             result: result_of(view.world),
         }
     }
+}
+
+/// Names the nodes that have learned a value. It names their values too, unless the only chosen one is meant.
+fn learned_summary(view: &View<'_>) -> Option<String> {
+    let ledger = view.world.ledger();
+    let mut learners: Map<&Value, NodeSet> = Map::default();
+    for learning in &ledger.learned {
+        learners.get_or_insert(&learning.value, NodeSet::default()).insert(learning.node);
+    }
+    let chosen: Set<&Value> = ledger.all_chosen().map(|proposal| &proposal.value).collect();
+    let describe = |(value, nodes): (&&Value, &NodeSet)| {
+        let key = if chosen.len() == 1 && chosen.contains(value) && learners.len() == 1 {
+            "what-if-learned"
+        } else {
+            "what-if-learned-value"
+        };
+        say(key, &[("nodes", view.notation().nodes(nodes.iter()).into()), ("value", value.as_str().into())])
+    };
+    Some(learners.iter().map(describe).collect::<Vec<_>>().join(" · ")).filter(|text| !text.is_empty())
 }
 
 /// No-ops do not count, nor does a request that is chosen a second time, because neither is executed.

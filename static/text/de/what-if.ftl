@@ -81,6 +81,7 @@ what-if-all-commit = alle haben COMMIT entschieden
 what-if-all-abort = alle haben ABORT entschieden
 what-if-nothing-executed = noch nichts ausgeführt
 what-if-learned = gelernt von { $nodes }
+what-if-learned-value = { $value } gelernt von { $nodes }
 what-if-not-due = Das geschieht nicht mehr bei { $time }
 what-if-client-busy = der Client wartet noch auf seine letzte Antwort
 what-if-same = In diesem Lauf ist das Ergebnis dasselbe.
@@ -93,6 +94,8 @@ what-if-added = Ein anderes Ergebnis: Der Cluster einigt sich jetzt auf { $value
 what-if-missing = Ein anderes Ergebnis: Der Cluster macht ohne { $values } weiter.
 what-if-unblocked = Ein anderes Ergebnis: Der Cluster wird jetzt fertig.
 what-if-no-violation = Ein anderes Ergebnis: In diesem Lauf tritt die Verletzung nicht auf.
+what-if-violating-order = Der geänderte Lauf wirkt zunächst sicher, aber seine Nachrichten können in der hier gezeigten Reihenfolge ankommen.
+what-if-not-all-orders = Seine Nachrichten können in zu vielen Reihenfolgen ankommen, um alle zu prüfen.
 what-if-unsafe = Unsicher: Dieser Lauf verletzt eine Sicherheitseigenschaft.
 what-if-still-unsafe = Unsicher, mit und ohne die Änderung.
 what-if-blocked = Blockiert, bis { $remedy }.
@@ -178,6 +181,14 @@ what-if-gap = die Lücke in Slot { $slot } blockiert die Ausführung
 what-if-outranked = ein neuer Leader ist nötig
 what-if-down = Ausgefallen: { $nodes }
 what-if-new-nodes = Was nicht alle erreicht hat, erhalten neue Knoten erst am Ende. So kann eine Runde das größere Quorum verfehlen.
+what-if-tolerance = Ein Quorum sind jetzt { $need } von { $of }. Das verträgt { $change ->
+        [same] weiterhin
+       *[other] jetzt
+    } { $count ->
+        [0] keinen Absturz
+        [one] nur einen Absturz
+       *[other] { $count } Abstürze
+    }.
 what-if-new-nodes-timed = Für neue Knoten gelten die Standardwerte von Verzögerung und Timeout.
 what-if-sends = Gesendet wird { $message }.
 what-if-topic-board = Nachricht oder Knoten ändern

@@ -81,6 +81,7 @@ what-if-all-commit = everybody decided COMMIT
 what-if-all-abort = everybody decided ABORT
 what-if-nothing-executed = nothing executed yet
 what-if-learned = learned by { $nodes }
+what-if-learned-value = { $value } learned by { $nodes }
 what-if-not-due = This no longer happens at { $time }
 what-if-client-busy = the client still waits for its last answer
 what-if-same = In this run, the outcome is the same.
@@ -93,6 +94,8 @@ what-if-added = Another outcome: the cluster now agrees on { $values }.
 what-if-missing = Another outcome: the cluster goes on without { $values }.
 what-if-unblocked = Another outcome: the cluster now finishes its work.
 what-if-no-violation = Another outcome: the violation does not occur in this run.
+what-if-violating-order = The changed run looks safe at first, but its messages in flight can arrive in the order shown here.
+what-if-not-all-orders = Its messages in flight can arrive in too many orders to try them all.
 what-if-unsafe = Unsafe: this run violates a safety property.
 what-if-still-unsafe = Unsafe, with or without the change.
 what-if-blocked = Blocked until { $remedy }.
@@ -178,6 +181,14 @@ what-if-gap = the gap in slot { $slot } blocks execution
 what-if-outranked = a new leader is needed
 what-if-down = Down: { $nodes }
 what-if-new-nodes = A message that did not reach everyone reaches the new nodes only at the end, so its round can miss the larger quorum.
+what-if-tolerance = A quorum is now { $need } of { $of }, so { $change ->
+        [same] still
+       *[other] now
+    } { $count ->
+        [0] no crash is
+        [one] only one crash is
+       *[other] { $count } crashes are
+    } tolerated.
 what-if-new-nodes-timed = New nodes have the default delay and timeout.
 what-if-sends = It sends { $message }.
 what-if-topic-board = Change a message or a node

@@ -32,6 +32,10 @@ pub fn BeatPage(StateProps { state }: &StateProps) -> Html {
     use_effect_with(view.as_ref().map(|view| view.beat.beat().stage), |_| {
         dom::reveal(".stage-row [aria-current]");
     });
+    // On a phone, the reason for a verdict is below the choices.
+    let picked =
+        view.as_ref().and_then(|view| view.choices.iter().position(|choice| choice.is_right == Some(false)));
+    use_effect_with(picked, |picked| picked.map_or((), |_| dom::reveal(".beat-caption")));
     let Some(view) = view else { return nothing() };
     let presentation = *state.presentation();
     let stages = StageView::all(&view.beat.construction, state.catalogue());
