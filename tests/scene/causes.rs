@@ -6,12 +6,13 @@ use crate::common::runs::scheduled_events;
 use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
-use paxoscope::protocol::{Observation, Setup};
+use paxoscope::check::{Outcome, Preset};
+use paxoscope::protocol::{NodeId, Observation, Setup};
 use paxoscope::scene::Lanes;
 use paxoscope::scene::board::{Board, Form, Story, Window};
 use paxoscope::scene::causes::{Causes, Explanation, Why};
-use paxoscope::share::parse_cluster;
-use paxoscope::sim::{History, RandomSchedule, Schedule};
+use paxoscope::share::{parse_cluster, write_cluster};
+use paxoscope::sim::{History, RandomSchedule, Schedule, Step};
 use paxoscope::text::{Terms, node_label};
 use std::rc::Rc;
 
@@ -201,7 +202,7 @@ fn violation_names_the_lost_disk() {
     let explanation = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation");
     assert!(explanation.text.contains("Y and Z reported no vote"), "{}", explanation.text);
     let board = drawn(&history, PROJECTOR);
-    let labels = board.texts.iter().filter(|(text, _)| text.ends_with("chosen"));
+    let labels = board.texts.iter().filter(|(text, _)| text.ends_with("chosen: 2 of 3"));
     assert_eq!([places(&board, "disk lost").len(), labels.count()], [1, 2], "{:?}", board.texts);
 }
 
@@ -277,4 +278,103 @@ fn every_mark_has_an_answer_whose_votes_were_cast() {
         !is_false_vote(&history, "Y voted for foo in ballot 1")
             && is_false_vote(&history, "X voted for foo in ballot 1")
     );
+}
+
+/// Returns the steps that an explanation of the violation blames, and its text.
+fn blame(history: &History) -> (Vec<usize>, String) {
+    let Explanation { causes, text } =
+        Explanation::new(history, Terms::Standard, Why::Violation).expect("a violation");
+    (causes.faults.into_iter().collect(), text)
+}
+
+#[test]
+fn overwritten_vote_is_blamed_and_not_a_later_harmless_one() {
+    let script = "A prepares 3 to X, Z; deliver every prepare; deliver every promise; A sends accept to X;
+        B prepares 4 to Y, Z; deliver every prepare; deliver every promise; B sends accept to X, Y;
+        deliver accept B -> X, Y; deliver accept A -> X; A prepares 5 to X, Z; deliver every prepare;
+        deliver every promise; A sends accept to Y, Z; deliver every accept";
+    let (_, text) = blame(&played(&format!("{DUEL}\naccepting: keeps-last"), script));
+    assert!(text.contains("X overwrote (4, bar) with (3, foo)"), "{text}");
+}
+
+#[test]
+fn miscounted_promise_is_named_with_the_reason() {
+    let chosen =
+        "B prepares 2 to X, Y; deliver every prepare; deliver promise X, Y -> B; B sends accept to X, Y;
+        deliver every accept; A prepares 3 to Z; deliver every prepare";
+    for (counting, start, miscount, reason) in [
+        (
+            "stale",
+            "A prepares 1 to X; deliver every prepare;",
+            "",
+            "promise 1 from X, although that reply belongs to another ballot",
+        ),
+        ("messages", "", "duplicate promise Z -> A;", "promise 3 from Z a second time"),
+    ] {
+        let script = format!("{start} {chosen}; {miscount} deliver every promise; A sends accept");
+        let (_, text) = blame(&played(&format!("{DUEL}\ncounting: {counting}"), &script));
+        assert!(text.contains(&format!("A counts {reason}")), "{text}");
+    }
+}
+
+#[test]
+fn every_deliberate_bug_is_blamed_in_its_counterexample_in_ci() {
+    let clusters = ["synod", "multi-paxos", "textbook-multi-paxos", "pmmc", "raft"].into_iter();
+    let reads = ["confirmed&read-recovery=skipped", "confirmed&read-replies=any", "lease&grants=ignored"];
+    let reads =
+        reads.map(|bug| parse_cluster(&format!("protocol=textbook-multi-paxos&reads={bug}")).expect(bug));
+    let mut buggy: Vec<Setup> = clusters.flat_map(super::unscripted::variants).chain(reads).collect();
+    buggy.retain(|setup| !paxoscope::scene::unsafe_rules(setup).is_empty());
+    let mut explained = 0;
+    for setup in buggy {
+        let history = counterexample(&setup);
+        // Three of the bugs only stop progress.
+        let Some(Explanation { causes, text }) = Explanation::new(&history, Terms::Standard, Why::Violation)
+        else {
+            continue;
+        };
+        let cluster = write_cluster(&setup);
+        let blamed = *causes.faults.last().expect(&cluster);
+        assert!(causes.faults.iter().all(|&step| !history.report_at(step).bugs.is_empty()), "{cluster}");
+        let culprit = history
+            .moment(history.line()[blamed])
+            .step
+            .as_deref()
+            .and_then(actor)
+            .expect("a bug is a node's");
+        let name = node_label(history.world().setup().name(culprit));
+        assert!(text.contains(&format!(". {name} ")), "{cluster}: {text}");
+        assert!(!text.contains("this reply"), "{cluster}: {text}");
+        explained += 1;
+    }
+    assert_eq!(explained, 29);
+}
+
+fn actor(step: &Step) -> Option<NodeId> {
+    step.consumed.as_ref().map(|packet| packet.to).or(step.event.node())
+}
+
+/// Runs the standard check, and returns the run that it finds.
+fn counterexample(setup: &Setup) -> History {
+    let preset = Preset::of(setup);
+    let mut check = preset.check().expect("the opening is enabled");
+    while !check.advance(10_000) {}
+    let (mut history, events) = match (check.counterexample(), check.exhaustive().outcome()) {
+        (Some(found), _) => (History::new(Rc::clone(found.root.setup())), &found.events),
+        (_, Some(Outcome::Found(_, events))) => (preset.start().expect("the opening is enabled"), events),
+        _ => panic!("nothing found for {}", write_cluster(setup)),
+    };
+    for event in events {
+        history.act(event).expect("the search has taken this step");
+    }
+    history
+}
+
+#[test]
+fn second_value_is_not_blamed_on_a_lost_message() {
+    let script = "crash S2; S1 sends accept; S3 sends accept; deliver accept S1 -> S1, S2; deliver accept S3 -> S3; \
+                  deliver accept S1 -> S3; deliver accept S3 -> S1";
+    let history = played("protocol: attempt-2\nservers: S1 wants x; S2; S3 wants y", script);
+    let text = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation").text;
+    assert!(text.contains("replacing x") && !text.contains("lost"), "{text}");
 }

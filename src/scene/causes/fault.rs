@@ -1,16 +1,67 @@
 //! Finds the fault that allowed a violation, once its two sides are known.
 
 use super::Tracer;
-use super::record::value_of;
-use crate::protocol::{Bug, NodeSet};
+use super::record::{Record, value_of};
+use crate::protocol::{Bug, NodeId, NodeSet, Observation, Proposal};
 use crate::scene::panels::caveats::{blamed_expiry, early_expiry_words};
 use crate::sim::{Event, Notice};
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// The most faults that an explanation names.
 const FAULTS_MAX: usize = 2;
 
-impl Tracer<'_> {
+/// Some steps of one node.
+pub(super) struct Stretch {
+    node: NodeId,
+    steps: RangeInclusive<usize>,
+}
+
+/// How closely a fault is tied to a violation.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Relevance {
+    /// Its node takes part.
+    SameNode,
+    /// It is one of the causes, or lies between two of them on its lane.
+    AmongCauses,
+    /// It lies where the proof of agreement fails.
+    Decisive,
+}
+
+/// Follows the proof of agreement to where it fails. The first ballot after the lower proposal's with another value should
+/// have heard of that proposal. So either its proposer went wrong, or an acceptor did between its vote and its promise.
+pub(super) fn weak_points(
+    record: Record<'_>,
+    slot: Option<u32>,
+    rivals: [&Proposal; 2],
+) -> Option<Vec<Stretch>> {
+    let now = record.history.position();
+    let compare =
+        |one: &Proposal, other: &Proposal| record.setup().numbering().compare(one.ballot, other.ballot);
+    let lower = rivals.into_iter().min_by(|one, other| compare(one, other))?;
+    let issued_in = |step: usize| {
+        record.report(step).observations.iter().filter_map(move |observation| match observation {
+            Observation::Issued(other_slot, proposal) if *other_slot == slot => Some((step, proposal)),
+            _ => None,
+        })
+    };
+    let contradicts = |proposal: &Proposal| compare(proposal, lower).is_gt() && proposal.value != lower.value;
+    let contradicting = (1..=now).flat_map(issued_in).filter(|(_, proposal)| contradicts(proposal));
+    let (issuing, culprit) = contradicting.min_by(|(_, one), (_, other)| compare(one, other))?;
+    let proposer = record.node(issuing)?;
+    let promises = record.promises(proposer, culprit.ballot, issuing);
+    let first_count = promises.iter().map(|promise| promise.counted).min().unwrap_or(issuing);
+    let mut stretches = vec![Stretch { node: proposer, steps: first_count..=issuing }];
+    for promise in promises {
+        let promising = promise.packet.map_or(promise.counted, |packet| record.sending(packet));
+        if let Some(vote) = record.vote(promise.from, slot, lower, now) {
+            stretches.push(Stretch { node: promise.from, steps: vote.min(promising)..=vote.max(promising) });
+        }
+    }
+    Some(stretches)
+}
+
+impl<'a> Tracer<'a> {
     /// Adds the deliberate bugs, lost disks and early ends of grants that took part. A protocol that is unsafe by design has none, and fails
     /// after a crash or a loss.
     pub(super) fn faults(&mut self) {
@@ -20,41 +71,63 @@ impl Tracer<'_> {
         let involved: NodeSet = steps.iter().filter_map(|&step| record.node(step)).collect();
         let is_involved = |&step: &usize| record.node(step).is_some_and(|node| involved.contains(node));
         let is_wipe = |step| record.step(step).is_some_and(|step| step.event.wiped_node().is_some());
-        let is_bug = |&step: &usize| is_wipe(step) || !record.report(step).bugs.is_empty();
+        // An acceptor that keeps its last vote does no harm until that replaces a higher one.
+        let does_harm = |step, bug: &Bug| *bug != Bug::KeepsLastVote || self.overwritten(step).is_some();
+        let is_bug =
+            |&step: &usize| is_wipe(step) || record.report(step).bugs.iter().any(|bug| does_harm(step, bug));
+        // The server that broke its grant need not have voted.
+        let breaks_grant = |step: &usize| record.report(*step).bugs.contains(&Bug::BreaksGrant);
+        let relevance = |&step: &usize| self.relevance(step, &steps);
+        let takes_part =
+            |step: &usize| is_involved(step) || breaks_grant(step) || relevance(step) == Relevance::Decisive;
+        let mut faults: Vec<usize> = (1..=end).filter(is_bug).filter(takes_part).collect();
+        let closest = faults.iter().map(relevance).max();
+        faults.retain(|step| Some(relevance(step)) == closest);
         let early_expiry = blamed_expiry(&record.history.at(end).world);
         if let Some(expiry) = early_expiry {
             self.add(expiry.step as usize);
+            self.causes.faults.insert(expiry.step as usize);
             self.say_with(|notation| early_expiry_words(notation, expiry));
         }
-        // A fault matters most if it is one of the steps, or if it lies between two of them on its lane.
-        let relevance = |&step: &usize| {
-            let is_on_lane = |other: &usize| record.node(*other) == record.node(step);
-            let is_between = steps.range(..step).any(is_on_lane) && steps.range(step..).any(is_on_lane);
-            (steps.contains(&step) || is_between, step)
-        };
-        // The server that broke its grant need not have voted.
-        let breaks_grant = |step: &usize| record.report(*step).bugs.contains(&Bug::BreaksGrant);
-        let mut faults: Vec<usize> =
-            (1..=end).filter(is_bug).filter(|step| is_involved(step) || breaks_grant(step)).collect();
-        faults.sort_by_key(relevance);
-        let is_direct = faults.last().is_some_and(|last| relevance(last).0);
-        faults.retain(|step| relevance(step).0 == is_direct);
         if faults.is_empty() && early_expiry.is_none() {
             faults.extend((start..=end).filter(|&step| self.is_mishap(step, involved, &steps)));
         }
         for (index, &step) in faults.iter().rev().take(FAULTS_MAX).enumerate() {
             self.add(step);
+            self.causes.faults.insert(step);
             if index == 0 {
                 self.say_fault(step);
             }
         }
     }
 
+    fn relevance(&self, step: usize, causes: &BTreeSet<usize>) -> Relevance {
+        let node = self.record.node(step);
+        let is_on_lane = |other: &usize| self.record.node(*other) == node;
+        let is_between = causes.range(..step).any(is_on_lane) && causes.range(step..).any(is_on_lane);
+        if self.suspects.iter().any(|stretch| node == Some(stretch.node) && stretch.steps.contains(&step)) {
+            Relevance::Decisive
+        } else if causes.contains(&step) || is_between {
+            Relevance::AmongCauses
+        } else {
+            Relevance::SameNode
+        }
+    }
+
+    /// The higher vote that a step replaces, and the vote that replaces it.
+    fn overwritten(&self, step: usize) -> Option<[&'a Proposal; 2]> {
+        let (slot, new) = self.record.report(step).votes().next()?;
+        let (_, old) = self.record.latest_vote(self.record.node(step)?, slot, step - 1)?;
+        self.record.setup().numbering().compare(old.ballot, new.ballot).is_gt().then_some([old, new])
+    }
+
     /// Whether a step crashes one of these nodes, or loses a value that one of these steps has sent or received.
     fn is_mishap(&self, position: usize, nodes: NodeSet, steps: &BTreeSet<usize>) -> bool {
         let record = self.record;
         let Some(step) = record.step(position) else { return false };
-        match (&step.event, step.consumed.as_deref().and_then(value_of)) {
+        // No loss makes a quorum choose a second value.
+        let chooses_one = record.setup().first_slot().is_none() && record.setup().quorums().is_some();
+        match (&step.event, step.consumed.as_deref().and_then(value_of).filter(|_| !chooses_one)) {
             // A node that has restarted with its stable storage has lost nothing that matters.
             (Event::Crash(node), _) => nodes.contains(*node) && record.history.world().is_down(*node),
             (_, Some(value)) if matches!(step.notice, Some(Notice::Dropped | Notice::LostAtCrashedNode)) => {
@@ -73,15 +146,26 @@ impl Tracer<'_> {
         let is_silent = |bug: &&Bug| {
             matches!(bug, Bug::ForgetsPromise | Bug::ForgetsVote | Bug::ForgetsBallot | Bug::HidesVotes)
                 || matches!(bug, Bug::AnswersBeforeRecovery | Bug::CountsOldRound | Bug::BreaksGrant)
+                || matches!(bug, Bug::KeepsLastVote | Bug::MisjudgesLog | Bug::DestroysEntry)
+                || matches!(bug, Bug::ExecutesTwice)
         };
-        match self.record.report(step).bugs.iter().rfind(is_silent).zip(self.record.node(step)) {
-            Some((bug, node)) => {
-                self.say(
-                    "cause-bug",
-                    &[("node", self.notation.node(node).into()), ("bug", bug.key().into())],
-                );
-            }
+        match self.record.report(step).bugs.iter().rfind(is_silent) {
+            Some(&bug) => self.say_bug(step, bug),
             None => self.say_rule(step),
         }
+    }
+
+    pub(super) fn say_bug(&mut self, step: usize, bug: Bug) {
+        let notation = &self.notation;
+        let mut args = vec![("bug", bug.key().into()), ("unit", notation.say("cause-unit", &[]).into())];
+        args.extend(self.record.node(step).map(|node| ("node", notation.node(node).into())));
+        if let Some(packet) = self.record.consumed(step) {
+            args.push(("message", notation.describe(&packet.message).into()));
+            args.push(("from", notation.node(packet.from).into()));
+        }
+        if let Some([old, new]) = self.overwritten(step) {
+            args.extend([("old", notation.proposal(old).into()), ("new", notation.proposal(new).into())]);
+        }
+        self.say("cause-bug", &args);
     }
 }

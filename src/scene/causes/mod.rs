@@ -85,6 +85,8 @@ pub struct Causes {
     pub waits: BTreeSet<(usize, usize)>,
     /// Steps that complete the picture, such as the promises that reported nothing beside one that did.
     pub background: BTreeSet<usize>,
+    /// Those of the steps that are to blame for a violation.
+    pub faults: BTreeSet<usize>,
     /// The log slots that it is about.
     pub slots: BTreeSet<u32>,
     /// Whether the step surprises a reader who has not seen its causes, as an adopted value or a refusal does.
@@ -125,6 +127,7 @@ impl Causes {
         self.messages.extend(&other.messages);
         self.waits.extend(&other.waits);
         self.background.extend(&other.background);
+        self.faults.extend(&other.faults);
         self.slots.extend(&other.slots);
         self.is_surprising |= other.is_surprising;
     }
@@ -171,6 +174,8 @@ struct Tracer<'a> {
     depth: Depth,
     causes: Causes,
     sentences: Vec<String>,
+    /// Where a fault must lie, if two values conflict.
+    suspects: Vec<fault::Stretch>,
 }
 
 impl<'a> Tracer<'a> {
@@ -181,6 +186,7 @@ impl<'a> Tracer<'a> {
             depth,
             causes: Causes::default(),
             sentences: Vec::new(),
+            suspects: Vec::new(),
         }
     }
 

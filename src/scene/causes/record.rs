@@ -203,13 +203,22 @@ impl<'a> Record<'a> {
             && self.achievements(position).any(|achievement| achievement == Achievement::Elected)
     }
 
+    /// The ballot in which a step makes its node the leader. With a bug, the deciding reply may belong to another.
+    pub(super) fn ballot_won(self, step: usize) -> Option<Ballot> {
+        let reported = self.report(step).observations.iter().find_map(|observation| match observation {
+            Observation::Led(ballot, _) => Some(*ballot),
+            _ => None,
+        });
+        reported.or_else(|| self.consumed(step)?.message.ballot())
+    }
+
     /// The choices up to a step, the latest first.
     pub(super) fn choices(self, until: usize) -> impl Iterator<Item = &'a Choice> {
         self.history.at(until).world.ledger().choices().iter().rev()
     }
 
     /// What a step learns or executes, with its slot if it reports one.
-    pub(super) fn result(self, position: usize) -> Option<(Option<u32>, Value)> {
+    pub fn result(self, position: usize) -> Option<(Option<u32>, Value)> {
         let mut observations = self.report(position).observations.iter().rev();
         let observed = observations.find_map(|observation| match observation {
             Observation::Learned(value) => Some((None, value.clone())),
@@ -223,7 +232,7 @@ impl<'a> Record<'a> {
         })
     }
 
-    pub(super) fn decides(self, position: usize) -> bool {
+    pub fn decides(self, position: usize) -> bool {
         self.report(position)
             .observations
             .iter()

@@ -66,6 +66,10 @@ impl<'a> Tracer<'a> {
     pub(super) fn say_rule(&mut self, step: usize) {
         let history = self.record.history;
         let Some(taken) = self.record.step(step) else { return };
+        // The rule says only that a reply is counted, and not why it should not be.
+        if let Some(&bug) = self.record.report(step).bugs.iter().find(|bug| is_miscount(**bug)) {
+            return self.say_bug(step, bug);
+        }
         let protocol = depiction(self.record.setup());
         let refusal = taken
             .rules
@@ -176,9 +180,7 @@ impl<'a> Tracer<'a> {
 
     pub(super) fn election(&mut self, step: usize, node: NodeId) {
         self.say_rule(step);
-        let Some(ballot) = self.record.consumed(step).and_then(|packet| packet.message.ballot()) else {
-            return;
-        };
+        let Some(ballot) = self.record.ballot_won(step) else { return };
         let promises = self.record.promises(node, ballot, step);
         for &promise in &promises {
             self.add_promise(promise, step);
@@ -275,6 +277,11 @@ impl<'a> Tracer<'a> {
             self.step(execution);
         }
     }
+}
+
+fn is_miscount(bug: Bug) -> bool {
+    use Bug::{CountsOtherPromise, CountsOtherVote, CountsPromiseTwice, CountsVoteTwice};
+    matches!(bug, CountsPromiseTwice(_) | CountsVoteTwice(_) | CountsOtherPromise(_) | CountsOtherVote(_))
 }
 
 fn is_proposal(packet: &Packet) -> bool {

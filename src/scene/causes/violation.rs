@@ -1,6 +1,7 @@
 //! The causes of a violation: the two sides that contradict each other.
 
 use super::Tracer;
+use super::fault::weak_points;
 use crate::check::{Verdict, first_violation, judge};
 use crate::protocol::store::Operation;
 use crate::protocol::{Ballot, Fact, NodeId, Observation, Proposal, Sequence, Value};
@@ -90,6 +91,7 @@ impl Tracer<'_> {
             let voters = choice.map_or_else(|| record.setup().nodes().collect(), |choice| choice.quorum);
             self.votes(voters, slot, proposal, choice.map_or(now, |choice| choice.step as usize));
         }
+        self.suspects = weak_points(record, slot, [first, second]).unwrap_or_default();
         let issuing = |proposal| record.issuing(slot, proposal, now);
         self.causes.steps.extend(issuing(first));
         match (issuing(second), (1..=now).find(|&step| record.casts(step, slot, second))) {
@@ -219,10 +221,7 @@ impl Tracer<'_> {
             })
         };
         for (side, node) in nodes.enumerate() {
-            let is_in_term = |step| {
-                record.consumed(step).and_then(|packet| packet.message.ballot()).map(|ballot| ballot.round)
-                    == count("term")
-            };
+            let is_in_term = |step| record.ballot_won(step).map(|ballot| ballot.round) == count("term");
             let election = record.latest_at(node, now, |step| record.is_elected(step) && is_in_term(step));
             let execution = || self.execution(node, values.get(side)?, now);
             match election

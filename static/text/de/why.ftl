@@ -4,6 +4,8 @@ command-why = Warum?
 why-about = Warum? { $subject }
 why-close = Antwort schließen
 cause-in-slot = in { $slot }
+cause-unit = Ballot
+    .vocabulary-raft = Term
 cause-reported = { $node } hat{ $slot } in Ballot { $ballot } für { $value } gestimmt und meldet das im Versprechen
 cause-own-vote = { $node } hat selbst{ $slot } in Ballot { $ballot } für { $value } gestimmt
 cause-adopted = Das ist die höchste Stimme, von der { $node } erfährt, also lautet der Vorschlag { $value }
@@ -20,6 +22,14 @@ cause-bug = { $bug ->
     [answers-before-recovery] { $node } beantwortet einen Lesezugriff, bevor die übernommenen Slots ausgeführt sind
     [counts-old-round] { $node } zählt eine Antwort aus einer früheren Runde
     [breaks-grant] { $node } gibt einem Rivalen ein Versprechen, obwohl der eigene Grant noch läuft
+    [keeps-last-vote] { $node } hat { $old } mit { $new } überschrieben und meldet deshalb nicht mehr seine höchste Stimme
+    [counts-promise-twice] { $node } zählt { $message } von { $from } ein zweites Mal, obwohl ein Quorum verschiedene Acceptors braucht
+    [counts-vote-twice] { $node } zählt { $message } von { $from } ein zweites Mal, obwohl ein Quorum verschiedene Acceptors braucht
+    [counts-other-promise] { $node } zählt { $message } von { $from }, obwohl diese Antwort zu einem anderen { $unit } gehört
+    [counts-other-vote] { $node } zählt { $message } von { $from }, obwohl diese Antwort zu einem anderen { $unit } gehört
+    [misjudges-log] { $node } beantwortet die Stimmanfrage von { $from }, ohne zu beachten, wessen Log aktueller ist
+    [destroys-entry] { $node } entfernt einen Eintrag aus dem Log, der bleiben muss
+    [executes-twice] { $node } führt eine Anfrage noch einmal aus, ohne die Wiederholung zu erkennen
     [hides-votes] { $node } hatte schon gestimmt, doch das Versprechen verschweigt es
     [forgets-promise] { $node } hat bei einem Absturz sein Versprechen verloren
     [forgets-vote] { $node } hat bei einem Absturz seine Stimme verloren

@@ -4,6 +4,8 @@ command-why = Why?
 why-about = Why? { $subject }
 why-close = Close the answer
 cause-in-slot = in { $slot }
+cause-unit = ballot
+    .vocabulary-raft = term
 cause-reported = { $node } voted for { $value }{ $slot } in ballot { $ballot }, and says so in its promise
 cause-own-vote = { $node } itself voted for { $value }{ $slot } in ballot { $ballot }
 cause-adopted = That is the highest vote that { $node } hears of, so it proposes { $value }
@@ -20,6 +22,14 @@ cause-bug = { $bug ->
     [answers-before-recovery] { $node } answers a read before it has executed the slots that it recovered
     [counts-old-round] { $node } counts a reply from an earlier round
     [breaks-grant] { $node } promises a rival although its grant still runs
+    [keeps-last-vote] { $node } overwrote { $old } with { $new }, and so no longer reports its highest vote
+    [counts-promise-twice] { $node } counts { $message } from { $from } a second time, although a quorum needs different acceptors
+    [counts-vote-twice] { $node } counts { $message } from { $from } a second time, although a quorum needs different acceptors
+    [counts-other-promise] { $node } counts { $message } from { $from }, although that reply belongs to another { $unit }
+    [counts-other-vote] { $node } counts { $message } from { $from }, although that reply belongs to another { $unit }
+    [misjudges-log] { $node } answers { $from }’s request for a vote without regard to whose log is more up to date
+    [destroys-entry] { $node } removes an entry from its log that it must keep
+    [executes-twice] { $node } executes a request again, because it does not recognise the repetition
     [hides-votes] { $node } had voted, but its promise leaves that out
     [forgets-promise] { $node } lost its promise in a crash
     [forgets-vote] { $node } lost its vote in a crash
