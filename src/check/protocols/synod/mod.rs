@@ -95,11 +95,11 @@ impl Workload for Config {
             // Plain ballots are chosen for particular proposers.
             if self.numbering != Numbering::Plain {
                 config.proposers = Config::apart(VALUES.len(), acceptors, 1).proposers;
-                config
-                    .proposers
-                    .iter_mut()
-                    .zip(VALUES)
-                    .for_each(|(proposer, value)| proposer.wants = Some(Value::new(value)));
+                for (proposer, value) in config.proposers.iter_mut().zip(VALUES) {
+                    proposer.wants = Some(Value::new(value));
+                    // Only ballots in the same round test how pairs break a tie.
+                    proposer.first = 1;
+                }
             }
             Setup::Synod(config)
         };
@@ -111,9 +111,14 @@ impl Workload for Config {
         let mut base = self.larger_clusters().into_iter().next();
         if let Some(Setup::Synod(config)) = base.as_mut().filter(|_| self.layout == Layout::Apart) {
             config.learners = Config::learner_names(3);
+            // Plain ballots must not share a round.
+            if self.numbering == Numbering::Pairs {
+                config.proposers.iter_mut().zip(1..).for_each(|(proposer, round)| proposer.first = round);
+            }
         }
         let changes = [
             "learning=proposer",
+            "learning=proposer&learners=none",
             "rejections=answered",
             "numbers=plain&learning=proposer&stride=10",
             "numbers=plain&rejections=answered",

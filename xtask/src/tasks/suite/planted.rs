@@ -71,9 +71,13 @@ fn planted(root: &Path, file: &str, bugs: &[Bug<'_>]) -> Result<String> {
         places.extend(source.find(bug.correct).map(|at| (at, number)));
     }
     places.sort_unstable();
-    for (at, number) in places.into_iter().rev() {
-        let Bug { correct, wrong, .. } = bugs[number];
-        let choice = format!("(if crate::is_planted({number}) {{ {wrong} }} else {{ {correct} }})");
+    // Several bugs may replace the same expression.
+    for rivals in places.chunk_by(|one, other| one.0 == other.0).rev() {
+        let (at, first) = rivals[0];
+        let correct = bugs[first].correct;
+        let choice = rivals.iter().fold(correct.to_owned(), |otherwise, &(_, number)| {
+            format!("(if crate::is_planted({number}) {{ {} }} else {{ {otherwise} }})", bugs[number].wrong)
+        });
         source.replace_range(at..at + correct.len(), &choice);
     }
     Ok(source)
