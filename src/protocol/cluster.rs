@@ -55,6 +55,16 @@ pub trait Cluster {
     fn written_operation(&self, _command: &Value) -> Option<&str> {
         None
     }
+    /// The number of servers that join, if this command is the protocol's one change of members.
+    #[doc(hidden)]
+    fn servers_added_by(&self, _command: &Value) -> Option<u8> {
+        None
+    }
+    /// Whether servers carry out the operation `Reconfigure`, or at least answer that they cannot.
+    #[doc(hidden)]
+    fn has_configurations(&self) -> bool {
+        false
+    }
     /// Whether the interface reports when a value is chosen.
     fn speaks_of_choices(&self) -> bool {
         true

@@ -36,10 +36,18 @@ impl Setup {
         if let Setup::Ladder(config) = self { config.deck_rung() } else { None }
     }
 
+    /// The smallest and the largest number that a setting takes, if it is a count.
+    pub(crate) fn range_of(&self, key: &str) -> Option<(u32, u32)> {
+        let is_valid = |number: &u32| self.clone().cluster_mut().set(key, &number.to_string()).is_ok();
+        // Every limit above 99 consists of nines.
+        let mut valid = (0..=99).chain([999, 9_999]).filter(is_valid);
+        valid.next().zip(valid.next_back())
+    }
+
     /// Whether a node has local steps of this kind, whatever its state. The step's ballot or position is ignored.
     pub(crate) fn has_act(&self, node: NodeId, act: Act) -> bool {
         match self.role(node) {
-            Role::Client => act == Act::Ask,
+            Role::Client => act.is_ask(),
             role => self.cluster().has_act(role, act),
         }
     }

@@ -86,7 +86,7 @@ impl<K: Ord, V> Map<K, V> {
     }
 
     /// The values in the order of their keys.
-    pub fn values(&self) -> impl Iterator<Item = &V> {
+    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
         self.0.iter().map(|(_, value)| value)
     }
 

@@ -136,6 +136,11 @@ pub enum Act {
     SendAbort,
     /// A client sends its next request.
     Ask,
+    /// A client that normally picks one server sends its next request to this one. No scheduler or search does that.
+    AskAt {
+        /// The receiver.
+        server: NodeId,
+    },
     /// A leader orders a pending request.
     Propose {
         /// The index among the requests that may be ordered.
@@ -156,6 +161,18 @@ pub enum Act {
         /// The index among the pending replies.
         place: u32,
     },
+}
+
+impl Act {
+    /// Whether a client sends its next request in this step.
+    pub(crate) fn is_ask(self) -> bool {
+        matches!(self, Act::Ask | Act::AskAt { .. })
+    }
+
+    /// The server that the user has picked for a request.
+    pub(crate) fn addressee(self) -> Option<NodeId> {
+        if let Act::AskAt { server } = self { Some(server) } else { None }
+    }
 }
 
 /// A timer that a node may have running.

@@ -55,6 +55,9 @@ impl FileError {
             FileError::TooLarge(bytes) => too_large_words(*bytes),
             FileError::TooManyEvents(count) => say("problem-file-events", &lengths(*count, EVENTS_MAX)),
             FileError::TooManyNames(count) => say("problem-file-names", &lengths(*count, NAMES_MAX)),
+            FileError::LongName(length) => {
+                say("problem-file-long-name", &lengths(*length, super::MOMENT_NAME_MAX))
+            }
             FileError::NotJson(NotJson { line, column }) => {
                 let args = [("line", Arg::from(line.to_string())), ("column", column.to_string().into())];
                 say("problem-file-json", &args)
@@ -129,10 +132,17 @@ impl ClusterError {
         match self {
             ClusterError::Protocol(name) => say("problem-protocol", &[("name", shortened(name).into())]),
             ClusterError::Setting(name) => say("problem-setting", &[("name", shortened(name).into())]),
-            ClusterError::Value { setting, value } => say(
-                "problem-value",
-                &[("setting", setting.as_str().into()), ("value", shortened(value).into())],
-            ),
+            ClusterError::Value { setting, value } => {
+                let key = if setting == "operations" { "problem-operations" } else { "problem-value" };
+                say(key, &[("setting", setting.as_str().into()), ("value", shortened(value).into())])
+            }
+            ClusterError::OutOfRange { setting, least, most } => {
+                let [least, most] = [least, most].map(|bound| bound.to_string().into());
+                say(
+                    "problem-range",
+                    &[("setting", setting.as_str().into()), ("least", least), ("most", most)],
+                )
+            }
             ClusterError::Config(error) => config_message(*error),
         }
     }

@@ -61,7 +61,7 @@ impl MoveKind {
 impl Act {
     /// Whether the action starts a proposal, a transaction or a client request.
     pub(crate) fn starts_proposal(self) -> bool {
-        matches!(self, Act::Prepare { .. } | Act::SendCheck | Act::Begin | Act::Ask)
+        matches!(self, Act::Prepare { .. } | Act::SendCheck | Act::Begin) || self.is_ask()
     }
 }
 

@@ -32,7 +32,7 @@ fn check_line(line: &str, column: usize, expected: &str) {
 #[test]
 fn invalid_front_matter_is_reported_with_position_and_cause() {
     check(" \n", "1:1", "is empty");
-    check(&"x".repeat(100_001), "1:1", "exceeds the size limit");
+    check(&"x".repeat(100_001), "1:1", "The limit is 100 KB");
     check("title: T\n```run\nheal\n```\n", "1:1", "must begin with front matter");
     check("---\ntitle: T\n", "1:1", "must begin with front matter");
     check("---\ntitle\n---\n", "2:1", "key: value");
@@ -193,7 +193,7 @@ fn impossible_step_is_reported_with_position_and_cause() {
     check_line("A prepares\ndeliver prepare 9 A -> top", 1, "no such message");
     check_line("A prepares\ndeliver prepare (8,B) A -> top", 1, "no such message");
     check_line("A prepares 8\nA prepares 8", 1, "higher than its last one");
-    check_line("B prepares", 1, "no value to propose");
+    check_line("B sends accept", 1, "no value to propose");
     check_line("top prepares", 1, "does not have the role");
     check_line("A sends accept", 1, "must prepare first");
     check_line("A wants", 1, "1 to 24 printable characters");

@@ -91,7 +91,7 @@ fn unrecognised_markup_stays_text() {
         ":-)",
         "<8@A>",
         "<script>alert(1)</script>",
-        "Hello <b>you</b>",
+        "Hello <u>you</u>",
         "[x](javascript:alert(1))",
         "a <ftp://x.y>",
     ];

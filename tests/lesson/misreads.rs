@@ -226,7 +226,7 @@ fn picture_or_link_that_markdown_reads_as_text_gets_a_warning() {
     for (text, cause) in [
         ("![shot](pictures/Screen Shot 1.PNG)", "(<pictures/Screen Shot 1.PNG>)"),
         ("- See [*this*](Übung 1.md).", "(<Übung 1.md>)"),
-        ("A <kbd>key</kbd>", "<kbd> and its content are shown as text"),
+        ("A <mark>key</mark>", "<mark> and its content are shown as text"),
     ] {
         assert_one(&warned(&source(CLUSTER, text)), cause);
     }
@@ -358,4 +358,101 @@ fn every_keyword_ignores_letter_case() {
             Ok(parse_cluster("quorums=1,2").expect("a cluster"))
         );
     }
+}
+
+fn script_on(settings: &str, lines: &str) -> String {
+    source(settings, &format!("```run\n{}\n```", lines.replace("; ", "\n")))
+}
+
+const TEXTBOOK: &str = "protocol: textbook-multi-paxos";
+
+#[test]
+fn lines_are_read_as_people_write_them() {
+    let reads = format!("{TEXTBOOK}\nclients: 1\nreads: local\noperations: Get k");
+    let writes = format!("{TEXTBOOK}\noperations: Put k v");
+    for (settings, lines) in [
+        (
+            &*reads,
+            "C1 asks to S2; expect no request C1 -> S1; deliver request C1 -> S2; deliver reply S2 -> C1",
+        ),
+        (&*reads, "C1 asks to S1; deliver request C1 -> S1"),
+        ("protocol: raft\nbegins: first", "C1 asks to S3; deliver all until quiet; expect S1: log = 1"),
+        (&*writes, "C1 asks; C2 asks; deliver all; S1 proposes 2nd Put k v; deliver accept B S1 -> S2"),
+        (TEXTBOOK, "S1 wants x; S1 proposes x to S2; expect no accept S1 -> S3; deliver accept S1 -> S2"),
+        (TEXTBOOK, "S1 wants pay to C1; S1 proposes pay to C1; deliver accept S1 -> S2, S3"),
+        (
+            CLUSTER,
+            "A prepares; hold prepare A -> z; deliver until quiet; A sends accept; release prepare A -> z",
+        ),
+        (
+            "proposers: P wants x; R\nacceptors: A B C",
+            "P prepares; deliver until quiet; P sends accept; deliver until quiet; R prepares; deliver until quiet; \
+             R sends accept; deliver accept x R -> A",
+        ),
+    ] {
+        let source = script_on(settings, lines);
+        assert_eq!([failures(&source), warned(&source)].concat(), [""; 0], "{lines}");
+    }
+}
+
+#[test]
+fn request_to_a_follower_survives_a_link_and_a_file() {
+    use paxoscope::share::{Run, parse_file, parse_link, write_file, write_link};
+    for settings in [TEXTBOOK, "protocol: raft"] {
+        let history = crate::common::lessons::played(settings, "C1 asks to S3; deliver request C1 -> S3");
+        let run = Run::of_line(&history, paxoscope::text::Terms::Standard, None);
+        assert_eq!(history.position(), 2);
+        assert_eq!(parse_file(&write_file(&run)).expect("a file").events, run.events);
+        assert_eq!(parse_link(&write_link(&run).expect("a link")).expect("a link").events, run.events);
+    }
+}
+
+#[test]
+fn refused_step_names_its_condition_and_the_lines_that_would_meet_it() {
+    let lease = format!("{TEXTBOOK}\nreads: lease\noperations: Put k x");
+    for (settings, lines, message) in [
+        (TEXTBOOK, "S1 proposes x", "S1 has no pending request x. Before this line, add: S1 wants x"),
+        (TEXTBOOK, "S2 wants x; S2 proposes x", "S2 does not lead. It needs \"S2 prepares\""),
+        (TEXTBOOK, "C1 asks to S2, S3", "one server at a time"),
+        ("protocol: pmmc\neager: no", "C1 asks; R1 proposes A", "R1 has no pending request A. Before"),
+        (&*lease, "expect impossible: chosen slot 1 = Put k x", "Write the command’s name, such as A"),
+        (TEXTBOOK, "C1 asks; S1 proposes m1", "Before this line, add: deliver request C1 -> S1"),
+        (
+            &*lease,
+            "C1 asks; deliver all; deliver every lease; S2 prepares",
+            "S2 must wait until its grant to S1 ends. Before this line, add: fire",
+        ),
+        (
+            CLUSTER,
+            "A prepares; deliver all; A sends accept",
+            "add: deliver promise x -> A; deliver promise y -> A",
+        ),
+        (CLUSTER, "crash A; A prepares", "Before this line, add: restart A"),
+    ] {
+        assert_one(&failures(&script_on(settings, lines)), message);
+    }
+    assert!(failures(&script_on(TEXTBOOK, "S1 proposes x to S2"))[0].ends_with("add: S1 wants x"));
+}
+
+#[test]
+fn reconfiguration_that_cannot_take_effect_is_refused() {
+    assert_one(&failures(&script_on(TEXTBOOK, "S1 wants reconfig")), "new-servers");
+    assert_one(&failures(&script_on(TEXTBOOK, "S1 wants Reconfigure 2")), "Only PMMC");
+    let cluster = format!("{TEXTBOOK}\nservers: 4\nnew-servers: 1");
+    let first = "S1 wants reconfig; S1 proposes reconfig; deliver every accept";
+    assert_eq!(failures(&script_on(&cluster, first)), [""; 0]);
+    assert_one(&failures(&script_on(&cluster, &format!("{first}; S1 wants reconfig"))), "only once");
+}
+
+#[test]
+fn other_bullets_and_no_break_spaces_are_read_as_marks() {
+    let body = "##\u{a0}Second\n\n```ask\nChosen?\n* Maybe\n+No\n– Yes\n•\u{a0}Never,\n-10 is text\n◦Later\no\tSoon\n= Not yet.\n```";
+    let lesson = parse("case", &source(CLUSTER, body)).expect("a lesson");
+    assert_eq!(lesson.parts[1].title, "Second");
+    let [paxoscope::lesson::Item::Ask(question)] = &lesson.parts[1].items[..] else {
+        panic!("expected a question")
+    };
+    let choices: Vec<_> =
+        question.choices.iter().map(|choice| paxoscope::lesson::Inline::plain(&choice.text)).collect();
+    assert_eq!(choices, ["Maybe", "No", "Yes", "Never, -10 is text", "Later", "Soon"]);
 }

@@ -178,9 +178,8 @@ fn impossible_line_names_the_nearest_possible_one() {
         (PLAIN, "P1 prepares 5; ", "deliver prepare(6) P1 -> A2", "deliver prepare P1 -> A2"),
         (PLAIN, "P1 prepares 5; ", "deliver prepare A3 -> P1", "deliver prepare P1 -> A3"),
         (PLAIN, "P1 prepares 5; ", "deliver promise A2 -> P1", "deliver prepare P1 -> A2"),
-        (PLAIN, "P1 prepares 5; deliver every prepare; ", "P1 sends accept", "deliver promise A1 -> P1"),
+        (PLAIN, "P1 prepares 5; ", "P1 sends accept", "deliver prepare P1 -> A1"),
         (PLAIN, &format!("{PROMISED}; "), "deliver every accept", "P1 sends accept"),
-        (PLAIN, "crash P1; ", "P1 prepares", "restart P1"),
         (LOG, "S1 wants x; ", "S1 proposes y", "S1 proposes x"),
     ];
     for (settings, before, line, nearest) in cases {

@@ -134,9 +134,13 @@ fn comment_with_several_possible_ends_gets_a_warning() {
 
 #[test]
 fn html_gets_a_warning_and_notation_does_not() {
-    for (source, count) in
-        [("<a href='b'>c</a>", 1), ("<A HREF=b>c</A>", 1), ("<prepare n=5>", 0), ("<accept n, v>", 0)]
-    {
+    for (source, count) in [
+        ("<font color='b'>c</font>", 1),
+        ("<A HREF=b>c", 1),
+        ("<A HREF=b>c</A>", 0),
+        ("<prepare n=5>", 0),
+        ("<accept n, v>", 0),
+    ] {
         assert_eq!(warnings(source).len(), count, "{source}");
     }
 }

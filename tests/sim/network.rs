@@ -259,8 +259,6 @@ fn proposer_without_a_value_waits_for_a_request() {
     let config = crate::common::cluster(&[("A", "")], &["top"], &[]);
     let mut run = Run::new(config);
     assert!(run.world.acts(run.node("A")).is_empty());
-    let prepare = run.event("A prepares 1");
-    assert_eq!(run.apply(&prepare), Err(NotEnabled::ActNotAllowed));
     assert_eq!(run.rules("ask A foo"), "want");
     run.phase1("A", 1, "top").phase2("A", "top");
     assert_eq!(run.chosen(), "foo");

@@ -3,12 +3,14 @@
 use super::lesson_files::LessonFile;
 use super::paths::{folded, folder_of, is_index, is_markdown, join, stem};
 use super::privacy::Privacy;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Lookup<'a> {
     privacy: &'a Privacy,
     /// Each name by which a file is known, folded, with its path. A file's own path comes before any other name.
     names: Vec<(String, &'a str)>,
+    /// The folder in which Jekyll serves each note that has a permalink, by the note's path.
+    served_in: BTreeMap<&'a str, &'a str>,
     /// The subfolders that have notes but publish none. Their other files probably belong to those notes.
     unpublished_folders: BTreeSet<String>,
 }
@@ -37,7 +39,16 @@ impl<'a> Lookup<'a> {
         let mut unpublished_folders: BTreeSet<String> =
             notes.map(|path| format!("{}/", folder_of(path))).collect();
         unpublished_folders.retain(|folder| !lessons.iter().any(|lesson| lesson.path.starts_with(folder)));
-        Lookup { privacy, names, unpublished_folders }
+        let served_in = |lesson: &'a LessonFile| {
+            let permalink = lesson.manuscript.metadata.get("permalink")?;
+            Some((lesson.path.as_str(), folder_of(permalink.trim_start_matches('/'))))
+        };
+        Lookup {
+            privacy,
+            names,
+            served_in: lessons.iter().filter_map(served_in).collect(),
+            unpublished_folders,
+        }
     }
 
     /// Whether a file would be published if it were found, but should be only if a lesson gives its whole path.
@@ -47,7 +58,7 @@ impl<'a> Lookup<'a> {
             && self.privacy.withholds(path).is_none()
     }
 
-    /// Returns the paths that a destination may stand for: from the linking file, and then from the root.
+    /// Returns the paths that a destination may stand for: from the linking file, its permalink, and the root.
     pub fn candidates(&self, from: &str, to: &str) -> Vec<String> {
         let generator = &self.privacy.generator;
         let rooted = to.strip_prefix(&generator.base_url).filter(|rest| rest.starts_with('/')).unwrap_or(to);
@@ -55,7 +66,13 @@ impl<'a> Lookup<'a> {
         // A site that serves `a.md` at `a/` writes `../b/` for its neighbour.
         let pretty = join(stem(from), to)
             .filter(|_| to.starts_with("../") && (from.contains('/') || to.ends_with('/')));
-        [relative, join(&generator.source, rooted), join("", rooted), pretty].into_iter().flatten().collect()
+        let served =
+            self.served_in.get(from).filter(|_| !to.starts_with('/')).and_then(|folder| join(folder, to));
+        let served = served.and_then(|path| join(&generator.source, &path));
+        [relative, served, join(&generator.source, rooted), join("", rooted), pretty]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// Finds a file by its path, or else by the end of its path, as Obsidian does.

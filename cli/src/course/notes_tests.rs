@@ -278,3 +278,71 @@ fn lecture_is_checked_and_published_beside_the_lessons() {
         assert!(error.starts_with("week6.md:8:1") && error.contains(message), "{error}");
     }
 }
+
+#[test]
+fn html_elements_become_part_of_the_article() {
+    let note = "# Sizes\n\nSee [votes](#two), [below](#cell) and <a href=\"other.md\"><b>the other</b> note</a>.\n\n\
+        <a id=\"two\"></a>\n## Voting\n\n\
+        <table>\n  <caption>Faults</caption>\n  <thead><tr><th>Servers</th><th colspan=\"2\">May fail</th></tr></thead>\n\n    \
+        <tr><td rowspan=\"2\"><a name=\"cell\"></a>- 3<td><code>f &lt; 2</code><td><i>one</i>\n    <tr><td>&gt; 1<td>two\n</table>\n\n\
+        <pre><code>\non <prepare n>:\n\n  if n &gt; p: <b>promise</b> *n*\n</code></pre>\n\n\
+        A <b> is a ballot, <a href=\"javascript:alert(1)\">this</a> is no link, and a<sub>1</sub> votes.\n";
+    let (course, found) = publish(&[("note.md", note), ("other.md", "# Other")]);
+    assert_starts(&found, &["note.md:22:3: warning: The HTML tag <b>"]);
+    assert_article(
+        &course,
+        "note",
+        &[
+            "at=voting\">votes</a>",
+            "at=voting\">below</a>",
+            "<strong>the other</strong> note</a>",
+            "<strong>Faults</strong>",
+            ">- 3</td>",
+            "<code>f &lt; 2</code>",
+            "></td><td>&gt; 1</td><td>two</td>",
+            "on &lt;prepare n&gt;:\n\n  if n &gt; p: promise *n*",
+            "A &lt;b&gt; is a ballot, &lt;a href=",
+            "a<sub>1</sub>",
+        ],
+    );
+}
+
+#[test]
+fn escaped_brackets_around_words_are_text() {
+    let note = "# Notes\n\nAn index \\(optional\\), Paxos \\(2007\\), an \\(RPC\\), a \\(max\\_size\\) and \\(2f+1\\) or \\(n\\).\n\n\
+        Lost message\\(s\\) \\(50%\\), \\(2 of 3\\), \\(Ch. 5\\), \\(10 min\\), and \\(m log m\\).";
+    let (course, _) = publish(&[("note.md", note)]);
+    assert_article(
+        &course,
+        "note",
+        &[
+            "An index (optional), Paxos (2007), an (RPC), a (max_size) and <",
+            "<mi>f</mi>",
+            "<mi>n</mi>",
+            "Lost message(s) (50%), (2 of 3), (Ch. 5), (10 min), and <",
+            "<mi>m</mi>",
+        ],
+    );
+}
+
+#[test]
+fn picture_is_found_relative_to_a_permalink() {
+    for (permalink, path) in
+        [("/roles/", "../static/a.svg"), ("/a/b/", "../../static/a.svg"), ("/a/b.html", "../static/a.svg")]
+    {
+        let note = format!("---\npermalink: {permalink}\n---\n# Roles\n\n![Roles]({path})");
+        let (course, found) = publish(&[("note.md", &note), ("static/a.svg", SVG)]);
+        assert_starts(&found, &[]);
+        assert_article(&course, "note", &["<img"]);
+    }
+}
+
+#[test]
+fn pasted_lists_and_untidy_tables_keep_their_text_and_lines() {
+    let note = "# Notes\n\n•\tone\n\u{a0}\u{a0}- two\n\n\
+        <table>first<tr><td><pre>if n:\n  reply</pre></td></tr><p>Note: kept</p></table>\n";
+    let (course, found) = publish(&[("note.md", note)]);
+    assert_starts(&found, &[]);
+    let code = "<code>if n:</code><br><code>\u{a0}\u{a0}reply</code>";
+    assert_article(&course, "note", &["two</", "<p>first</p>", "<p>Note: kept</p>", code]);
+}

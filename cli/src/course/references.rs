@@ -187,8 +187,9 @@ impl<'a> Resolver<'a> {
         }
         Destination::Link(match self.heading(target, anchor) {
             Some((anchor, stop)) => with_heading(&route(stop), &anchor),
-            None if parse(&target.slug, &target.source)
-                .map_or(true, |lesson| letters(&lesson.title) == letters(anchor)) =>
+            None if parse(&target.slug, &target.source).map_or(true, |lesson| {
+                [String::new(), letters(&lesson.title)].contains(&wanted_heading(target, anchor))
+            }) =>
             {
                 route(0)
             }
@@ -212,7 +213,7 @@ impl<'a> Resolver<'a> {
                 .and_then(|lesson| Ok(headings(&lesson, &run(&lesson)?)))
                 .unwrap_or_default()
         });
-        let wanted = letters(file.manuscript.heading_ids.get(anchor).map_or(anchor, String::as_str));
+        let wanted = wanted_heading(file, anchor);
         // Jekyll drops the number from `2. Quorums`.
         let unnumbered =
             || all.iter().find(|(id, _)| letters(id).trim_start_matches(char::is_numeric) == wanted);
@@ -269,6 +270,11 @@ impl<'a> Resolver<'a> {
             }
         }
     }
+}
+
+/// The letters of the heading that an anchor names, directly or by an id.
+fn wanted_heading(file: &LessonFile, anchor: &str) -> String {
+    letters(file.manuscript.heading_ids.get(anchor).map_or(anchor, String::as_str))
 }
 
 /// Reduces a heading or an anchor to what all tools agree on.

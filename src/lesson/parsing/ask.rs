@@ -40,9 +40,9 @@ pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
     for line in block.lines().map(Span::trim).filter(|line| !line.text.is_empty()) {
-        let (mark, rest) = line.word();
+        let (mark, rest) = split_mark(line);
         match mark.text {
-            "-" | "+" if explanation.is_none() => {
+            text if is_bullet(text) && explanation.is_none() => {
                 let text = Draft { lines: vec![rest] };
                 choices.push(Answer { is_right: mark.text == "+", text, consequence: Draft::default() });
             }
@@ -57,6 +57,23 @@ pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
         }
     }
     Sections { question, choices, explanation }
+}
+
+/// The marks of an answer. Word processors turn a hyphen into a dash or a bullet.
+fn is_bullet(word: &str) -> bool {
+    word.parse().is_ok_and(|mark: char| "+-*‑–—−•◦▪●·➢".contains(mark))
+}
+
+/// Splits off a line's first word, or the mark in `-Yes`. A sign before anything but a letter is text, as in `-10`.
+fn split_mark(line: Span<'_>) -> (Span<'_>, Span<'_>) {
+    let line = line.part(line.text.trim_start_matches('\u{200b}'));
+    let (mark, rest) = line.text.split_at(line.text.chars().next().map_or(0, char::len_utf8));
+    // A star before a letter starts emphasis.
+    if is_bullet(mark) && mark != "*" && rest.starts_with(char::is_alphabetic) {
+        (line.part(mark), line.part(rest))
+    } else {
+        line.word()
+    }
 }
 
 /// Checks that there are at least two choices and that the correct one can be determined: either the author marks it,

@@ -145,7 +145,9 @@ fn read_parts(
     warnings: &mut Vec<LessonError>,
 ) -> Result<Lesson, LessonError> {
     if source.len() > LENGTH_MAX {
-        return Err(Span::within(source, 0..0).error("lesson-too-long", &[]));
+        let kilobytes = |bytes: usize| bytes.div_ceil(1_000).to_string().into();
+        let sizes = [("size", kilobytes(source.len())), ("max", kilobytes(LENGTH_MAX))];
+        return Err(Span::within(source, 0..0).error("lesson-too-long", &sizes));
     }
     let source = &front::normalize(source);
     let front = front::parse(source, warnings)?;

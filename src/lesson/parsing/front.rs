@@ -67,9 +67,19 @@ const BESIDE: [(&str, Option<Beside>); 8] = [
     ("specification", Some(Beside::Spec)),
 ];
 
-/// Removes a byte order mark and converts line endings to `\n`.
+/// Removes a byte order mark, converts line endings to `\n`, and repairs the marks at the start of a line.
 pub(in crate::lesson) fn normalize(source: &str) -> String {
-    source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+    let source = source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    if !source.contains(['\u{a0}', '\u{2007}', '\u{202f}', '\t']) {
+        return source;
+    }
+    let regex = |pattern| regex_lite::Regex::new(pattern).expect("the pattern is valid");
+    // A list that is pasted from Word has a bullet and a tab.
+    let source = regex("(?m)^([ \t]*)[•◦▪●·o\u{f0a7}\u{f0b7}]\t").replace_all(&source, "$1- ");
+    // Many keyboards type a no-break space while Alt is still down from the mark.
+    let mark = regex("(?m)^([ \t\u{a0}]*(?:#+|[-*+>]|[0-9]+[.)]|[a-z-]+:))[ \u{a0}\u{2007}\u{202f}]");
+    mark.replace_all(&source, |found: &regex_lite::Captures<'_>| found[1].replace('\u{a0}', " ") + " ")
+        .into_owned()
 }
 
 /// Parses the front matter: `key: value` lines between two `---` lines. A note without a script needs none.
@@ -237,8 +247,17 @@ impl<'a> Entries<'a> {
             let allowed = setup.cluster().options(key).join(", ");
             let usual =
                 setup.all_settings().into_iter().find(|(other, default)| other == key && !default.is_empty());
-            setup.cluster_mut().set(key, value.text).map_err(|_| {
-                if let Some((_, usual)) = usual.filter(|_| allowed.is_empty()) {
+            let outcome = setup.cluster_mut().set(key, value.text);
+            outcome.map_err(|_| {
+                if let Some((least, most)) =
+                    setup.range_of(key).filter(|_| value.text.parse::<i128>().is_ok())
+                {
+                    let [least, most] = [least, most].map(|bound| bound.to_string().into());
+                    value.error(
+                        "problem-range",
+                        &[("setting", key.to_string().into()), ("least", least), ("most", most)],
+                    )
+                } else if let Some((_, usual)) = usual.filter(|_| allowed.is_empty()) {
                     value.error("lesson-bad-form", &[("text", value.text.into()), ("usual", usual.into())])
                 } else if allowed.is_empty() {
                     value.quoting_error("lesson-bad-setting")

@@ -1,6 +1,7 @@
-//! Recognizes the few HTML tags that notes use for folds, pictures and layout. No tag is ever passed on to the page.
+//! Recognizes the few HTML tags that notes use for folds, pictures, tables, code, links and layout. No tag is ever passed on to the page.
 
 use html5gum::{DefaultEmitter, Token, Tokenizer};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Tags that only arrange their content.
@@ -9,6 +10,70 @@ const LAYOUT: [&str; 7] = ["p", "div", "center", "figure", "figcaption", "pictur
 /// Other common tags. Anything else in angle brackets is probably notation, as in `<prepare n>`.
 const KNOWN: &str = "audio b blockquote code del details em embed font h1 h2 h3 h4 i iframe kbd mark object ol pre script span \
     strong style svg table u ul video";
+
+/// The elements that become part of our own tree, apart from folds and pictures.
+#[derive(Clone, Copy, PartialEq, Eq, strum::EnumString)]
+#[strum(serialize_all = "lowercase")]
+pub(super) enum Element {
+    Table,
+    Pre,
+    /// A link, or the target of one.
+    #[strum(serialize = "a", serialize = "span")]
+    Anchor,
+    #[strum(serialize = "b", serialize = "strong")]
+    Strong,
+    #[strum(serialize = "i", serialize = "em")]
+    Emphasis,
+    #[strum(serialize = "code", serialize = "kbd", serialize = "tt")]
+    Code,
+    #[strum(serialize = "del", serialize = "s", serialize = "strike")]
+    Struck,
+    Sub,
+    Sup,
+}
+
+impl Element {
+    pub fn is_block(self) -> bool {
+        matches!(self, Element::Table | Element::Pre)
+    }
+}
+
+/// Pairs each opening tag with its closing one. A tag without one is notation, as in `<a>`, unless it is an empty anchor.
+pub(super) fn elements(tags: &[Tag]) -> Vec<(Element, Range<usize>)> {
+    let mut elements = Vec::new();
+    let mut open: BTreeMap<&str, Vec<&Tag>> = BTreeMap::new();
+    for tag in tags {
+        let Ok(element) = tag.name.parse() else { continue };
+        let unclosed = open.entry(&tag.name).or_default();
+        if !tag.is_closing {
+            unclosed.push(tag);
+        } else if let Some(opening) = unclosed.pop().filter(|opening| !opening.hides_content()) {
+            elements.push((element, opening.range.start..tag.range.end));
+        }
+    }
+    let targets = open.remove("a").into_iter().flatten().filter(|tag| tag.id().is_some() && tag.has_quotes);
+    elements.extend(targets.map(|tag| (Element::Anchor, tag.range.clone())));
+    elements
+}
+
+/// Returns what stands between an element's opening tag and its closing one.
+pub(super) fn content<'a>(element: &'a str, opening: &Tag) -> &'a str {
+    let rest = &element[opening.range.end..];
+    rest.rsplit_once("</").map_or(rest, |(content, _)| content)
+}
+
+/// Returns code as it is shown: without markup, and with its character references decoded.
+pub(super) fn code_text(html: &str) -> String {
+    let lines = ["<br>", "<br/>", "<br />"].iter().fold(html.to_owned(), |html, tag| html.replace(tag, "\n"));
+    let is_closed =
+        |tag: &Tag| tag.name.parse::<Element>().is_ok() && html.contains(&format!("</{}>", tag.name));
+    let text = without_tags(&lines, &lines, is_closed).replace('<', "&lt;");
+    let strings = Tokenizer::new(&text).flatten().filter_map(|token| match token {
+        Token::String(text) => Some(String::from_utf8_lossy(&text).into_owned()),
+        _ => None,
+    });
+    strings.collect()
+}
 
 pub(super) struct Tag {
     pub range: Range<usize>,
@@ -82,6 +147,11 @@ impl Tag {
     /// The file of an `<img>` tag.
     pub fn picture(&self) -> Option<&str> {
         self.is("img").then(|| self.attribute("src"))?.filter(|path| path.contains('.'))
+    }
+
+    /// The name by which a link can lead to this tag.
+    pub fn id(&self) -> Option<&str> {
+        self.attribute("id").or(self.attribute("name"))
     }
 
     pub fn attribute(&self, name: &str) -> Option<&str> {

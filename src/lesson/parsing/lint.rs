@@ -83,7 +83,10 @@ pub(super) fn script(setup: &Setup, block: Span<'_>) -> Vec<LessonError> {
         let (verb, wanted) = rest.word();
         setup.node_named(name.text).filter(|_| !wanted.text.is_empty())?;
         if verb.is("asks") {
-            return Some(wanted.quoting_error("lesson-asks-value"));
+            let (to, receivers) = wanted.word();
+            let names_receivers =
+                to.is("to") && receivers.items().any(|name| setup.node_named(name.text).is_some());
+            return (!names_receivers).then(|| wanted.quoting_error("lesson-asks-value"));
         }
         value(Some(wanted).filter(|_| verb.is("wants"))?)
     };

@@ -1,6 +1,7 @@
-//! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: most HTML and unsafe links become text,
+//! Converts pulldown-cmark's events into a lesson's blocks. Prose is never an error: unknown HTML and unsafe links become text,
 //! and images become links unless the course supplies them.
 
+mod elements;
 mod footnotes;
 mod inline;
 mod nested;
@@ -26,8 +27,11 @@ pub(in crate::lesson) struct Findings {
     pub references: Vec<Reference>,
     /// Each formula's source and position.
     pub formulas: Vec<(String, Place)>,
-    /// The text of each heading that ends with `{#id}`, by its id.
+    /// The text of the heading to which each id leads: that of a `{#id}` or of an HTML anchor.
     pub heading_ids: BTreeMap<String, String>,
+    /// The anchors that have no heading yet. One that stands alone belongs to the next, and one in the text to the last.
+    loose_ids: Vec<String>,
+    last_heading: String,
     /// The HTML tags that have had their warning.
     tags: Vec<String>,
     /// The labels of footnotes, in the order of their first reference.
@@ -35,6 +39,12 @@ pub(in crate::lesson) struct Findings {
     footnotes: BTreeMap<String, Vec<Block>>,
     /// The indices in `cited` of the footnotes that belong to a fold.
     folded: Vec<usize>,
+}
+
+impl Findings {
+    fn attach_loose_ids(&mut self) {
+        self.heading_ids.extend(self.loose_ids.drain(..).map(|id| (id, self.last_heading.clone())));
+    }
 }
 
 /// A top-level piece of a lesson.
@@ -68,8 +78,12 @@ pub(in crate::lesson) fn parse<'a>(
             Event::Start(Tag::CodeBlock(kind)) => vec![reader.code(&kind, &range)],
             event => reader.block(event, &range, 0).into_iter().map(Piece::Prose).collect(),
         };
+        if !piece.is_empty() {
+            reader.found.attach_loose_ids();
+        }
         pieces.push((piece, cited..reader.found.cited.len()));
     }
+    reader.found.attach_loose_ids();
     // A lesson is read step by step, so a footnote follows the block that first refers to it.
     let mut placed = Vec::new();
     for (mut piece, cited) in pieces {
@@ -127,8 +141,8 @@ struct Reader<'a, 'm> {
     catalogue: Catalogue,
     masked: &'m str,
     found: &'m mut Findings,
-    /// The folds within the current text. They become blocks after it.
-    folds: Vec<Block>,
+    /// The folds, tables and code within the current text. They follow it.
+    blocks_within: Vec<Block>,
     /// The number of quotations around the current element.
     quotes: usize,
     error: Option<LessonError>,
@@ -145,7 +159,7 @@ impl<'a, 'm> Reader<'a, 'm> {
             catalogue,
             masked,
             found,
-            folds: Vec::new(),
+            blocks_within: Vec::new(),
             quotes: 0,
             error: None,
         }
@@ -218,7 +232,7 @@ impl<'a, 'm> Reader<'a, 'm> {
             }
             _ => return self.blocks(depth),
         };
-        [block].into_iter().chain(self.folds.drain(..)).collect()
+        [block].into_iter().chain(self.blocks_within.drain(..)).collect()
     }
 
     /// Reads the text of a heading, without its `{#id}`.
@@ -228,8 +242,10 @@ impl<'a, 'm> Reader<'a, 'm> {
             && let (text, Some(id)) = split_id(&last.clone())
         {
             text.clone_into(last);
-            self.found.heading_ids.insert(id.to_owned(), title_text(&content));
+            self.found.loose_ids.push(id.to_owned());
         }
+        self.found.last_heading = title_text(&content);
+        self.found.attach_loose_ids();
         content
     }
 
@@ -298,9 +314,9 @@ impl<'a, 'm> Reader<'a, 'm> {
             );
             if is_inline || !matches!(event, Event::Start(_) | Event::End(_) | Event::Rule) {
                 self.inline(event, &range, depth, &mut loose);
-                if !self.folds.is_empty() {
+                if !self.blocks_within.is_empty() {
                     end_paragraph(&mut loose, &mut blocks);
-                    blocks.append(&mut self.folds);
+                    blocks.append(&mut self.blocks_within);
                 }
                 continue;
             }

@@ -1,6 +1,6 @@
 //! Hides from the Markdown parser the syntax that it would misread. Byte offsets are preserved.
 //!
-//! A `<details>` element, an `<img>` tag or a formula in `\(…\)` becomes an autolink of the same length. The parser reports
+//! An HTML element that we convert, or a formula in `\(…\)` becomes an autolink of the same length. The parser reports
 //! that as one element, and the reader then looks at the source.
 
 use super::html;
@@ -38,8 +38,14 @@ pub(in crate::lesson) fn mask(source: &str) -> String {
     let events = Parser::new_ext(&untagged, OPTIONS).into_offset_iter();
     let literal: Vec<_> = events.filter(|(event, _)| is_literal(event)).map(|(_, range)| range).collect();
     let is_live = |at: usize| !covers(&literal, at) && !source[..at].ends_with('\\');
-    let tags: Vec<_> = html::tags(source).filter(|tag| is_live(tag.range.start)).collect();
+    let all_tags: Vec<_> = html::tags(source).collect();
+    let tags: Vec<_> = all_tags.iter().filter(|tag| is_live(tag.range.start)).collect();
     let mut hidden = folds(source, &tags);
+    // Markdown may take the rest of a table or of preformatted text for code, so the end need not be live.
+    let elements = html::elements(&all_tags).into_iter().filter(|(_, range)| is_live(range.start));
+    hidden.extend(
+        elements.filter(|(kind, range)| can_hide(*kind, &source[range.clone()])).map(|(_, range)| range),
+    );
     hidden.extend(tags.iter().filter(|tag| tag.picture().is_some()).map(|tag| tag.range.clone()));
     let backslashes = source.match_indices('\\').map(|(at, _)| at).filter(|at| is_live(*at));
     hidden.extend(backslashes.filter_map(|at| Some(at..at + formula_length(source, at)?)));
@@ -61,7 +67,7 @@ pub(super) fn covers(ranges: &[Range<usize>], at: usize) -> bool {
 }
 
 /// Returns the outermost `<details>` elements. One that holds a script or a question stays open, so that its steps remain.
-fn folds(source: &str, tags: &[html::Tag]) -> Vec<Range<usize>> {
+fn folds(source: &str, tags: &[&html::Tag]) -> Vec<Range<usize>> {
     let mut folds = Vec::new();
     let mut open = Vec::new();
     for tag in tags.iter().filter(|tag| tag.is("details")) {
@@ -74,6 +80,15 @@ fn folds(source: &str, tags: &[html::Tag]) -> Vec<Range<usize>> {
     folds.extend(open.first().map(|&start| start..source.len()));
     folds.retain(|range| !has_lesson_block(&source[range.clone()]));
     folds
+}
+
+/// An inline element ends with its paragraph, and no element may swallow a script or a question.
+fn can_hide(element: html::Element, source: &str) -> bool {
+    const INLINE_LENGTH_MAX: usize = 2_000;
+    let is_inline = || {
+        source.len() <= INLINE_LENGTH_MAX && !["\n\n", "\n#", "\n|"].iter().any(|end| source.contains(end))
+    };
+    (element.is_block() || is_inline()) && !has_lesson_block(source)
 }
 
 /// Whether a line opens one of the fenced blocks that have a meaning in a lesson.
@@ -93,13 +108,25 @@ fn formula_length(source: &str, at: usize) -> Option<usize> {
     let (open, close) = delimiters.into_iter().find(|(open, _)| rest.starts_with(open))?;
     let (tex, _) = rest[open.len()..].split_once(close)?;
     // These are also Markdown's escapes for plain brackets, as in `\[1\]` or `\(see above\)`.
-    let has_operator = tex.replace(r"\[", "").contains(['\\', '^', '_', '=', '<', '>', '+', '|']);
-    let has_words =
-        tex.split(|c: char| !c.is_alphabetic()).any(|word| word.len() > 3) && tex.trim().contains(' ');
-    let is_math =
-        has_operator || open.len() == 3 || tex.starts_with([' ', '\n']) || open.ends_with('(') && !has_words;
+    let unescaped =
+        [r"\[", r"\]", r"\_", r"\*"].iter().fold(tex.to_owned(), |tex, escape| tex.replace(escape, ""));
+    let has_operator = unescaped.contains(['\\', '^', '_', '=', '<', '>', '+', '|']);
+    let is_math = has_operator
+        || open.len() == 3
+        || tex.starts_with([' ', '\n'])
+        || open.ends_with('(') && !is_prose(tex) && !source[..at].ends_with(char::is_alphabetic);
     let is_one_block = !["\n\n", "\n#", "`", "~~~"].iter().any(|boundary| tex.contains(boundary));
     (is_math && is_one_block && !tex.trim().is_empty()).then(|| open.len() + tex.len() + close.len())
+}
+
+/// Whether a text without operators has a word, an abbreviation, a year or a unit. A name such as `maxBal` is a variable.
+fn is_prose(text: &str) -> bool {
+    let is_variable = |word: &str| word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase);
+    let is_function = |word: &str| ["log", "ln", "max", "min"].contains(&word) && !text.ends_with(word);
+    let shortest = if text.contains(' ') { 2 } else { 3 };
+    let is_word = |word: &str| word.chars().count() >= shortest && !is_variable(word) && !is_function(word);
+    let has_year = text.split(|c: char| !c.is_ascii_digit()).any(|number| number.len() == 4);
+    text.split(|c: char| !c.is_alphabetic()).any(is_word) || text.ends_with(['.', '!', '?', '%']) || has_year
 }
 
 /// Returns the TeX and the style of a hidden formula.

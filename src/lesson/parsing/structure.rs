@@ -1,5 +1,6 @@
 //! Questions about a lesson's body that need only its outline: its blocks, its code and its first heading.
 
+use super::html;
 use super::mask::{HIDDEN, OPTIONS, formula, mask, unmask};
 use crate::lesson::source::Span;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
@@ -95,7 +96,12 @@ pub(super) fn title(body: &str) -> Option<String> {
             Event::End(TagEnd::Heading(_)) => break,
             Event::Text(text) if text.starts_with(&HIDDEN[1..]) && masked[..range.start].ends_with('<') => {
                 let hidden = body.get(range.start - 1..=range.end).unwrap_or_default();
-                title.extend(hidden.starts_with('\\').then(|| formula(hidden).0));
+                let is_formula = hidden.starts_with('\\');
+                title += &if is_formula {
+                    formula(hidden).0
+                } else {
+                    html::without_tags(hidden, hidden, |_| true)
+                };
             }
             Event::Text(text) | Event::Code(text) | Event::InlineMath(text) => title.push_str(&unmask(&text)),
             Event::SoftBreak => title.push(' '),

@@ -1,6 +1,6 @@
 //! Explains why a step of a script is not enabled.
 
-use crate::protocol::{Act, Node, NodeId, Phase, Role, Setup};
+use crate::protocol::{Act, Grant, Node, NodeId, Phase, Role, Setup, Timer};
 use crate::sim::{Event, NotEnabled, World};
 use crate::text::Label as _;
 use crate::text::{Notation, say, state_word};
@@ -20,14 +20,21 @@ pub(in crate::lesson) fn explain(
 fn failed_condition(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> String {
     let mut args = vec![("node", notation.setup.name(node).into())];
     let state = world.node(node);
-    let next_round = world.acts(node).into_iter().find_map(|act| match act {
-        Act::Prepare { round } => Some(round),
-        _ => None,
-    });
+    let next_round =
+        world.acts(node).into_iter().chain(world.optional_acts(node)).find_map(|act| match act {
+            Act::Prepare { round } => Some(round),
+            _ => None,
+        });
     let proposer = if let Node::Synod(node) = state { node.proposer() } else { None };
-    let is_server = notation.setup.role(node) == Role::Server;
     let key = match (act, proposer, state) {
-        (Act::Prepare { .. }, Some(proposer), _) if proposer.wants.is_none() && !is_server => "unmet-value",
+        (Act::Prepare { .. }, ..) if let Some(grant) = state.grant() => match grant {
+            Grant::To(holder) if holder == node => "unmet-own-lease",
+            Grant::To(holder) => {
+                args.push(("holder", notation.setup.name(holder).into()));
+                "unmet-grant"
+            }
+            Grant::Forgotten => "unmet-forgotten-grant",
+        },
         (Act::SendAccept, Some(proposer), _) if proposer.wants.is_none() && proposer.reported.is_none() => {
             "unmet-value"
         }
@@ -57,6 +64,10 @@ fn failed_condition(notation: &Notation<'_>, world: &World, node: NodeId, act: A
         }
         _ if !has_role(notation.setup, node, act) => "unmet-role",
         (Act::Ask, ..) => "unmet-request",
+        (Act::Prepare { .. }, ..) if notation.setup.has_act(node, act) && state.server().is_some() => {
+            "unmet-member"
+        }
+        (Act::Prepare { .. }, ..) if notation.setup.has_timer(node, Timer::Detector) => "unmet-suspicion",
         _ => {
             let fields: Vec<String> = world.fields(node).iter().map(|field| notation.field(field)).collect();
             args.push(("fields", fields.join(", ").into()));

@@ -104,27 +104,27 @@ pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
     if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
 }
 
-/// Like [`run()`], but an expectation or retry that format version 1 did not check is only a warning, so stored lessons still open.
+/// Like [`run()`], but an expectation or request that format version 1 did not check is only a warning, so stored lessons still open.
 pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
     let items = lesson.parts.iter().flat_map(|part| &part.items);
     let lines = items.flat_map(Item::lines);
     let was_unchecked =
         |line: &&Line| matches!(&line.order, Order::Expect(fact) if fact.was_unchecked(&lesson.setup));
-    let Player { run, failures, unmatched_retries, .. } = with_search_budget(|| play(lesson));
+    let Player { run, failures, futile_requests, .. } = with_search_budget(|| play(lesson));
     let unchecked: Vec<usize> = lines.filter(was_unchecked).map(|line| line.place.line).collect();
     // Version 1 let an expectation pass that cannot match.
     let vacuous = if failures.is_empty() { Vec::new() } else { vacuous::check(lesson, &run) };
     match failures.iter().find(|failure| !unchecked.contains(&failure.line) && !vacuous.contains(failure)) {
         Some(error) => Err(error.clone()),
-        None => Ok((run, unmatched_retries.into_iter().chain(failures).next())),
+        None => Ok((run, futile_requests.into_iter().chain(failures).next())),
     }
 }
 
 /// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
 /// not enabled.
 pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
-    let Player { run, failures, unmatched_retries, .. } = with_search_budget(|| play(lesson));
-    (run, [unmatched_retries, failures].concat())
+    let Player { run, failures, futile_requests, .. } = with_search_budget(|| play(lesson));
+    (run, [futile_requests, failures].concat())
 }
 
 /// Plays a lesson, and returns the lines that pass but probably do not mean what the author intended.
@@ -141,7 +141,7 @@ fn play(lesson: &Lesson) -> Player<'_> {
         weight: 0,
         ballots: BallotLog::default(),
         failures: Vec::new(),
-        unmatched_retries: Vec::new(),
+        futile_requests: Vec::new(),
         warnings: Vec::new(),
     };
     for (index, part) in lesson.parts.iter().enumerate() {
@@ -168,7 +168,8 @@ struct Player<'a> {
     weight: usize,
     ballots: BallotLog,
     failures: Vec<LessonError>,
-    unmatched_retries: Vec<LessonError>,
+    /// The requests that cannot do what they say. They run nonetheless, so that stored lessons still open.
+    futile_requests: Vec<LessonError>,
     warnings: Vec<LessonError>,
 }
 
@@ -260,16 +261,25 @@ impl Player<'_> {
     fn apply_command(&mut self, place: Place, command: &Command) -> Result<(), LessonError> {
         let impossible = |why: String| place.error("lesson-impossible", &[("why", why.into())]);
         let notation = self.notation;
-        let refused = |world: &World, why: String| match nearest::possible_line(&notation, world, command) {
-            Some(line) => impossible(say("lesson-nearest", &[("why", why.into()), ("line", line.into())])),
-            None => impossible(why),
+        let refused = |world: &World, why: String| {
+            let why = if let Some(lines) = nearest::missing_lines(&notation, world, command) {
+                say("lesson-missing-lines", &[("why", why.into()), ("lines", lines.join("; ").into())])
+            } else if let Some(line) = nearest::possible_line(&notation, world, command) {
+                say("lesson-nearest", &[("why", why.into()), ("line", line.into())])
+            } else {
+                why
+            };
+            impossible(why)
         };
         let events = command.events(&notation, &self.world).map_err(|why| refused(&self.world, why))?;
         if let Some(text) = command.unmatched_retry(&self.world) {
-            self.unmatched_retries.push(impossible(say("lesson-retries-nothing", &[("text", text.into())])));
+            self.futile_requests.push(impossible(say("lesson-retries-nothing", &[("text", text.into())])));
         }
         self.steps.clear();
         for event in events {
+            if let Some(reason) = self.world.futility(event.bare()) {
+                self.futile_requests.push(place.error(reason.key(), &[]));
+            }
             let step = self.world.apply(&event);
             let step = step.map_err(|why| {
                 refused(&self.world, refusal::explain(&notation, &self.world, event.bare(), why))

@@ -1,10 +1,16 @@
 //! The commands of a `run` block, and their translation into events.
 
+use super::local_step::{self, About};
 use super::pattern::{self, Pattern};
+use super::synonyms;
+use crate::lesson::source::Span;
 use crate::protocol::saturating_u32;
 use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
 use crate::sim::{Event, MsgId, Packet, World};
 use crate::text::{Notation, say};
+
+/// The most deliveries of `deliver all until quiet`.
+const QUIET_MAX: u32 = 5_000;
 
 /// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +27,8 @@ pub enum Command {
     /// Applies a network action to every message of this kind in flight, oldest first. A release affects only held
     /// messages, and other actions skip them.
     MoveEvery(Verb, MessageKind),
+    /// Delivers the oldest message that is not held, until there is none.
+    DeliverUntilQuiet,
     /// Fires every pending timer of this kind, in node order.
     FireEvery(Timer),
     /// A broadcast that goes only to these nodes. The other copies are dropped at once.
@@ -77,52 +85,6 @@ pub struct Appointment {
     pub(super) later: rpds::List<(Option<crate::sim::Time>, Command)>,
     /// Whether each line holds back all the messages that it matches, as in an earlier release. See `earlier.rs`.
     pub(super) holds_every_match: bool,
-}
-
-/// A kind of local step that applies to one of a node's requests.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum About {
-    /// Proposes the request.
-    Propose,
-    /// Resends the request as a new leader.
-    Resend,
-    /// Executes the request.
-    Execute,
-    /// Replies to the request.
-    Reply,
-}
-
-impl About {
-    const VERBS: [&'static str; 4] = ["proposes", "resends", "executes", "replies"];
-
-    pub(in crate::lesson) fn named(verb: &str) -> Option<Self> {
-        let about = [About::Propose, About::Resend, About::Execute, About::Reply];
-        About::VERBS.iter().position(|other| *other == verb).map(|index| about[index])
-    }
-
-    /// Returns the key of the error message for a node that has no enabled step of this kind.
-    fn unmet(self) -> &'static str {
-        match self {
-            About::Propose => "unmet-propose",
-            About::Resend => "unmet-resend",
-            About::Execute => "unmet-execute",
-            About::Reply => "unmet-reply",
-        }
-    }
-
-    /// A step of this kind.
-    pub(in crate::lesson) fn act(self) -> Act {
-        match self {
-            About::Propose => Act::Propose { place: 0 },
-            About::Resend => Act::Resend { place: 0 },
-            About::Execute => Act::Execute { place: 0 },
-            About::Reply => Act::Reply { place: 0 },
-        }
-    }
-
-    fn matches_act(self, act: Act) -> bool {
-        std::mem::discriminant(&self.act()) == std::mem::discriminant(&act)
-    }
 }
 
 /// A network action on a message.
@@ -211,6 +173,8 @@ impl Command {
             Command::MoveAll(verb, written) => verb.events(world, |packet| {
                 written.as_ref().is_none_or(|(kind, text)| is_described(notation, packet, *kind, text))
             }),
+            Command::DeliverUntilQuiet => deliveries_until_quiet(world)?,
+            Command::Act(node, about, text) => return addressed_step(notation, world, *node, *about, text),
             Command::FireEvery(timer) => {
                 let mut nodes: Vec<NodeId> =
                     world.timers().iter().filter(|t| t.timer == *timer).map(|t| t.node).collect();
@@ -254,7 +218,7 @@ impl Command {
 
     /// Whether the command's drops only take copies out of broadcasts.
     pub(in crate::lesson) fn names_receivers(&self) -> bool {
-        matches!(self, Command::Multicast(..))
+        matches!(self, Command::Multicast(..) | Command::Act(..))
     }
 
     /// Resolves a command that has exactly one event.
@@ -289,7 +253,12 @@ impl Command {
             | Command::MoveAll(..) => {
                 unreachable!("these commands resolve to a list")
             }
-            Command::MoveEvery(..) | Command::FireEvery(_) | Command::Multicast(..) | Command::Given(_) => {
+            Command::MoveEvery(..)
+            | Command::DeliverUntilQuiet
+            | Command::FireEvery(_)
+            | Command::Act(..)
+            | Command::Multicast(..)
+            | Command::Given(_) => {
                 unreachable!("these commands resolve to several events")
             }
             Command::PrepareNext(node) => {
@@ -298,7 +267,6 @@ impl Command {
                 // Without a next ballot, the simulator rejects any prepare and gives the reason.
                 Ok(Event::Act(*node, next.unwrap_or(Act::Prepare { round: 1 })))
             }
-            Command::Act(node, about, value) => local_step(notation, world, *node, *about, value),
             Command::Move(verb, pattern) => match pattern.find_in(notation, world)[..] {
                 [packet] => Ok(verb.event(packet.id)),
                 ref found => {
@@ -311,28 +279,40 @@ impl Command {
     }
 }
 
-/// Finds the step of a kind that a node can take for a request.
-fn local_step(
+fn deliveries_until_quiet(world: &World) -> Result<Vec<Event>, String> {
+    let mut world = world.clone();
+    let mut events = Vec::new();
+    while let Some(packet) = world.in_flight().iter().find(|packet| !packet.is_held) {
+        if events.len() == QUIET_MAX as usize {
+            return Err(say("lesson-never-quiet", &[("count", QUIET_MAX.into())]));
+        }
+        let delivery = Event::Deliver(packet.id);
+        world.apply(&world.by_hand(delivery.clone())).expect("a message in flight can be delivered");
+        events.push(delivery);
+    }
+    Ok(events)
+}
+
+/// Resolves a line such as `S1 proposes x to S2`. The whole text comes first, because a request may be `Pay to C1`.
+fn addressed_step(
     notation: &Notation<'_>,
     world: &World,
     node: NodeId,
     about: About,
-    value: &Value,
-) -> Result<Event, String> {
-    let value_of = |act| request_name(world, node, act);
-    let adopts = about == About::Propose && world.setup().cluster().proposes_adopted_commands();
-    let is_meant = |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
-    let acts: Vec<Act> = world.acts(node).into_iter().filter(is_meant).collect();
-    let name = ("node", notation.setup.name(node).into());
-    match acts.iter().find(|act| value_of(**act).as_deref() == Some(value.as_str())) {
-        Some(act) => Ok(Event::Act(node, *act)),
-        None if world.is_down(node) => Err(say("refused-node-is-down", &[])),
-        None if acts.is_empty() => Err(say(about.unmet(), &[name])),
-        None => {
-            let values: Vec<String> = acts.into_iter().filter_map(value_of).collect();
-            Err(say("lesson-no-such-step", &[name, ("values", values.join(", ").into())]))
-        }
+    text: &Value,
+) -> Result<Vec<Event>, String> {
+    let step = |request| local_step::find(notation, world, node, about, request);
+    let whole = step(text.as_str());
+    match split_receivers(notation, text.as_str()).filter(|_| whole.is_err()) {
+        Some((request, to)) => multicast(notation, world, step(request)?, to),
+        None => Ok(vec![whole?]),
     }
+}
+
+/// Splits `x to S2` into a request and its receivers.
+pub(super) fn split_receivers<'a>(notation: &Notation<'_>, text: &'a str) -> Option<(&'a str, NodeSet)> {
+    let (request, to) = synonyms::arrow(Span::within(text, 0..text.len()))?;
+    Some((request.text, pattern::nodes(notation, to).ok()?.into_iter().collect()))
 }
 
 /// Returns the event, unless it would send a message of this kind with other arguments.
@@ -361,20 +341,6 @@ fn is_described(notation: &Notation<'_>, packet: &Packet, kind: MessageKind, tex
     packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, packet))
 }
 
-/// Names the request of a local step. Of several with the same text, the later ones get an ordinal.
-pub(super) fn request_name(world: &World, node: NodeId, act: Act) -> Option<String> {
-    let text_of = |act| Some(world.node(node).act_value(world.setup(), node, act)?.to_string());
-    let text = text_of(act)?;
-    let is_alike = |other: &Act| {
-        std::mem::discriminant(other) == std::mem::discriminant(&act)
-            && text_of(*other).as_ref() == Some(&text)
-    };
-    Some(match world.acts(node).into_iter().filter(is_alike).position(|other| other == act) {
-        None | Some(0) => text,
-        Some(earlier) => format!("{} {text}", pattern::format_ordinal(earlier + 1)),
-    })
-}
-
 /// Lists the messages in flight in script syntax.
 pub(in crate::lesson) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
     const SHOWN_MAX: usize = 12;
@@ -399,9 +365,16 @@ fn multicast(
 ) -> Result<Vec<Event>, String> {
     // If the event is not enabled, the caller gets the reason when it applies the event.
     let Ok((_, step)) = world.step(&event) else { return Ok(vec![event]) };
-    if let Some(stray) =
-        to.iter().find(|&node| step.sent.iter().chain(&step.lost).all(|packet| packet.to != node))
-    {
+    let is_stray = |&node: &NodeId| step.sent.iter().chain(&step.lost).all(|packet| packet.to != node);
+    if let Some(stray) = to.iter().find(is_stray) {
+        // A client that sends to one server only can be told which.
+        if let Event::Act(client, Act::Ask) = event
+            && let redirected = Event::Act(client, Act::AskAt { server: stray })
+            && world.check(&redirected).is_ok()
+        {
+            let error = || say("lesson-one-receiver", &[("node", notation.setup.name(client).into())]);
+            return if to.len() == 1 { Ok(vec![redirected]) } else { Err(error()) };
+        }
         return Err(say("lesson-not-a-receiver", &[("node", notation.setup.name(stray).into())]));
     }
     let unsent =

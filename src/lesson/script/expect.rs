@@ -101,8 +101,8 @@ impl Expectation {
         !self.applies_to(setup)
             // Version 1 ignored a proposer's belief that a value is chosen.
             || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
-            // Version 1 did not let a server without a value prepare, or announce a result.
-            || (matches!(self.wish, Wish::Refused(_)) && matches!(setup, Setup::Synod(_)) && setup.apart().is_none())
+            // Version 1 did not let a proposer without a value prepare, or a server announce a result.
+            || (matches!(self.wish, Wish::Refused(_)) && matches!(setup, Setup::Synod(_)))
             || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
     }
 

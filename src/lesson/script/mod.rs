@@ -7,6 +7,7 @@ pub(super) mod command;
 pub(super) mod expect;
 pub(super) mod given;
 pub(super) mod line;
+pub(super) mod local_step;
 pub(super) mod names;
 pub(super) mod nearest;
 pub(super) mod pattern;

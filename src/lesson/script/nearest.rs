@@ -1,12 +1,67 @@
-//! Finds the possible line that is nearest to an impossible one.
+//! Finds the lines that would make an impossible line possible, or else the possible line that is nearest to it.
 
-use super::command::{Command, Verb};
+use super::command::{Command, Verb, split_receivers};
+use super::local_step::About;
 use super::pattern::{self, Pattern};
 use super::record::script_line;
 use crate::protocol::{Act, MessageKind, NodeId, Timer};
 use crate::sim::{Event, Packet, World};
 use crate::text::{Notation, in_english};
+use std::collections::VecDeque;
 use std::mem::discriminant;
+
+/// The limits of the search for missing lines: their number, and the inputs that it tries for each.
+const MISSING_LINES_MAX: usize = 3;
+const INPUTS_MAX: usize = 6;
+
+/// Returns the fewest lines after which a node can take a step, if it only lacks some input.
+pub(in crate::lesson) fn missing_lines(
+    notation: &Notation<'_>,
+    world: &World,
+    command: &Command,
+) -> Option<Vec<String>> {
+    let (node, request) = match command {
+        Command::Multicast(command, _) => return missing_lines(notation, world, command),
+        // If the node could propose something else, the request is more probably misspelt than missing.
+        Command::Act(node, About::Propose, request) if world.acts(*node).is_empty() => (*node, Some(request)),
+        Command::Act(node, ..) | Command::Happen(Event::Act(node, _)) | Command::PrepareNext(node) => {
+            (*node, None)
+        }
+        _ => return None,
+    };
+    let requests = request.into_iter().flat_map(|text| {
+        split_receivers(notation, text.as_str())
+            .map(|(request, _)| request)
+            .into_iter()
+            .chain([text.as_str()])
+    });
+    let is_possible = |world: &World| {
+        command
+            .events(notation, world)
+            .is_ok_and(|events| events.iter().take(1).all(|it| world.check(it).is_ok()))
+    };
+    let is_input = |world: &World, event: &Event| match event {
+        Event::Deliver(id) => world.packet(*id).is_some_and(|packet| packet.to == node),
+        Event::Fire(_, timer) => world.is_lease_timer(*timer) && world.keeps_lease_order(event),
+        _ => false,
+    };
+    let mut frontier = VecDeque::from([(world.clone(), Vec::new())]);
+    while let Some((world, lines)) = frontier.pop_front().filter(|(_, lines)| lines.len() < MISSING_LINES_MAX)
+    {
+        let inputs = world.progress().into_iter().filter(|event| is_input(&world, event));
+        let requests = requests.clone().map(|request| world.new_request(node, request));
+        for event in [Event::Restart(node)].into_iter().chain(inputs.take(INPUTS_MAX)).chain(requests) {
+            let Ok((next, _)) = world.step(&world.by_hand(event.clone())) else { continue };
+            let Some(line) = script_line(notation, &world, &event) else { continue };
+            let lines = [lines.clone(), vec![line]].concat();
+            if is_possible(&next) {
+                return Some(lines);
+            }
+            frontier.push_back((next, lines));
+        }
+    }
+    None
+}
 
 /// Returns a line that is possible in this state, and has the most in common with a command that is not.
 pub(in crate::lesson) fn possible_line(

@@ -187,13 +187,14 @@ impl Recorder<'_> {
 
     fn action_text(&self, world: &World, node: NodeId, act: Act) -> Option<String> {
         let about = |verb: &str| {
-            let value = super::command::request_name(world, node, act)?;
+            let value = super::local_step::request_name(world, node, act)?;
             Some(format!("{verb} {value}"))
         };
         let sends = |kind: MessageKind| Some(format!("sends {}", in_english(|| self.notation.kind(kind))));
         match act {
             Act::Prepare { round } => Some(format!("prepares {round}")),
             Act::Ask => Some("asks".to_owned()),
+            Act::AskAt { server } => Some(format!("asks to {}", self.notation.setup.name(server))),
             Act::SendAccept => sends(MessageKind::Accept),
             Act::SendSuccess => sends(MessageKind::Success),
             Act::SendCheck => sends(MessageKind::Check),

@@ -1,7 +1,8 @@
 //! Parses the commands of a `run` block.
 
 use super::arguments::{Arguments, split_name};
-use super::command::{About, Command, Verb};
+use super::command::{Command, Verb};
+use super::local_step::About;
 use super::synonyms::{first_word, keyword};
 use super::{pattern, synonyms};
 use crate::lesson::LessonError;
@@ -18,6 +19,9 @@ pub(in crate::lesson) fn commands(
     let (first, rest) = text.word();
     let first = first_word(notation, first);
     if let Some(verb) = Verb::named(&first) {
+        if verb == Verb::Deliver && is_until_quiet(rest) {
+            return Ok(vec![Command::DeliverUntilQuiet]);
+        }
         if let Some(messages) = every(rest) {
             return Ok(vec![move_every(notation, verb, messages)?]);
         }
@@ -50,6 +54,13 @@ pub(in crate::lesson) fn commands(
         _ => return Ok(vec![addressed_action(notation, text)?]),
     };
     Ok(vec![Command::Happen(event)])
+}
+
+/// Whether the text after `deliver` is `all until quiet`, with or without `all` and `messages`.
+fn is_until_quiet(text: Span<'_>) -> bool {
+    let words: Vec<String> = every(text).unwrap_or(text).items().map(keyword).collect();
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    matches!(words[..], ["until", "quiet"] | ["message" | "messages", "until", "quiet"])
 }
 
 /// Parses the text after `every`: a kind, a message with its arguments, or nothing.

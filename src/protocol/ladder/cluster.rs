@@ -134,6 +134,10 @@ impl Cluster for Config {
         Config::written_operation(self, command)
     }
 
+    fn servers_added_by(&self, command: &Value) -> Option<u8> {
+        (self.is_textbook() && command.as_str() == textbook::RECONFIGURE).then(|| self.new_servers())
+    }
+
     fn key(&self) -> &'static str {
         if self.is_textbook() { textbook::KEY } else { self.rung.key() }
     }

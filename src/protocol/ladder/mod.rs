@@ -308,7 +308,7 @@ impl Node {
     pub fn act_value(&self, ctx: Context<'_>, act: Act) -> Option<Value> {
         match self {
             Node::Server(server) => server.act_value(ctx, act),
-            Node::Client(client) => (act == Act::Ask).then(|| ctx.config.request(ctx.me, client.sent)),
+            Node::Client(client) => act.is_ask().then(|| ctx.config.request(ctx.me, client.sent)),
         }
     }
 }
@@ -336,6 +336,9 @@ impl super::Actor for Node {
             }
             // The user can make a client give up on its request and send the next one.
             (Node::Client(_), Act::Ask) if ctx.config.has_retrying_clients() => true,
+            (Node::Client(_), Act::AskAt { server }) => {
+                ctx.config.has_retrying_clients() && server.0 < ctx.config.servers
+            }
             _ => self.acts(ctx).contains(&act),
         }
     }

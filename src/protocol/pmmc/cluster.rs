@@ -178,6 +178,10 @@ impl Cluster for Config {
         }
     }
 
+    fn has_configurations(&self) -> bool {
+        true
+    }
+
     fn written_operation(&self, command: &Value) -> Option<&str> {
         crate::protocol::store::written(self.application, &self.operations, command)
     }

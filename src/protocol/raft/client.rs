@@ -16,8 +16,9 @@ pub struct Client {
 
 impl Client {
     /// Sends a command to the server that answered last (§8).
-    pub(super) fn submit(&mut self, command: Value, out: &mut Out) {
-        let to = self.answered.as_ref().map_or(NodeId(0), |(_, server)| *server);
+    pub(super) fn submit(&mut self, command: Value, addressee: Option<NodeId>, out: &mut Out) {
+        let answered_last = self.answered.as_ref().map(|(_, server)| *server);
+        let to = addressee.or(answered_last).unwrap_or(NodeId(0));
         out.rule(Rule::SendCommand { value: command.clone(), to });
         out.observe(Observation::Asked(command.clone()));
         out.send(to, Message::Request(command.clone()));

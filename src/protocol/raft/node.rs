@@ -66,13 +66,14 @@ impl Actor for Node {
     }
 
     /// The user can make a client give up on its command and send the next one.
-    fn allows(&self, _: Context<'_>, act: Act) -> bool {
-        matches!((self, act), (Node::Client(_), Act::Ask))
+    fn allows(&self, ctx: Context<'_>, act: Act) -> bool {
+        let has_receiver = act.addressee().is_none_or(|server| server.0 < ctx.config.servers);
+        matches!(self, Node::Client(_)) && act.is_ask() && has_receiver
     }
 
-    fn on_act(&mut self, ctx: Context<'_>, _: Act, out: &mut Out) {
+    fn on_act(&mut self, ctx: Context<'_>, act: Act, out: &mut Out) {
         if let Node::Client(client) = self {
-            client.submit(ctx.config.command(ctx.me, client.sent), out);
+            client.submit(ctx.config.command(ctx.me, client.sent), act.addressee(), out);
             client.sent += 1;
         }
     }
@@ -91,7 +92,7 @@ impl Actor for Node {
                 out.observe(Observation::Asked(command.clone()));
                 server.on_command(ctx, command, None, out);
             }
-            Node::Client(client) => client.submit(command, out),
+            Node::Client(client) => client.submit(command, None, out),
         }
     }
 

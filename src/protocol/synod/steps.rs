@@ -3,9 +3,9 @@
 //! Sending accept requests is a separate step from reaching a quorum of promises, because the proposer may crash or
 //! receive another promise in between. Eager mode takes that step immediately.
 //!
-//! A server in both roles has two optional ways to spread the result: it can announce a chosen value, and it can run a
-//! ballot without a value of its own to find one out (§2.3). Both are allowed but never listed, so that schedulers, and
-//! therefore seeds, do not depend on them.
+//! A proposer can run a ballot without a value of its own, to find out what was chosen (§2.3). A server in both roles can
+//! also announce a chosen value. Both steps are allowed but never listed, so that schedulers, and therefore seeds, do not
+//! depend on them.
 
 use super::{Adoption, Config, Context, Layout, Learning, Out, Proposer, Rule, variants};
 use crate::protocol::{Act, Ballot, Phase, Timer, Value};
@@ -23,8 +23,8 @@ impl Proposer {
     pub(super) fn optional_acts(&self, ctx: Context<'_>) -> Vec<Act> {
         let inquiry =
             self.next_round(ctx).filter(|_| self.wants.is_none()).map(|round| Act::Prepare { round });
-        let acts = inquiry.into_iter().chain([Act::SendSuccess]);
-        acts.filter(|&act| ctx.config.layout == Layout::Together && self.allows(ctx, act)).collect()
+        let announcement = (ctx.config.layout == Layout::Together).then_some(Act::SendSuccess);
+        inquiry.into_iter().chain(announcement).filter(|&act| self.allows(ctx, act)).collect()
     }
 
     pub(super) fn allows(&self, ctx: Context<'_>, act: Act) -> bool {
@@ -33,10 +33,7 @@ impl Proposer {
             // or, for plain integers, come from disjoint sequences. An explicitly given integer may belong to another
             // proposer, which §2.5 forbids. Like overlapping sequences, this is allowed: the `shared-numbers`
             // experiment shows the consequences, and the checker detects them.
-            Act::Prepare { round } => {
-                (self.wants.is_some() || ctx.config.layout == Layout::Together)
-                    && (self.last.unwrap_or(0) + 1..=Config::ROUND_MAX).contains(&round)
-            }
+            Act::Prepare { round } => (self.last.unwrap_or(0) + 1..=Config::ROUND_MAX).contains(&round),
             Act::SendAccept => {
                 let adopts = self.reported.is_some() && ctx.config.adoption != Adoption::Own;
                 variants::proposer::may_send_accept(self, ctx.config) && (self.wants.is_some() || adopts)

@@ -49,6 +49,8 @@ pub enum FileError {
     TooManyEvents(usize),
     /// The number of named moments exceeds [`NAMES_MAX`].
     TooManyNames(usize),
+    /// The number of characters in a moment's name exceeds [`MOMENT_NAME_MAX`].
+    LongName(usize),
     /// The file is not valid JSON.
     NotJson(NotJson),
     /// The file is JSON but not a Paxoscope run.
@@ -212,7 +214,11 @@ fn read_names(json: &Json) -> Result<Vec<(MomentId, String)>, FileError> {
         return Err(FileError::TooManyNames(names.len()));
     }
     let read = |name: &Json| {
-        let text = member(name, "name", |value| short_text(value, MOMENT_NAME_MAX))?;
+        let text = member(name, "name", |value| short_text(value, FILE_MAX))?;
+        let length = text.chars().count();
+        if length > MOMENT_NAME_MAX {
+            return Err(FileError::LongName(length));
+        }
         Ok((MomentId(member(name, "moment", as_number)?), text))
     };
     names.iter().map(read).collect()

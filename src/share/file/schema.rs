@@ -251,6 +251,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
             _,
             Act::Propose { place } | Act::Resend { place } | Act::Execute { place } | Act::Reply { place },
         ) => ("place", json!(place)),
+        Event::Act(_, Act::AskAt { server }) => ("to", node(*server)),
         Event::Fire(_, timer) => ("timer", json!(timer.key())),
         Event::Deliver(id)
         | Event::Drop(id)
@@ -286,7 +287,7 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
         Event::Act(_, Act::Begin) => "begin",
         Event::Act(_, Act::SendCommit) => "send-commit",
         Event::Act(_, Act::SendAbort) => "send-abort",
-        Event::Act(_, Act::Ask) => "ask",
+        Event::Act(_, Act::Ask | Act::AskAt { .. }) => "ask",
         Event::Act(_, Act::Propose { .. }) => "propose",
         Event::Act(_, Act::Resend { .. }) => "resend",
         Event::Act(_, Act::Execute { .. }) => "execute",
@@ -349,7 +350,9 @@ fn read_bare_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
         "begin" => Event::Act(node()?, Act::Begin),
         "send-commit" => Event::Act(node()?, Act::SendCommit),
         "send-abort" => Event::Act(node()?, Act::SendAbort),
-        "ask" => Event::Act(node()?, Act::Ask),
+        "ask" => {
+            Event::Act(node()?, optional(json, "to", named)?.map_or(Act::Ask, |server| Act::AskAt { server }))
+        }
         "propose" => Event::Act(node()?, Act::Propose { place: place()? }),
         "resend" => Event::Act(node()?, Act::Resend { place: place()? }),
         "execute" => Event::Act(node()?, Act::Execute { place: place()? }),

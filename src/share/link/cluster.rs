@@ -118,7 +118,7 @@ pub(crate) fn read_cluster(bits: &mut BitReader<'_>) -> Result<Head, LinkError> 
 fn parse_query(query: &str) -> Result<Setup, LinkError> {
     parse_as_listed(query).map_err(|error| match error {
         ClusterError::Protocol(_) | ClusterError::Setting(_) => LinkError::Newer,
-        ClusterError::Value { .. } => LinkError::Damaged,
+        ClusterError::Value { .. } | ClusterError::OutOfRange { .. } => LinkError::Damaged,
         ClusterError::Config(error) => LinkError::Cluster(error),
     })
 }

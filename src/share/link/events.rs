@@ -52,6 +52,8 @@ mod act {
     pub const RESEND: u64 = 10;
     pub const EXECUTE: u64 = 11;
     pub const REPLY: u64 = 12;
+    /// Followed by the server's index.
+    pub const ASK_AT: u64 = 13;
 }
 
 /// Returns a timer's code, which never changes its meaning.
@@ -212,6 +214,7 @@ fn write_act(bits: &mut BitWriter, world: &World, node: NodeId, step: Act) {
         Act::SendCommit => bits.number(act::SEND_COMMIT, 0),
         Act::SendAbort => bits.number(act::SEND_ABORT, 0),
         Act::Ask => bits.number(act::ASK, 0),
+        Act::AskAt { server } => write_indexed_act(bits, act::ASK_AT, server.0.into()),
         Act::Propose { place } => write_indexed_act(bits, act::PROPOSE, place),
         Act::Resend { place } => write_indexed_act(bits, act::RESEND, place),
         Act::Execute { place } => write_indexed_act(bits, act::EXECUTE, place),
@@ -296,6 +299,9 @@ fn read_act(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError>
             Act::Prepare { round: u32::try_from(bits.number(5)?).map_err(|_| LinkError::Damaged)? }
         }
         act::ASK => Act::Ask,
+        act::ASK_AT => {
+            Act::AskAt { server: NodeId(u8::try_from(read_index(bits)?).map_err(|_| LinkError::Damaged)?) }
+        }
         act::PROPOSE => Act::Propose { place: read_index(bits)? },
         act::RESEND => Act::Resend { place: read_index(bits)? },
         act::EXECUTE => Act::Execute { place: read_index(bits)? },

@@ -23,6 +23,29 @@ pub enum ClusterError {
     },
     /// The cluster configuration is invalid.
     Config(ConfigError),
+    /// A setting's number lies outside its range.
+    OutOfRange {
+        /// The setting's key.
+        setting: String,
+        /// The smallest valid number.
+        least: u32,
+        /// The largest valid number.
+        most: u32,
+    },
+}
+
+impl ClusterError {
+    /// Says why a cluster has refused a setting.
+    #[doc(hidden)]
+    pub fn of_setting(error: SettingError, setup: &Setup, setting: &str, value: &str) -> Self {
+        let range = setup.range_of(setting).filter(|_| value.trim().parse::<i128>().is_ok());
+        let setting = setting.to_owned();
+        match (error, range) {
+            (SettingError::Unknown, _) => ClusterError::Setting(setting),
+            (SettingError::Bad, Some((least, most))) => ClusterError::OutOfRange { setting, least, most },
+            (SettingError::Bad, None) => ClusterError::Value { setting, value: value.to_owned() },
+        }
+    }
 }
 
 /// The quorum size that scales with the number of acceptors. It can replace either number or both.
@@ -77,10 +100,8 @@ fn parse_settings<'a>(
     for (setting, value) in pairs.filter(|(setting, _)| *setting != "protocol") {
         let bad = || ClusterError::Value { setting: setting.to_owned(), value: value.to_owned() };
         let decoded = unescaped(value).ok_or_else(bad)?;
-        setup.cluster_mut().set(setting, &decoded).map_err(|error| match error {
-            SettingError::Unknown => ClusterError::Setting(setting.to_owned()),
-            SettingError::Bad => bad(),
-        })?;
+        let outcome = setup.cluster_mut().set(setting, &decoded);
+        outcome.map_err(|error| ClusterError::of_setting(error, &setup, setting, value))?;
     }
     setup.cluster().validate().map_err(ClusterError::Config)?;
     Ok(setup)

@@ -7,7 +7,44 @@ use crate::protocol::store::Operation;
 use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Role, Setup, Timer, Value};
 use crate::sim::{Event, World};
 
+/// Why a reconfiguration would be an ordinary command without any effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Futility {
+    NoNewServers,
+    AlreadyChosen,
+    NoConfigurations,
+}
+
+impl Futility {
+    /// The key of the explanation in the text catalogue.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            Futility::NoNewServers => "reconfig-no-new-servers",
+            Futility::AlreadyChosen => "reconfig-again",
+            Futility::NoConfigurations => "reconfig-no-configuration",
+        }
+    }
+}
+
 impl World {
+    /// Returns `None` unless the event asks for a reconfiguration that cannot take effect. It stays enabled, because
+    /// stored runs may have one.
+    pub(crate) fn futility(&self, event: &Event) -> Option<Futility> {
+        let Event::Request(_, command) = event else { return None };
+        let cluster = self.setup().cluster();
+        if matches!(Operation::parse(command.as_str()), Operation::Reconfigure(_)) {
+            let is_plain = cluster.first_slot().is_some() && !cluster.has_configurations();
+            return is_plain.then_some(Futility::NoConfigurations);
+        }
+        if cluster.servers_added_by(command)? == 0 {
+            return Some(Futility::NoNewServers);
+        }
+        let mut chosen = self.ledger().choices().iter().map(|choice| &choice.proposal.value);
+        chosen
+            .any(|other| cluster.servers_added_by(other).is_some() && other != command)
+            .then_some(Futility::AlreadyChosen)
+    }
+
     /// Returns the event that gives a node a new request, even if an earlier one had the same text.
     #[doc(hidden)]
     pub fn new_request(&self, node: NodeId, text: &str) -> Event {

@@ -2,8 +2,9 @@
 //! phases are in `rules_phases.rs`, §2.3 to §2.5 in `rules_progress.rs`.
 
 use crate::common::{ALL, Run, cluster, two};
+use paxoscope::protocol::Act;
 use paxoscope::protocol::synod::{Adoption, Config};
-use paxoscope::sim::NotEnabled;
+use paxoscope::sim::{Event, NotEnabled};
 
 // §2.1: only a value that has been proposed may be chosen.
 #[test]
@@ -16,14 +17,14 @@ fn only_a_proposed_value_is_chosen() {
     assert_eq!(run.chosen(), "foo");
 }
 
-// §2.1: if no value is proposed, then no value should be chosen. A proposer without a value cannot prepare, and no
+// §2.1: if no value is proposed, then no value should be chosen. A proposer without a value cannot propose, and no
 // number of promises chooses a value.
 #[test]
 fn no_value_is_chosen_unless_proposed() {
     let mut run = Run::new(cluster(&[("A", "foo"), ("B", "")], &["top", "mid", "bot"], &["l1"]));
-    let prepares = run.event("B prepares 1");
-    assert_eq!(run.apply(&prepares), Err(NotEnabled::ActNotAllowed));
-    for round in 1..20 {
+    let proposes = Event::Act(run.phase1("B", 1, ALL).node("B"), Act::SendAccept);
+    assert_eq!(run.apply(&proposes), Err(NotEnabled::ActNotAllowed));
+    for round in 2..20 {
         run.phase1("A", round, ALL).play(&["crash A", "restart A"]);
     }
     assert!(run.world.ledger().proposed.is_empty());

@@ -46,7 +46,7 @@ impl Reader<'_, '_> {
                 text(&plain)
             }
             Event::Html(markup) | Event::InlineHtml(markup) => {
-                self.tag(range, content).unwrap_or_else(|| text(&markup))
+                self.tag(range).unwrap_or_else(|| text(&markup))
             }
             Event::Code(code) => Inline::Code(unmask(&code)),
             Event::InlineMath(tex) => Inline::Math(unmask(&tex), MathStyle::Inline),
@@ -73,22 +73,13 @@ impl Reader<'_, '_> {
         append(content, inline);
     }
 
-    /// Reads `<br>`, or the end of a subscript or superscript of plain text. Other tags stay text.
-    fn tag(&mut self, range: &Range<usize>, content: &mut [Inline]) -> Option<Inline> {
+    /// Reads `<br>`. Other tags that were not hidden stay text.
+    fn tag(&mut self, range: &Range<usize>) -> Option<Inline> {
         self.warn_about_tags(range);
-        let tag = html::tags(&self.body[range.clone()]).next()?;
-        let (opening, style) = match &*tag.name {
-            _ if tag.is("br") => return Some(Inline::Break),
-            "sub" if tag.is_closing => ("<sub>", TextStyle::Subscript),
-            "sup" if tag.is_closing => ("<sup>", TextStyle::Superscript),
-            _ => return None,
-        };
-        let Some(Inline::Text(before)) = content.last_mut() else { return None };
-        let inner = before.split_off(before.rfind(opening)?).split_off(opening.len());
-        Some(Inline::Styled(style, vec![Inline::Text(inner)]))
+        html::tags(&self.body[range.clone()]).next()?.is("br").then_some(Inline::Break)
     }
 
-    /// Reads a formula, a picture or a fold that was hidden from the Markdown parser.
+    /// Reads a formula or an HTML element that was hidden from the Markdown parser.
     fn hidden(&mut self, range: &Range<usize>, depth: usize) -> Inline {
         self.skip();
         let source = self.unquoted(range);
@@ -97,6 +88,9 @@ impl Reader<'_, '_> {
             return Inline::Math(tex, style);
         }
         let tag = html::tags(&source).next();
+        if let Some((tag, element)) = tag.as_ref().and_then(|tag| Some((tag, tag.name.parse().ok()?))) {
+            return self.element(element, tag, &source, range, depth);
+        }
         let Some((to, alt)) = tag.as_ref().and_then(|tag| Some((tag.picture()?, tag.attribute("alt"))))
         else {
             self.details(&source, range, depth);
@@ -157,7 +151,7 @@ impl Reader<'_, '_> {
     }
 
     /// Records a reference, and returns what the course makes of it. The text defaults to the destination.
-    fn link(
+    pub(super) fn link(
         &mut self,
         to: &str,
         is_picture: bool,

@@ -8,7 +8,7 @@ use crate::lesson::source::Span;
 use std::ops::Range;
 
 impl Reader<'_, '_> {
-    /// Reads a `<details>` element into [`Reader::folds`].
+    /// Reads a `<details>` element into [`Reader::blocks_within`].
     pub(super) fn details(&mut self, source: &str, range: &Range<usize>, depth: usize) {
         if !source.to_lowercase().contains("</details") {
             self.found.warnings.push(self.at(range).error("lesson-open-details", &[]));
@@ -18,7 +18,7 @@ impl Reader<'_, '_> {
             self.label(&summary, range, depth),
             self.fold_content(|reader| reader.nested(&content, range, depth)),
         );
-        self.folds.push(fold);
+        self.blocks_within.push(fold);
     }
 
     /// Reads a quotation that starts with `[!note] Title`. A minus sign after the bracket folds it.
@@ -42,7 +42,7 @@ impl Reader<'_, '_> {
         Some(Block::Quote(content))
     }
 
-    /// Reads an HTML block. Its pictures and folds are kept, its layout is dropped, and other tags stay text.
+    /// Reads an HTML block. The elements that we know are kept, its layout is dropped, and other tags stay text.
     pub(super) fn html_block(&mut self, range: &Range<usize>, depth: usize) -> Vec<Block> {
         self.warn_about_tags(range);
         let source = &self.body[range.clone()];
@@ -104,7 +104,7 @@ impl Reader<'_, '_> {
     }
 
     /// Parses text that was taken from `range`. It can use the link definitions and footnotes of the text around it.
-    fn nested(&mut self, text: &str, range: &Range<usize>, depth: usize) -> Vec<Block> {
+    pub(super) fn nested(&mut self, text: &str, range: &Range<usize>, depth: usize) -> Vec<Block> {
         if depth > DEPTH_MAX {
             return vec![Block::Code(text.to_owned())];
         }

@@ -369,7 +369,7 @@ impl<'a> Replayer<'a> {
 }
 
 fn is_request(step: &Step) -> bool {
-    matches!(step.event, Event::Request(..) | Event::Act(_, Act::Ask))
+    matches!(step.event, Event::Request(..) | Event::Act(_, Act::Ask | Act::AskAt { .. }))
 }
 
 /// Returns an event that sets the timing, with other draws. Returns `None` for any other event.

@@ -149,6 +149,10 @@ impl Claim {
                 (world.setup().chooses(voters) == *is_closed)
                     .then(|| say("lesson-ballot-voters", &[("count", voters.len().into())]))
             }
+            // No command has that name, so the claim would hold for the wrong reason.
+            Claim::Possible(facts, false) if let Some(command) = named_by_operation(world.setup(), facts) => {
+                Some(say("lesson-name-the-command", &[("command", command.as_str().into())]))
+            }
             Claim::Possible(facts, is_possible) => match exactly_possible(world, facts) {
                 Some(found) => (found != *is_possible)
                     .then(|| say(if found { "lesson-is-possible" } else { "lesson-is-impossible" }, &[])),
@@ -163,6 +167,18 @@ impl Claim {
             },
         }
     }
+}
+
+/// Returns a generated command, such as `A`, if the facts give its operation as a chosen value.
+fn named_by_operation(setup: &Setup, facts: &[Expectation]) -> Option<Value> {
+    let is_listed = |operation: &str| {
+        facts.iter().any(|fact| {
+            matches!(&fact.wish, Wish::Chosen(names) | Wish::Claim(Claim::ChosenIn(_, names))
+                if names.contains(&normalized(operation)))
+        })
+    };
+    let mut commands = ('A'..='Z').map(|letter| Value::new(&letter.to_string()));
+    commands.find(|command| setup.cluster().written_operation(command).is_some_and(is_listed))
 }
 
 /// Returns the acceptors that have voted in a ballot, or that no binding promise keeps from it.

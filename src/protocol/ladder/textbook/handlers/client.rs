@@ -9,11 +9,11 @@ impl Client {
     /// *Implementing Replicated Logs with Paxos*).
     pub(super) fn handle(&mut self, ctx: Context<'_>, input: Input<'_>, out: &mut Out) {
         match input {
-            Input::Act(_) => {
+            Input::Act(act) => {
                 self.sent += 1;
-                self.submit(ctx, ctx.config.request(ctx.me, self.sent - 1), out);
+                self.submit(ctx, ctx.config.request(ctx.me, self.sent - 1), act.addressee(), out);
             }
-            Input::Request(value) => self.submit(ctx, value, out),
+            Input::Request(value) => self.submit(ctx, value, None, out),
             Input::Timer(_) => {
                 let Some(value) = &self.waits_for else { return };
                 out.rule(Rule::RetryRequest { value: value.clone() });
@@ -27,8 +27,9 @@ impl Client {
         }
     }
 
-    fn submit(&mut self, ctx: Context<'_>, value: Value, out: &mut Out) {
-        let to = self.seen.last().map_or(NodeId(0), |(_, server)| *server);
+    fn submit(&mut self, ctx: Context<'_>, value: Value, addressee: Option<NodeId>, out: &mut Out) {
+        let answered_last = self.seen.last().map(|(_, server)| *server);
+        let to = addressee.or(answered_last).unwrap_or(NodeId(0));
         out.rule(Rule::SendRequest { value: ctx.config.in_full(&value), to });
         out.observe(ctx.config.invocation(value.clone()));
         send(ctx, [to].into_iter(), &value, out);

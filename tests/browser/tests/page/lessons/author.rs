@@ -166,7 +166,7 @@ async fn unsaved_draft_shows_a_warning() -> Result<()> {
 async fn math_and_tables_render_and_html_stays_text() -> Result<()> {
     let source = TEA.replace("Is there tea?", "Is $n \\geq 3$?").replace(
         "```run",
-        "$n < \\frac{a}{2} \\text{<img src=x>}$ <i>raw</i> $\\big(\\cancel{n=1}\\big) \\color{red}{n}$\n\n\
+        "$n < \\frac{a}{2} \\text{<img src=x>}$ <font>raw</font> $\\big(\\cancel{n=1}\\big) \\color{red}{n}$\n\n\
          $$\\begin{aligned}a&=b\\\\cde&=f\\end{aligned}$$\n\n| a |\n|-|\n| 1 |\n\n```run",
     );
     let link = paxoscope::share::write_own_link(&source).unwrap();
@@ -176,14 +176,14 @@ async fn math_and_tables_render_and_html_stays_text() -> Result<()> {
         page.wait_for(".lesson h2 math").await?;
         for condition in [
             "document.querySelector('mfrac') instanceof MathMLElement",
-            "!document.querySelector('.told :is(img, i, code)')",
+            "!document.querySelector('.told :is(img, font, code)')",
             "getComputedStyle(document.querySelector('.mop-negated')).backgroundImage.includes('gradient')",
             "[...document.querySelectorAll('mi')].some(it => getComputedStyle(it).color === 'rgb(255, 0, 0)')",
             "new Set([...document.querySelectorAll('mtd > mo')].map(it => Math.round(it.getBoundingClientRect().left))).size === 1",
         ] {
             ensure!(page.holds(condition).await?, "{condition}");
         }
-        page.shows("Lesson", "<i>raw</i>").await
+        page.shows("Lesson", "<font>raw</font>").await
     })
     .await
 }

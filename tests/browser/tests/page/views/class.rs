@@ -9,7 +9,7 @@ use paxoscope_site::Site;
 use paxoscope_site::serve::{Options, Server};
 use std::path::PathBuf;
 
-const LESSON: &str = "---\ntitle: Tea\nproposers: A wants tea\nacceptors: x y z\n---\n\n## Majorities\n\n```ask\nIs <b>one</b> of three enough?\n- Yes\n+ No\n= That is why.\n```\n";
+const LESSON: &str = "---\ntitle: Tea\nproposers: A wants tea\nacceptors: x y z\n---\n\n## Majorities\n\n```ask\nIs <font>one</font> of three enough?\n- Yes\n+ No\n= That is why.\n```\n";
 
 #[derive(Parser)]
 struct Arguments {
@@ -69,7 +69,7 @@ async fn class_votes_twice_through_reloads_and_a_restart_in_chromium() -> Result
         phone.by_role("textbox", "Room code").await?.send_keys(&code.to_lowercase()).await?;
         phone.click("button", "Join").await?;
         screen.goto_route("#/lesson/tea/0").await?;
-        shows(&phone, "#question", "Is <b>one</b> of three").await?;
+        shows(&phone, "#question", "Is <font>one</font> of three").await?;
         choose(&phone, 2).await?;
         wait_for_stored_votes(&screen, [0, 1]).await?;
         choose(&phone, 1).await?;

@@ -1,0 +1,122 @@
+//! Finds the step that a line such as `S1 proposes x` means, or the condition that keeps the node from taking it.
+
+use super::pattern;
+use crate::protocol::{Act, NodeId, Role};
+use crate::sim::{Event, World};
+use crate::text::{Notation, say};
+
+/// A kind of local step that applies to one of a node's requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum About {
+    /// Proposes the request.
+    Propose,
+    /// Resends the request as a new leader.
+    Resend,
+    /// Executes the request.
+    Execute,
+    /// Replies to the request.
+    Reply,
+}
+
+impl About {
+    const VERBS: [&'static str; 4] = ["proposes", "resends", "executes", "replies"];
+
+    pub(in crate::lesson) fn named(verb: &str) -> Option<Self> {
+        let about = [About::Propose, About::Resend, About::Execute, About::Reply];
+        About::VERBS.iter().position(|other| *other == verb).map(|index| about[index])
+    }
+
+    /// A step of this kind.
+    pub(in crate::lesson) fn act(self) -> Act {
+        match self {
+            About::Propose => Act::Propose { place: 0 },
+            About::Resend => Act::Resend { place: 0 },
+            About::Execute => Act::Execute { place: 0 },
+            About::Reply => Act::Reply { place: 0 },
+        }
+    }
+
+    fn matches_act(self, act: Act) -> bool {
+        std::mem::discriminant(&self.act()) == std::mem::discriminant(&act)
+    }
+}
+
+/// Finds the step of a kind that a node can take for a request.
+pub(super) fn find(
+    notation: &Notation<'_>,
+    world: &World,
+    node: NodeId,
+    about: About,
+    request: &str,
+) -> Result<Event, String> {
+    let cluster = world.setup().cluster();
+    let adopts = about == About::Propose && cluster.proposes_adopted_commands();
+    let is_of_kind = |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
+    let acts: Vec<Act> = world.acts(node).into_iter().filter(is_of_kind).collect();
+    let has_name = |act: &&Act| request_name(world, node, **act).as_deref() == Some(request);
+    // A generated command such as `A` can also be named by its operation.
+    let operation = |act| {
+        let command = world.node(node).act_value(world.setup(), node, act)?;
+        cluster.written_operation(&command).map(str::to_owned)
+    };
+    let has_operation =
+        |act: &&Act| name_among_equals(world, node, **act, operation).as_deref() == Some(request);
+    let mut args = vec![("node", notation.setup.name(node).into()), ("request", request.into())];
+    match acts.iter().find(has_name).or_else(|| acts.iter().find(has_operation)) {
+        Some(act) => Ok(Event::Act(node, *act)),
+        None if world.is_down(node) => Err(say("refused-node-is-down", &[])),
+        None if acts.is_empty() => Err(say(failed_condition(world, node, about, request), &args)),
+        None => {
+            let names: Vec<String> =
+                acts.into_iter().filter_map(|act| request_name(world, node, act)).collect();
+            args.push(("values", names.join(", ").into()));
+            Err(say("lesson-no-such-step", &args))
+        }
+    }
+}
+
+/// Returns the key of the error message for a node that has no enabled step of a kind.
+fn failed_condition(world: &World, node: NodeId, about: About, request: &str) -> &'static str {
+    let state = world.node(node);
+    let is_pending = state.server().is_some_and(|server| {
+        let mut pending = server.pending.iter().map(|pending| &pending.value);
+        pending.any(|value| {
+            value.as_str() == request || world.setup().cluster().written_operation(value) == Some(request)
+        })
+    });
+    match about {
+        About::Propose if !state.leads() && world.setup().role(node) != Role::Replica => "unmet-leader",
+        About::Propose if world.acts(node).into_iter().any(|act| About::Resend.matches_act(act)) => {
+            "unmet-recovery"
+        }
+        About::Propose if is_pending => "unmet-turn",
+        About::Propose => "unmet-pending",
+        About::Resend => "unmet-resend",
+        About::Execute => "unmet-execute",
+        About::Reply => "unmet-reply",
+    }
+}
+
+/// Names the request of a local step.
+pub(super) fn request_name(world: &World, node: NodeId, act: Act) -> Option<String> {
+    let text = |act| Some(world.node(node).act_value(world.setup(), node, act)?.to_string());
+    name_among_equals(world, node, act, text)
+}
+
+/// Of several steps of a kind with the same text, the later ones get an ordinal.
+fn name_among_equals(
+    world: &World,
+    node: NodeId,
+    act: Act,
+    text_of: impl Fn(Act) -> Option<String>,
+) -> Option<String> {
+    let text = text_of(act)?;
+    let is_alike = |other: &Act| {
+        std::mem::discriminant(other) == std::mem::discriminant(&act)
+            && text_of(*other).as_ref() == Some(&text)
+    };
+    Some(match world.acts(node).into_iter().filter(is_alike).position(|other| other == act) {
+        None | Some(0) => text,
+        Some(earlier) => format!("{} {text}", pattern::format_ordinal(earlier + 1)),
+    })
+}
