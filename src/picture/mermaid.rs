@@ -4,6 +4,7 @@ use super::Theme;
 use crate::protocol::FieldKey;
 use crate::scene::{Band, Diagram, End, Flight, Happening, Span, SpanKind};
 use crate::text::{Terms, grouped, say};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Writes a range of steps as a `sequenceDiagram`. Each message appears at the step that delivered or lost it, local
 /// events and state changes appear as notes, and messages still in flight come last.
@@ -28,8 +29,8 @@ pub(super) fn sequence_diagram(
     for (index, lane) in diagram.lanes.iter().enumerate() {
         script.line(&format!("participant n{index} as {}", escape(&lane.name)));
     }
-    for at in diagram.from..=diagram.to {
-        script.step(at);
+    for (at, step) in by_step(diagram).range(diagram.from..=diagram.to) {
+        script.step(*at, step);
     }
     for flight in diagram.flights.iter().filter(|flight| is_in_flight(flight, diagram.to)) {
         script.message(flight, "--)", if flight.is_held { "picture-held" } else { "picture-pending" });
@@ -43,6 +44,34 @@ pub(super) fn sequence_diagram(
 /// Whether a message is still in flight after step `to`.
 fn is_in_flight(flight: &Flight, to: usize) -> bool {
     flight.sent <= to && (flight.end == End::Open || flight.end.at().is_some_and(|at| at > to))
+}
+
+/// Everything that begins or ends in one step.
+#[derive(Default)]
+struct Step<'a> {
+    bands: Vec<&'a Band>,
+    happenings: Vec<&'a Happening>,
+    flights: Vec<&'a Flight>,
+    spans: Vec<&'a Span>,
+}
+
+fn by_step(diagram: &Diagram) -> BTreeMap<usize, Step<'_>> {
+    let mut steps: BTreeMap<usize, Step<'_>> = BTreeMap::new();
+    for band in &diagram.bands {
+        for at in BTreeSet::from([band.from, band.to]) {
+            steps.entry(at).or_default().bands.push(band);
+        }
+    }
+    for happening in &diagram.happenings {
+        steps.entry(happening.at).or_default().happenings.push(happening);
+    }
+    for flight in diagram.flights.iter().filter(|flight| flight.end != End::Open) {
+        steps.entry(flight.end.at().unwrap_or(flight.sent)).or_default().flights.push(flight);
+    }
+    for span in diagram.spans.iter().filter(|span| span.begins) {
+        steps.entry(span.from).or_default().spans.push(span);
+    }
+    steps
 }
 
 struct Script<'a> {
@@ -70,45 +99,33 @@ impl Script<'_> {
         }
     }
 
-    fn step(&mut self, at: usize) {
-        let diagram = self.diagram;
-        let here = |happening: &&Happening| happening.at == at;
-        for band in &diagram.bands {
-            self.band(band, at);
+    fn step(&mut self, at: usize, step: &Step<'_>) {
+        // A band also ends when other links are cut or healed. The next one then says what has changed.
+        match step.bands.iter().find(|band| band.from == at) {
+            Some(band) => self.note_all(&band.label),
+            None if !step.bands.is_empty() && at < self.diagram.to => {
+                self.note_all(&say("picture-band-over", &[]));
+            }
+            None => {}
         }
-        for sign in diagram.happenings.iter().filter(here).filter(|sign| sign.value.is_none()) {
+        for sign in step.happenings.iter().filter(|sign| sign.value.is_none()) {
             self.note(sign.lane, &sign.label);
         }
-        for flight in &diagram.flights {
+        for flight in &step.flights {
             match flight.end {
-                End::Arrived(end) if end == at => self.message(flight, "->>", ""),
-                End::Dropped(end) | End::AtCrashed(end) if end == at => {
-                    self.message(flight, "-x", "picture-lost");
-                }
-                End::AcrossCut if flight.sent == at => self.message(flight, "-x", "picture-lost"),
-                _ => (),
+                End::Arrived(_) => self.message(flight, "->>", ""),
+                _ => self.message(flight, "-x", "picture-lost"),
             }
         }
-        for span in diagram.spans.iter().filter(|span| span.begins && span.from == at) {
+        for span in &step.spans {
             self.span(span);
         }
-        for outcome in diagram.happenings.iter().filter(here).filter(|outcome| outcome.value.is_some()) {
+        for outcome in step.happenings.iter().filter(|outcome| outcome.value.is_some()) {
             if outcome.is_choice {
                 self.note_all(&outcome.label);
             } else {
                 self.note(outcome.lane, &outcome.label);
             }
-        }
-    }
-
-    fn band(&mut self, band: &Band, at: usize) {
-        // A band also ends when other links are cut or healed. The next one then says what has changed.
-        let is_continued = self.diagram.bands.iter().any(|next| next.from == at);
-        if band.to == at && at < self.diagram.to && !is_continued {
-            self.note_all(&say("picture-band-over", &[]));
-        }
-        if band.from == at {
-            self.note_all(&band.label);
         }
     }
 

@@ -151,7 +151,9 @@ fn board_paint(ink: BoardInk) -> Paint {
             Paint { dash: vec![2.0, 2.5], opacity: 0.7, ..stroked(colour(tone), 0.8) }
         }
         BoardInk::Request(tone) => stroked(colour(tone), 1.5),
-        BoardInk::Reply(tone) => Paint { opacity: 0.65, ..stroked(colour(tone), 0.9) },
+        BoardInk::Reply(tone) | BoardInk::Divider(tone) => {
+            Paint { opacity: 0.65, ..stroked(colour(tone), 0.9) }
+        }
         BoardInk::InFlight(tone) => Paint { dash: vec![2.5, 3.0], ..stroked(colour(tone), 1.3) },
         BoardInk::Held(tone) => Paint { dash: vec![1.2, 5.0], ..stroked(colour(tone), 3.5) },
         BoardInk::Lost(tone) => stroked(colour(tone), 2.0),
@@ -166,11 +168,12 @@ fn board_paint(ink: BoardInk) -> Paint {
         BoardInk::Thread(Glow::Step) => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
         BoardInk::Thread(Glow::Violation) => Paint { opacity: 0.25, ..stroked("bad", 9.0) },
         BoardInk::Thread(Glow::Repair) => Paint { opacity: 0.3, ..stroked("ok", 9.0) },
-        BoardInk::Omission => filled("bg"),
+        BoardInk::Omission | BoardInk::Plate => filled("bg"),
+        BoardInk::Stem(tone) => Paint { opacity: 0.3, ..stroked(colour(tone), 3.0) },
         BoardInk::Refusal | BoardInk::Timer => framed("ink", 1.2),
         BoardInk::Crash => filled("bad"),
         BoardInk::Restart => framed("ok", 1.2),
-        BoardInk::Ghost => Paint { dash: vec![3.0, 3.0], ..framed("muted", 1.2) },
+        BoardInk::Ghost | BoardInk::Uncounted => Paint { dash: vec![3.0, 3.0], ..framed("muted", 1.2) },
         BoardInk::Chosen(tone) => stroked(colour(tone), 1.3),
         BoardInk::ChosenArea(tone) => Paint { opacity: 0.16, ..filled(colour(tone)) },
         BoardInk::State => framed("line", 1.1),

@@ -3,6 +3,7 @@
 use super::protocols::{LogStyle, depiction};
 use crate::protocol::{Ballot, NodeId, Outcome, Setup, Value};
 use crate::sim::{Event, History, Packet, World};
+use std::collections::BTreeMap;
 
 /// The number of value colours in `tokens.css`, and the grey one among them.
 const VALUES: usize = 12;
@@ -12,6 +13,28 @@ const OWNERS: usize = 9;
 
 /// Returns a value's palette index. A value keeps its colour for the whole run.
 pub fn value_slot(world: &World, value: &Value) -> usize {
+    slot_by_order(world, value, || world.ledger().slots.asked.iter().position(|asked| asked == value))
+}
+
+/// The order in which a log's commands were requested. A picture of a whole run looks up too many to search for each.
+pub(crate) struct RequestOrder<'a>(BTreeMap<&'a Value, usize>);
+
+impl<'a> RequestOrder<'a> {
+    pub fn of(world: &'a World) -> Self {
+        let mut places = BTreeMap::new();
+        for (place, command) in world.ledger().slots.asked.iter().enumerate() {
+            places.entry(command).or_insert(place);
+        }
+        RequestOrder(places)
+    }
+
+    /// Like [`value_slot`].
+    pub fn slot(&self, world: &World, value: &Value) -> usize {
+        slot_by_order(world, value, || self.0.get(value).copied())
+    }
+}
+
+fn slot_by_order(world: &World, value: &Value, requested: impl Fn() -> Option<usize>) -> usize {
     if world.setup().cluster().is_filler(value) {
         return NO_OP;
     }
@@ -23,21 +46,20 @@ pub fn value_slot(world: &World, value: &Value) -> usize {
         }
     }
     // Log commands come next, in the order in which they were requested. The lower rungs only number them.
-    let requested = || world.ledger().slots.asked.iter().position(|asked| asked == value);
     let numbered = || value.as_str().strip_prefix('m')?.parse::<usize>().ok()?.checked_sub(1);
     let place = values.iter().position(|&known| known == value);
     colour(place.unwrap_or_else(|| values.len() + requested().or_else(numbered).unwrap_or(0)))
 }
 
-/// Like [`value_slot`], but also for the bank, which keeps no list of its commands.
-pub(crate) fn command_slot(history: &History, world: &World, command: &Value) -> usize {
-    if depiction(world.setup()).style().entries != Some(LogStyle::Requests) {
-        return value_slot(world, command);
+/// Returns a command's palette index in the bank, which keeps no list of its commands.
+pub(crate) fn bank_slot(history: &History, command: &Value) -> Option<usize> {
+    if depiction(history.world().setup()).style().entries != Some(LogStyle::Requests) {
+        return None;
     }
     let mut requests = history
         .events()
         .filter_map(|event| if let Event::Request(_, value) = event { Some(value) } else { None });
-    requests.position(|requested| requested == command).map_or_else(|| value_slot(world, command), colour)
+    requests.position(|requested| requested == command).map(colour)
 }
 
 /// Goes round the palette, past the colour of a no-op.

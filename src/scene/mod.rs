@@ -28,7 +28,7 @@ pub(crate) mod typesetting;
 #[doc(hidden)]
 pub mod what_if;
 
-pub(crate) use colours::command_slot;
+pub(crate) use colours::{RequestOrder, bank_slot};
 pub use colours::{message_slot, node_slot, outcome_slot, owner_slot, value_slot};
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
 #[doc(hidden)]

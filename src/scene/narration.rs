@@ -97,7 +97,12 @@ pub(super) fn act_value(world: &World, node: NodeId, act: Act) -> Option<String>
 fn act_text(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> String {
     let args = [("node", Arg::Text(notation.node(node)))];
     match act {
-        Act::Ask | Act::Propose { .. } | Act::Resend { .. } | Act::Execute { .. } | Act::Reply { .. } => {
+        Act::Ask
+        | Act::AskAt { .. }
+        | Act::Propose { .. }
+        | Act::Resend { .. }
+        | Act::Execute { .. }
+        | Act::Reply { .. } => {
             let value = act_value(world, node, act).unwrap_or_default();
             let [node] = args;
             notation

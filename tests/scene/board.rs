@@ -6,7 +6,8 @@ use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use paxoscope::app::{Jump, Playback, Simulation};
-use paxoscope::protocol::{Ballot, NodeId, Timer};
+use paxoscope::protocol::{Act, Ballot, NodeId, Timer};
+use paxoscope::scene::board::key::Mark;
 use paxoscope::scene::board::{Board, Form, Handle, Page, Story, Subject, Window};
 use paxoscope::scene::{Lanes, Rect, Size, Stretch};
 use paxoscope::sim::{Event, History};
@@ -52,7 +53,12 @@ fn text_fault(board: &Board) -> Option<String> {
             return Some(format!("{text} covers {other}"));
         }
         let mut lines = board.trails.iter().flat_map(|trail| trail.points.windows(2));
-        lines.any(|ends| rect.is_crossed_by(ends[0], ends[1])).then(|| format!("a line crosses {text}"))
+        let is_shielded =
+            board.plates.iter().any(|plate| plate.overlap(rect) >= rect.width * rect.height - 1.0);
+        // A line may run along the edge.
+        let inside = Rect { y: rect.y + 0.01, height: rect.height - 0.02, ..*rect };
+        let crossing = lines.find(|ends| !is_shielded && inside.is_crossed_by(ends[0], ends[1]));
+        crossing.map(|ends| format!("the line {ends:?} crosses {text} in {rect:?}"))
     })
 }
 
@@ -67,7 +73,8 @@ fn order_fault(board: &Board, history: &History) -> Option<String> {
             board.landmarks.iter().filter(|other| other.node == later.node && other.step < later.step)
         {
             let may_coincide = is_timed || is_arrival(later.step);
-            let advance = later.rect.centre().x - earlier.rect.centre().x;
+            let x = |rect: Rect| if is_timed { rect.x } else { rect.centre().x };
+            let advance = x(later.rect) - x(earlier.rect);
             if advance < if may_coincide { -0.01 } else { 0.01 } {
                 return Some(format!("step {} is not after step {}", later.step, earlier.step));
             }
@@ -135,7 +142,7 @@ fn planted_faults_are_found() {
     let plants: [fn(&mut Board); 5] = [
         |board| board.texts[0].1.x = -5.0,
         |board| board.texts[0].1 = board.texts[1].1,
-        |board| board.trails[0].points[1] = board.texts[1].1.centre(),
+        |board| (board.trails[0].points[1], board.plates) = (board.texts[1].1.centre(), Vec::new()),
         |board| board.trails[0].points.reverse(),
         |board| board.landmarks[1..].iter_mut().for_each(|mark| mark.rect.x = -50.0),
     ];
@@ -194,7 +201,7 @@ fn summary_counts_each_reply_that_arrived_before_the_next_round_once() {
         assert_eq!(places(&board, summary).len(), 1, "{script}");
     }
     let board = whole(&played(DUEL, &format!("{start}; {twice}")));
-    assert!(places(&board, "duplicate promise")[0].y > places(&board, "B")[0].y);
+    assert!(board.texts.iter().any(|(text, _)| text.starts_with("duplicate promise")));
 }
 
 #[test]
@@ -204,19 +211,27 @@ fn overtaken_message_crosses_the_rivals_column() {
     );
     let board = drawn(&played(DUEL, &script), SLIDE);
     let leftmost = |text| places(&board, text).iter().map(|place| place.x).reduce(f32::min).expect(text);
-    assert!(["(1, foo)", "2", "late accept"].map(leftmost).is_sorted());
+    assert!(places(&board, "2").iter().all(|promise| promise.x < leftmost("(1, foo)")));
     assert_eq!(places(&board, "refused: 1 < 2").len(), 1);
+    // Nothing has overtaken the first of the two accepts, so their column is not called late.
+    let has_late_accept = |board: &Board| board.texts.iter().any(|(text, _)| text.starts_with("late accept"));
+    assert!(!has_late_accept(&board));
+    let script = format!("{BALLOT}; B prepares 2; deliver prepare B -> Y; deliver accept A -> Y");
+    assert!(has_late_accept(&drawn(&played(DUEL, &script), SLIDE)));
 }
 
 #[test]
 fn choice_is_marked_unless_a_question_is_open() {
     let mut history = played(DUEL, &format!("{BALLOT}; deliver accept A -> X; deliver accept A -> Y"));
-    assert_eq!(places(&drawn(&history, SLIDE), "chosen").len(), 1);
+    assert_eq!(places(&drawn(&history, SLIDE), "chosen: 2 of 3").len(), 1);
     let lanes = Lanes::default();
     let secret = Story { is_secret: true, ..Story::new(&history, Terms::Standard, &lanes) };
-    assert_eq!(places(&Board::new(&secret, SLIDE), "chosen"), []);
+    assert_eq!(places(&Board::new(&secret, SLIDE), "chosen: 2 of 3"), []);
     history.seek(history.position() - 1);
-    assert_eq!(["chosen", "(1, foo)"].map(|text| places(&drawn(&history, SLIDE), text).len()), [0, 1]);
+    assert_eq!(
+        ["chosen: 2 of 3", "(1, foo)"].map(|text| places(&drawn(&history, SLIDE), text).len()),
+        [0, 1]
+    );
 }
 
 #[test]
@@ -355,7 +370,12 @@ fn pages_lead_to_the_start_and_back_without_skipping_a_step() {
 fn servers_lane_ends_in_its_log() {
     let state = at("#/lesson/course-raft-figure-8/55");
     let board = drawn(&state.session().expect("a run").history, SLIDE);
-    assert_eq!(["log a, b", "log a, c"].map(|log| places(&board, log).len()), [1, 4], "{:?}", board.texts);
+    assert_eq!(
+        ["accepted a, b", "ran a · accepted c", "accepted a, c"].map(|log| places(&board, log).len()),
+        [1, 1, 3],
+        "{:?}",
+        board.texts
+    );
 }
 
 #[test]
@@ -439,4 +459,90 @@ fn old_round_keeps_its_arrows_for_the_latest_reply() {
         |board: Board| board.handles.iter().filter(|handle| handle.name.contains("ignored")).count();
     assert_eq!(ignored(whole(&history)), 2);
     assert_eq!(ignored(drawn(&history, window(560.0, 440.0, Form::Full))), 2);
+}
+
+#[test]
+fn round_stays_together_if_the_runs_order_allows_it() {
+    let script =
+        "A prepares 1; B prepares 2; deliver prepare B -> X, Y, Z; deliver every promise; B sends accept;
+        deliver prepare A -> X, Y; deliver accept B -> ORDER; deliver every accepted";
+    for order in ["X, Y, Z", "Z, X, Y"] {
+        let board = whole(&played(DUEL, &script.replace("ORDER", order)));
+        let votes = places(&board, "(2, bar)");
+        assert!(votes.len() == 3 && votes.iter().all(|vote| (vote.x - votes[0].x).abs() < 0.1), "{order}");
+        assert!(board.texts.iter().all(|(text, _)| !text.starts_with("late accept")), "{order}");
+        assert_eq!(places(&board, "3 accepted").len(), 1, "{order}");
+    }
+}
+
+#[test]
+fn proposal_follows_a_count_of_its_whole_quorum_on_random_runs() {
+    let setup = paxoscope::share::parse_cluster("acceptors=5&proposers=x:1,y:2,z:3&numbers=plain")
+        .expect("a cluster");
+    let mut proposals = 0;
+    for seed in seeds::of(0..100) {
+        for_each_step(&setup, seed, 120, |history, view| {
+            let Some(Event::Act(node, Act::SendAccept)) = view.step.map(|step| &step.event) else { return };
+            let ballot = view.world.node(*node).last_ballot(*node).expect("a ballot").round;
+            let texts: Vec<String> = whole(history).texts.into_iter().map(|(text, _)| text).collect();
+            let label = texts.iter().position(|text| *text == format!("prepare {ballot}")).expect("a label");
+            assert!(
+                ["3 promises", "4 promises", "5 promises"].contains(&&*texts[label + 1]),
+                "{seed}: {texts:?}"
+            );
+            proposals += 1;
+        });
+    }
+    assert!(proposals > 5);
+}
+
+#[test]
+fn label_stands_at_its_own_arrows() {
+    let script =
+        "C1 asks; C2 asks; deliver all; S1 proposes m1; S1 proposes m2; deliver until quiet; S1 executes m1;
+        S1 executes m2; S1 replies m2; S1 replies m1; deliver all";
+    let history = played("protocol: textbook-multi-paxos", script);
+    let board = whole(&history);
+    for (label, name) in
+        [("accept m1, slot 1", "S₁"), ("request m1", "C₁"), ("request m2", "C₂"), ("reply m1", "C₁")]
+    {
+        let distance = (places(&board, label)[0].centre().y - places(&board, name)[0].centre().y).abs();
+        assert!(distance < 2.5 * board.font_size(), "{label} is {distance} px from {name}");
+    }
+}
+
+#[test]
+fn promise_that_is_not_counted_or_omits_a_vote_says_so() {
+    let voted = format!("{BALLOT}; deliver accept A -> X");
+    let rival = "B prepares 2; deliver every prepare; deliver promise Y, Z -> B; B sends accept";
+    let marks = |script: &str| {
+        let board = whole(&played(DUEL, script));
+        (
+            board.marks().contains(&Mark::Uncounted),
+            ["not counted", "omits (1, foo)"].map(|text| places(&board, text).len()),
+        )
+    };
+    assert_eq!(marks(&format!("{voted}; {rival}")), (false, [0, 0]));
+    assert_eq!(marks(&format!("{voted}; {rival}; deliver promise X -> B")), (true, [1, 0]));
+    assert_eq!(marks(&format!("{voted}; wipe X; {rival}")), (false, [0, 1]));
+}
+
+#[test]
+fn outage_on_a_time_axis_has_all_its_words_and_no_box_precedes_its_cause() {
+    let history =
+        played("protocol: raft\nbegins: first\ndelays: 10", "C1 asks; wait 60 ms; wipe S3; wait 60 ms");
+    let board = whole(&history);
+    assert!(["crash", "disk lost", "restart"].map(|word| places(&board, word)[0].x).is_sorted());
+    let execution = places(&board, "runs m1")[0];
+    assert!(execution.x > places(&board, "20")[0].x && fault(&board, &history).is_none());
+}
+
+#[test]
+fn lane_of_a_proposer_that_has_its_votes_ends_in_the_learned_value() {
+    let cluster = "proposers: A wants x; C\nacceptors: A B C";
+    let round = "deliver every prepare; deliver every promise";
+    let script = format!(
+        "A prepares; {round}; A sends accept; deliver every accept; C prepares; {round}; C sends accept; deliver all until quiet"
+    );
+    assert_eq!(places(&whole(&played(cluster, &script)), "learned x").len(), 2);
 }

@@ -156,7 +156,7 @@ fn planted_layout_faults_are_found() {
 }
 
 /// Returns a protocol's usual cluster, and each cluster that differs from it in one rule.
-fn variants(protocol: &str) -> Vec<Setup> {
+pub fn variants(protocol: &str) -> Vec<Setup> {
     let usual = Setup::usual(protocol).expect(protocol);
     let rules = usual.cluster().rules().into_iter().map(|(rule, _)| rule);
     let settings = rules.flat_map(|rule| {

@@ -2,13 +2,13 @@
 
 use super::deeds::Deed;
 use super::ink::{BoardInk, Glow, Tone};
-use super::plot::Stop;
+use super::plot::{Reception, Stop};
 use super::wording::Wording;
-use crate::protocol::{Ballot, MessageKind, NodeId, Outcome, Proposal};
+use crate::protocol::{Ballot, Bug, MessageKind, NodeId, Outcome, Proposal};
 use crate::scene::causes::{Record, proposal_of, reports_of};
 use crate::scene::protocols::depiction;
 use crate::scene::typesetting::Font;
-use crate::scene::{command_slot, outcome_slot, owner_slot};
+use crate::scene::{outcome_slot, owner_slot};
 use crate::sim::Packet;
 use crate::text::say;
 
@@ -24,13 +24,13 @@ const SLOTS_MAX: usize = 2;
 pub(super) struct Badge {
     pub text: String,
     /// What a promise reports, in a compartment after the text.
-    pub report: Option<String>,
+    pub report: Option<(String, Tone)>,
     pub tone: Tone,
     pub ink: BoardInk,
 }
 
 impl Badge {
-    fn new(text: String, tone: Tone, ink: BoardInk) -> Self {
+    pub fn new(text: String, tone: Tone, ink: BoardInk) -> Self {
         Badge { text, report: None, tone, ink }
     }
 
@@ -39,7 +39,7 @@ impl Badge {
     }
 
     pub fn width(&self) -> f32 {
-        let report = self.report.as_ref().map_or(0.0, |report| Font::STAGE.width(report) + PADDING);
+        let report = self.report.as_ref().map_or(0.0, |(report, _)| Font::STAGE.width(report) + PADDING);
         match self.ink {
             BoardInk::Timer => TIMER_WIDTH,
             BoardInk::Accepted { .. } => self.text_width().max(VOTE_WIDTH_MIN),
@@ -53,20 +53,26 @@ impl Wording<'_> {
     pub fn badge(&self, stop: &Stop) -> Option<Badge> {
         let word = |key, tone, ink| Badge::new(say(key, &[]), tone, ink);
         let result = |text, slot| Badge::new(text, Tone::OnValue, BoardInk::Result(slot));
-        let slot_of = |value| command_slot(self.story.history, self.view.world, value);
+        let slot_of = |value| self.colour(value);
         let record = Record::new(self.story.history);
         Some(match stop.deed.as_ref()? {
             Deed::Promised(ballot) => {
                 let reply =
                     record.sent(stop.step).find(|packet| packet.message.kind() == MessageKind::Promise);
                 let votes = reply.map_or_else(|| self.held_votes(stop.node, stop.step), reports_of);
-                self.promise(*ballot, votes, stop.step)
+                let badge = self.promise(stop.node, *ballot, votes, stop.step);
+                match stop.reply {
+                    Some(Reception::Ignored) => {
+                        Badge { tone: Tone::Muted, ink: BoardInk::Uncounted, ..badge }
+                    }
+                    _ => badge,
+                }
             }
             Deed::Accepted { vote, ballot, .. } => self.vote(vote, *ballot),
             Deed::Refused { .. } => {
                 let text =
                     record.consumed(stop.step).map(|packet| self.subject_of(packet)).unwrap_or_default();
-                Badge::new(text, Tone::Muted, BoardInk::Refusal)
+                Badge::new(text, Tone::Ink, BoardInk::Refusal)
             }
             Deed::Answered(text) => Badge::new(self.short(text), Tone::Ink, BoardInk::Frame(Tone::Muted)),
             Deed::Learned(value) => {
@@ -106,7 +112,7 @@ impl Wording<'_> {
         let sending = packet.sent_at as usize;
         match (packet.message.kind(), packet.message.ballot(), proposal_of(packet)) {
             (MessageKind::Prepare, Some(ballot), _) => {
-                self.promise(ballot, self.held_votes(packet.to, sending), sending).width()
+                self.promise(packet.to, ballot, self.held_votes(packet.to, sending), sending).width()
             }
             (MessageKind::Accept, _, Some(proposal)) => self.vote(&proposal, proposal.ballot).width(),
             (MessageKind::Request, ..) => 0.0,
@@ -115,7 +121,7 @@ impl Wording<'_> {
     }
 
     fn vote(&self, vote: &Proposal, ballot: Ballot) -> Badge {
-        let value = command_slot(self.story.history, self.view.world, &vote.value);
+        let value = self.colour(&vote.value);
         Badge::new(
             self.proposal(vote),
             Tone::OnValue,
@@ -129,13 +135,45 @@ impl Wording<'_> {
         proposal_of(packet).map(|proposal| self.proposal(&proposal)).or_else(ballot).unwrap_or_default()
     }
 
-    fn promise(&self, ballot: Ballot, votes: Option<Vec<(Option<u32>, Proposal)>>, step: usize) -> Badge {
+    fn promise(
+        &self,
+        node: NodeId,
+        ballot: Ballot,
+        votes: Option<Vec<(Option<u32>, Proposal)>>,
+        step: usize,
+    ) -> Badge {
         let tone = Tone::Owner(owner_slot(ballot));
         let ledger = self.story.at(step).world.ledger();
         // Before the first vote, every report is empty.
         let has_votes = !ledger.acceptances.is_empty() || !ledger.slots.latest.is_empty();
-        let report = votes.filter(|_| has_votes).map(|votes| self.report(&votes, step));
+        let omits = |vote: &Proposal| say("board-omits", &[("vote", self.proposal(vote).into())]);
+        let report = match (self.omitted_vote(node, votes.as_deref(), step), votes) {
+            (Some(omitted), Some(votes)) if !votes.is_empty() => {
+                Some((format!("{}, {}", self.report(&votes, step), omits(&omitted)), Tone::Bad))
+            }
+            (Some(omitted), _) => Some((omits(&omitted), Tone::Bad)),
+            (None, votes) => votes.filter(|_| has_votes).map(|votes| (self.report(&votes, step), Tone::Ink)),
+        };
         Badge { report, ..Badge::new(self.ballot(ballot), tone, BoardInk::Promise(tone)) }
+    }
+
+    /// The vote that a promise should report, but that its node hides, has overwritten or has lost.
+    fn omitted_vote(
+        &self,
+        node: NodeId,
+        reported: Option<&[(Option<u32>, Proposal)]>,
+        step: usize,
+    ) -> Option<Proposal> {
+        let world = self.story.at(step).world;
+        if self.view.setup().first_slot().is_some() {
+            let hides = self.story.history.report_at(step).bugs.contains(&Bug::HidesVotes);
+            return world.node(node).accepted_in(*world.ledger().slots.latest.get(&node).filter(|_| hides)?);
+        }
+        let numbering = self.view.setup().numbering();
+        let cast = world.ledger().acceptances.iter().filter(|(_, voters)| voters.contains(node));
+        let highest = cast.map(|(vote, _)| vote).max_by(|a, b| numbering.compare(a.ballot, b.ballot))?;
+        let is_lower = |(_, vote): &(_, Proposal)| numbering.compare(vote.ballot, highest.ballot).is_lt();
+        reported?.iter().all(is_lower).then(|| highest.clone())
     }
 
     fn report(&self, votes: &[(Option<u32>, Proposal)], step: usize) -> String {

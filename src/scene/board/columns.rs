@@ -73,9 +73,14 @@ impl Measurer<'_> {
         let awaits_replies =
             plot.sent_in(index).any(|arrow| arrow.leg == Leg::Arrive && arrow.fate == Fate::InFlight);
         let bold = |text: &str| Font::STAGE_BOLD.width(text);
+        let is_first = |arrow: &&Arrow<'_>| {
+            matches!(topic, Topic::Round(first) if arrow.packet.message.kind() == first.message.kind())
+                && arrow.packet.copy_of.is_none()
+        };
+        let receivers = plot.sent_in(index).filter(is_first).map(|arrow| arrow.packet.to);
         let room = Room {
             index,
-            side: rows.side_of(heading.as_ref().and_then(|heading| heading.owner)),
+            perch: rows.perch(heading.as_ref().and_then(|heading| heading.owner), receivers),
             is_round: matches!(topic, Topic::Round(_)),
             has_arrows: fold == Fold::Open && matches!(topic, Topic::Round(_) | Topic::Late(_)),
             follows_omission: false,

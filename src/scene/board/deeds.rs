@@ -5,7 +5,7 @@ use crate::protocol::{Ballot, MessageKind, NodeId, Observation, Outcome, Proposa
 use crate::scene::View;
 use crate::scene::causes::{Record, value_of};
 use crate::scene::protocols::{Achievement, achievements, depiction};
-use crate::scene::stage::refusals::{Severity, refusal};
+use crate::scene::stage::refusals::{Refusal, Severity, refusal};
 use crate::sim::{Event, Packet, Report, Step};
 use crate::text::say;
 
@@ -104,6 +104,16 @@ impl<'a> Turn<'a> {
         let tag = refusal(&self.view.notation(), self.step)?;
         let did_nothing_else = self.step.rules.len() == 1 && self.step.sent.is_empty();
         (tag.severity == Severity::Harmless && did_nothing_else).then_some(tag.text)
+    }
+
+    /// Whether the reply that arrives adds to its round's count. A vote does so even after a quorum, because it is cast.
+    pub fn counts_reply(&self) -> bool {
+        let is_vote = self.step.consumed.as_ref().is_some_and(|packet| {
+            matches!(packet.message.kind(), MessageKind::Accepted | MessageKind::Learn)
+        });
+        let is_late =
+            |(_, rule): &(_, _)| matches!(depiction(self.view.setup()).refusal(rule), Some(Refusal::Late));
+        self.reason_for_ignoring().is_none() || is_vote && self.step.rules.iter().any(is_late)
     }
 
     fn refusal(&self) -> Option<Deed> {

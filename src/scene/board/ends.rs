@@ -3,7 +3,8 @@
 use super::Form;
 use super::lanes::Rows;
 use super::wording::Wording;
-use crate::protocol::{NodeId, Numbering, Role};
+use crate::protocol::log_entry::Status;
+use crate::protocol::{FieldKey, FieldValue, NodeId, Numbering, Phase, Role};
 use crate::scene::stage::card::content;
 use crate::scene::stage::fit::short_label;
 use crate::scene::typesetting::Font;
@@ -17,7 +18,7 @@ const USUAL_STATE_WIDTH: f32 = 104.0;
 /// The same, if a ballot names its owner.
 const PAIRED_STATE_WIDTH: f32 = 136.0;
 const STATE_WIDTH_MAX: f32 = 190.0;
-const LOG_WIDTH_MAX: f32 = 124.0;
+const LOG_WIDTH_MAX: f32 = 136.0;
 /// No more entries of a log fit that width.
 const ENTRIES_MAX: u32 = 8;
 /// The distance between lanes at which a state gets a second line.
@@ -95,7 +96,7 @@ fn forms(wording: &Wording<'_>, text: &str) -> [String; 3] {
 /// A server's last line is its log. The first lines of its card then share one.
 fn state(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> Vec<String> {
     let lines = card_lines(wording, node, count, room);
-    match (log(wording, node, room.min(LOG_WIDTH_MAX)), lines.first()) {
+    match (log(wording, node, room), lines.first()) {
         (Some(log), Some(first)) if count > 1 => {
             let both = Font::STAGE.fitting([lines.join(", ")], room.min(LOG_WIDTH_MAX));
             vec![both.unwrap_or_else(|| first.clone()), log]
@@ -104,31 +105,42 @@ fn state(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> Vec<St
     }
 }
 
-/// Lists as many of a server's last entries as fit. A dash is a gap.
+/// Lists as many of a server's last entries as fit, those that it has executed apart from the others. A dash is a gap.
 fn log(wording: &Wording<'_>, node: NodeId, room: f32) -> Option<String> {
     let setup = wording.view.setup();
     let first = setup.first_slot().filter(|_| setup.role(node) == Role::Server)?;
     let server = wording.view.world.node(node);
     let last = server.last_slot();
     server.log_entry(setup, node, last)?;
-    let entry = |slot| {
-        server
-            .log_entry(setup, node, slot)
-            .map_or_else(|| "–".to_owned(), |entry| wording.value(&entry.command))
+    let entry = |slot| server.log_entry(setup, node, slot);
+    let executed = server.last_executed_slot().min(last);
+    let part = |key: &str, from: u32, to: u32, count: u32| {
+        let start = (to + 1).saturating_sub(count).max(from);
+        let command =
+            |slot| entry(slot).map_or_else(|| "–".to_owned(), |entry| wording.value(&entry.command));
+        let entries = (start..=to).map(command).collect::<Vec<_>>().join(", ");
+        let ellipsis = if start > from { "…" } else { "" };
+        (from <= to).then(|| say(key, &[("entries", format!("{ellipsis}{entries}").into())]))
     };
-    let from = |start: u32| {
-        let ellipsis = (start > first).then(|| "…".to_owned());
-        let entries: Vec<String> = ellipsis.into_iter().chain((start..=last).map(entry)).collect();
-        say("board-log", &[("entries", entries.join(", ").into())])
-    };
-    Font::STAGE.fitting((last.saturating_sub(ENTRIES_MAX).max(first)..=last).map(from), room)
+    let is_learned = |slot| entry(slot).is_some_and(|entry| entry.status >= Status::Learned);
+    let rest = if (executed + 1..=last).all(is_learned) { "board-log-learned" } else { "board-log-accepted" };
+    let parts =
+        |count| [part("board-log-executed", first, executed, count), part(rest, executed + 1, last, count)];
+    let both = |count| parts(count).into_iter().flatten().collect::<Vec<_>>().join(" · ");
+    // The box grows rather than leave out one of the two parts.
+    let shortest = || Font::STAGE.fitting([both(1)].into_iter().chain(parts(1).into_iter().flatten()), room);
+    Font::STAGE.fitting((1..=ENTRIES_MAX).rev().map(both), room.min(LOG_WIDTH_MAX)).or_else(shortest)
 }
 
 /// Picks lines from a node's card. Those that say something come first.
 fn card_lines(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> Vec<String> {
     let view = &wording.view;
     let (headline, lines) = content(&View { before: None, ..*view }, node);
-    let headline = if view.world.is_down(node) { say("card-down", &[]) } else { headline };
+    let headline = if view.world.is_down(node) {
+        say("card-down", &[])
+    } else {
+        learned(view, node).unwrap_or(headline)
+    };
     let mut lines: Vec<&Line> = lines.iter().collect();
     let is_blank = |line: &Line| {
         line.value.is_none()
@@ -146,6 +158,17 @@ fn card_lines(wording: &Wording<'_>, node: NodeId, count: usize, room: f32) -> V
         .filter(|line| !line.is_empty())
         .take(count)
         .collect()
+}
+
+/// A proposer's card shows the votes that it has counted, but its lane has room only for what follows from them.
+fn learned(view: &View<'_>, node: NodeId) -> Option<String> {
+    let proposer = Some(view.world.node(node)).filter(|proposer| proposer.phase() == Phase::Chosen)?;
+    proposer.fields(view.setup(), node).into_iter().find_map(|field| match (field.key, field.value) {
+        (FieldKey::Proposing, FieldValue::Value(Some(value))) => {
+            Some(format!("{} {value}", view.terms.field(FieldKey::Learned)))
+        }
+        _ => None,
+    })
 }
 
 /// The value matters most, so a line without room shortens its label first.

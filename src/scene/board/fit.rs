@@ -43,6 +43,8 @@ pub(super) struct Fitter<'a> {
     /// The usual unit, and the largest that the lanes' height allows.
     pub unit: f32,
     pub unit_max: f32,
+    /// The largest unit that leaves room for labels between the lanes.
+    pub unit_for_gaps: f32,
 }
 
 /// The type is as large as the window allows. The lanes need `height` at unit 1.
@@ -66,6 +68,7 @@ impl Fitter<'_> {
             width,
             run: (frame.run * self.zoom).max(SHORT_RUN / 2.0),
             form: self.form,
+            has_gaps: frame.unit <= self.unit_for_gaps,
         }
     }
 

@@ -1,6 +1,7 @@
 //! What the board must keep in view: the causes of the current step, the thread that the reader has asked about, or the
 //! changes of *What if…*.
 
+use super::plot::Plot;
 use super::{Glow, Plan, Story};
 use crate::protocol::MessageKind;
 use crate::scene::Stretch;
@@ -18,6 +19,27 @@ pub(super) struct Thread {
     pub glow: Glow,
 }
 
+impl Thread {
+    /// Highlights the steps that are to blame, or else the one that completes the violation. Its two sides have their own
+    /// marks.
+    fn of_blame(history: &History, violation: &Causes, marked: &[usize]) -> Self {
+        let mut steps: Vec<usize> = violation.faults.iter().chain(marked).copied().collect();
+        if steps.is_empty() {
+            steps.extend(violation.steps.last());
+        }
+        let record = Record::new(history);
+        let mut causes = Causes { slots: violation.slots.clone(), ..Causes::default() };
+        for step in steps {
+            causes.extend(&Causes::only(history, step));
+            // A node's own action has no box, so the requests that it sends stand for it.
+            causes.messages.extend(
+                record.sent(step).filter(|packet| Plot::starts_round(packet)).map(|packet| packet.id),
+            );
+        }
+        Thread { causes, glow: Glow::Violation }
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Focus {
     /// These keep their arrows, whatever else has to give way.
@@ -26,7 +48,7 @@ pub(super) struct Focus {
     pub wanted: Vec<Causes>,
     /// The causes of an earlier violation or of a verdict, which are among the wanted ones.
     pub violation: Causes,
-    pub thread: Option<Thread>,
+    pub threads: Vec<Thread>,
     /// The answer to *Why?*
     pub explanation: Option<String>,
     /// The step whose surroundings matter most, unless that is the latest one.
@@ -41,10 +63,13 @@ impl Focus {
         if let Some(Explanation { causes, text }) =
             why.and_then(|why| Explanation::new(history, story.terms, why))
         {
-            let glow = if why == Some(Why::Violation) { Glow::Violation } else { Glow::Step };
+            let blame = (why == Some(Why::Violation)).then(|| Thread::of_blame(history, &causes, &[]));
             return Focus {
                 centre: causes.steps.last().copied(),
-                thread: Some(Thread { causes: causes.clone(), glow }),
+                threads: [Thread { causes: causes.clone(), glow: Glow::Step }]
+                    .into_iter()
+                    .chain(blame)
+                    .collect(),
                 wanted: vec![causes.of_background(history), current],
                 required: causes,
                 explanation: Some(text),
@@ -59,14 +84,17 @@ impl Focus {
             return Focus::on_plan(story, plan, violation, current);
         }
         let violates_now = violation.steps.contains(&history.position());
-        let mut threads = [(&current, Glow::Step), (&violation, Glow::Violation)];
-        if violates_now {
-            threads.reverse();
-        }
-        let surprising = threads.into_iter().find(|(causes, _)| causes.is_surprising && !story.is_secret);
-        let thread = surprising.map(|(causes, glow)| Thread { causes: causes.clone(), glow });
-        let wanted = vec![current.of_background(history)];
-        let mut focus = Focus { required: current, wanted, thread, ..Focus::default() };
+        let thread = if story.is_secret {
+            None
+        } else if current.is_surprising && !violates_now {
+            Some(Thread { causes: current.clone(), glow: Glow::Step })
+        } else {
+            violation.is_surprising.then(|| Thread::of_blame(history, &violation, &[]))
+        };
+        // A proposal rests on a whole quorum of promises, and not only on the one that it adopts.
+        let mut required = current.of_background(history);
+        required.extend(&current);
+        let mut focus = Focus { required, threads: thread.into_iter().collect(), ..Focus::default() };
         if violates_now {
             focus.required.extend(&violation);
         } else {
@@ -79,20 +107,26 @@ impl Focus {
 
     fn on_plan(story: &Story<'_>, plan: &Plan, violation: Causes, current: Causes) -> Self {
         let glow = if violation.steps.is_empty() { plan.glow } else { Glow::Violation };
+        let marked = if glow == plan.glow { &plan.marked[..] } else { &[] };
+        let blame = (glow == Glow::Violation).then(|| Thread::of_blame(story.history, &violation, marked));
         let mut causes = violation;
-        for &step in plan.marked.iter().filter(|_| glow == plan.glow) {
+        for &step in marked {
             causes.extend(&Causes::only(story.history, step));
             if glow == Glow::Repair {
                 causes.extend(&around_sending(story.history, step));
             }
         }
-        let thread = Some(Thread { causes: causes.clone(), glow });
-        // A phone cannot hold the whole thread. It keeps the votes first.
+        let threads = vec![blame.unwrap_or_else(|| Thread { causes: causes.clone(), glow })];
+        // A phone cannot hold the whole thread. It keeps the decisions and the votes first.
+        let record = Record::new(story.history);
         let mut steps: Vec<usize> = causes.steps.iter().copied().collect();
-        steps.sort_by_key(|&step| !Record::new(story.history).votes_anew(step));
+        steps.sort_by_key(|&step| !record.decides(step) && !record.votes_anew(step));
         let parts = steps.into_iter().map(|step| Causes::only(story.history, step));
-        let wanted = [causes.clone()].into_iter().chain(parts).chain([current]).collect();
-        Focus { wanted, thread, ..Focus::default() }
+        // A lane that shows only some of its results would seem to have skipped the others.
+        let steps = (1..=story.history.position()).filter(|&step| record.result(step).is_some()).collect();
+        let results = Causes { steps, ..Causes::default() };
+        let wanted = [causes.clone()].into_iter().chain(parts).chain([results, current]).collect();
+        Focus { wanted, threads, ..Focus::default() }
     }
 
     fn on_changes(story: &Story<'_>, violation: Causes, current: Causes) -> Self {

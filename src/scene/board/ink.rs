@@ -47,7 +47,15 @@ pub(crate) enum BoardInk {
     /// An arrowhead, a dot, or a broadcast's label.
     Fill(Tone),
     Frame(Tone),
+    /// The line between a promise and its report.
+    Divider(Tone),
     Promise(Tone),
+    /// A promise that arrived too late to be counted.
+    Uncounted,
+    /// The stem from a round's label to the point from which it is sent.
+    Stem(Tone),
+    /// The background of a label that may lie on a line.
+    Plate,
     Accepted {
         owner: usize,
         value: usize,

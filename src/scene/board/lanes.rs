@@ -15,6 +15,8 @@ const STRIP_FOOT: f32 = 16.0;
 const PITCH_MIN: f32 = 24.0;
 /// A word just fits between a box and the next lane.
 const NOTES_PITCH: f32 = 34.0;
+/// A round's label fits between two lanes.
+const LABELS_PITCH: f32 = 40.0;
 /// It leaves room for a word between two boxes.
 const ROOMY_PITCH: f32 = 41.0;
 const USUAL_PITCH: f32 = 52.0;
@@ -27,6 +29,19 @@ const IDLE_STEPS: usize = 64;
 pub(super) enum Side {
     Above,
     Below,
+}
+
+/// Where a round's label goes. Lanes are counted from the top, and gap `i` lies just above lane `i`.
+#[derive(Clone, Copy)]
+pub(super) struct Perch {
+    /// The margin, for a label that has no room between the lanes.
+    pub side: Side,
+    /// The gap next to the round's own arrows, unless that is a margin.
+    pub gap: Option<usize>,
+    /// The first and the last lane that its requests touch.
+    pub lanes: (usize, usize),
+    /// Whether the margin touches its only arrow's head, so that the label needs no stem.
+    pub is_at_receiver: bool,
 }
 
 pub(super) struct Rows {
@@ -98,10 +113,45 @@ impl Rows {
         bounded(self.pitch - 8.0, 17.0, 22.0)
     }
 
-    /// A round's label is on its sender's side.
-    pub fn side_of(&self, sender: Option<NodeId>) -> Side {
-        let is_low = sender.and_then(|node| self.y(node)).is_some_and(|y| y > self.height / 2.0 + 1.0);
-        if is_low && self.form != Form::Strip { Side::Below } else { Side::Above }
+    /// The least height at which labels fit between the lanes.
+    pub fn height_for_labels(&self) -> f32 {
+        self.height_at(LABELS_PITCH)
+    }
+
+    pub fn has_room_for_labels(&self) -> bool {
+        self.height >= self.height_for_labels() - 0.01
+    }
+
+    /// A round's label goes next to its sender, on the side that its arrows leave free.
+    pub fn perch(&self, sender: Option<NodeId>, receivers: impl Iterator<Item = NodeId>) -> Perch {
+        let lane = |node| self.nodes.iter().position(|&other| other == node);
+        let last = self.nodes.len().saturating_sub(1);
+        let Some(own) = sender.and_then(lane).filter(|_| self.form != Form::Strip) else {
+            return Perch { side: Side::Above, gap: None, lanes: (0, 0), is_at_receiver: false };
+        };
+        let receivers: Vec<usize> = receivers.filter_map(lane).collect();
+        let (top, bottom) =
+            receivers.iter().fold((own, own), |(top, bottom), &it| (top.min(it), bottom.max(it)));
+        let is_outer = |lane: usize| lane == 0 || lane == last;
+        let outer_receiver =
+            receivers.first().copied().filter(|&it| receivers.len() == 1 && is_outer(it) && !is_outer(own));
+        let gap = if own - top <= bottom - own { top } else { bottom + 1 };
+        Perch {
+            side: if 2 * outer_receiver.unwrap_or(own) > last { Side::Below } else { Side::Above },
+            gap: Some(gap)
+                .filter(|&gap| (1..=last).contains(&gap) && !is_outer(own) && outer_receiver.is_none()),
+            lanes: (top, bottom),
+            is_at_receiver: outer_receiver.is_some(),
+        }
+    }
+
+    /// The middle of a label in a gap. It keeps close to the round that it names.
+    pub fn gap_y(&self, perch: Perch) -> Option<f32> {
+        const REACH: f32 = 25.0;
+        let (top, bottom) = perch.lanes;
+        let reach = REACH.min(self.pitch / 2.0);
+        let (lane, offset) = if perch.gap? == top { (top, -reach) } else { (bottom, reach) };
+        Some(self.top + count(lane) * self.pitch + offset)
     }
 
     pub fn label_y(&self, side: Side) -> f32 {

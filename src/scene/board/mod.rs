@@ -14,6 +14,7 @@ mod focus;
 mod folding;
 mod heartbeats;
 mod ink;
+pub mod key;
 mod lanes;
 mod layout;
 mod operations;
@@ -184,6 +185,8 @@ pub struct Board {
     pub trails: Vec<Trail>,
     pub landmarks: Vec<Landmark>,
     pub texts: Vec<(String, Rect)>,
+    /// The filled shapes behind text. A line passes beneath them.
+    pub plates: Vec<Rect>,
     /// The outlines around the votes that chose a value, each with its tooltip.
     pub outlines: Vec<(String, Rect)>,
     /// The clients' operations, each with its text.
@@ -199,8 +202,8 @@ impl Board {
     pub fn new(story: &Story<'_>, window: Window) -> Self {
         let focus = Focus::new(story);
         let (layout, scrollback) = Board::layout(story, window, &focus);
-        let thread = focus.thread.as_ref().filter(|_| window.form != Form::Strip && !window.is_playing);
-        Board { scrollback, explanation: focus.explanation.clone(), ..draw::board(&layout, thread) }
+        let threads = if window.form == Form::Strip || window.is_playing { &[] } else { &focus.threads[..] };
+        Board { scrollback, explanation: focus.explanation.clone(), ..draw::board(&layout, threads) }
     }
 
     fn layout<'a>(story: &'a Story<'a>, window: Window, focus: &Focus) -> (Layout<'a>, usize) {
@@ -241,7 +244,7 @@ impl Board {
     /// Draws some steps of the run as a picture, which is as wide as they need.
     pub fn figure(story: &Story<'_>, steps: Stretch) -> Self {
         let to = steps.to.min(story.history.line().len() - 1);
-        draw::board(&Layout::figure(story, Stretch { from: steps.from.min(to), to }), None)
+        draw::board(&Layout::figure(story, Stretch { from: steps.from.min(to), to }), &[])
     }
 
     /// Finds a step: on its lane, at its message, or at its heading.

@@ -1,7 +1,8 @@
 //! Sorts a run's steps into columns, one for each round.
 //!
-//! An arrival joins its round's column unless its node has since done something further right. It is then late, and gets
-//! a new column. So each lane keeps its order, every arrow points forwards, and no step moves an earlier one.
+//! An arrival joins its round's column unless its node has since done something further right. The round then goes on in a
+//! *sequel*, a later column that takes its remaining arrivals too. So each lane keeps its order, every arrow points
+//! forwards, and no step moves an earlier one.
 
 use super::deeds::{Deed, Turn};
 use super::{Ghost, Story};
@@ -34,6 +35,14 @@ pub(super) struct Stop {
     pub deed: Option<Deed>,
     /// The message that arrives here, if the same step goes on to start a round.
     trigger: Option<MsgId>,
+    /// What became of the reply that it sent, if that has arrived.
+    pub reply: Option<Reception>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Reception {
+    Ignored,
+    Counted,
 }
 
 impl Stop {
@@ -87,8 +96,10 @@ pub(super) struct Column<'a> {
     pub topic: Topic<'a>,
     /// The step that opened it.
     pub step: usize,
-    /// Whether its first arrival was overtaken on its lane. Other late ones only had to wait for another lane.
+    /// Whether something newer reached the lane before its first arrival did. Only then is that arrival called late.
     pub is_overtaken: bool,
+    /// The later columns in which its messages arrive.
+    sequels: Vec<usize>,
     pub stops: Vec<usize>,
     /// The messages that start in it.
     pub sent: Vec<MsgId>,
@@ -103,6 +114,8 @@ pub(super) struct Plot<'a> {
     pub start: usize,
     /// The last place on each lane.
     lane_ends: Map<NodeId, Place>,
+    /// For each lane, the step in which the newest thing on it began: the sending of a message, or a deed of its own.
+    newest: Map<NodeId, usize>,
     /// A change to the network concerns all lanes, so nothing later may be drawn before it.
     first_open_column: usize,
     clients: NodeSet,
@@ -202,20 +215,41 @@ impl<'a> Plot<'a> {
         arrow.origin.map(|stop| self.stops[stop].place.column)
     }
 
-    /// Returns the first column after this one in which a node starts a round or crashes, or else the number of columns.
-    pub fn next_action(&self, node: NodeId, column: usize) -> usize {
-        let acts = |stop: &Stop| {
-            stop.node == node
-                && (stop.place.leg == Leg::Send || matches!(stop.deed, Some(Deed::Crashed | Deed::Wiped)))
-        };
-        let end = self.columns.len();
-        (column + 1..end).find(|&later| self.stops_in(later).any(acts)).unwrap_or(end)
+    /// The messages that start in a round's column or in its sequels, which include all the replies.
+    pub fn sent_in_round(&self, column: usize) -> impl Iterator<Item = &Arrow<'a>> {
+        let columns = [column].into_iter().chain(self.columns[column].sequels.iter().copied());
+        columns.flat_map(|column| self.sent_in(column))
     }
 
-    /// Returns a message's place in its own column, if it can still arrive there.
+    /// Returns a message's place in its own column, if it would still arrive there.
     pub fn timely_place(&self, arrow: &Arrow<'_>) -> Option<Place> {
         let place = Place { column: self.home_column(arrow)?, leg: arrow.leg };
-        (arrow.packet.copy_of.is_none() && self.admits(arrow.packet.to, place)).then_some(place)
+        let has_moved_on = || self.sequel_place(arrow).is_some() || self.will_move_on(place);
+        let is_open = arrow.packet.copy_of.is_none() && self.admits(arrow.packet.to, place);
+        (is_open && !(arrow.leg == Leg::Arrive && has_moved_on())).then_some(place)
+    }
+
+    /// Whether no request of a round has arrived, and one needs a sequel. The others then join it there.
+    fn will_move_on(&self, home: Place) -> bool {
+        let requests =
+            || self.sent_in(home.column).filter(|it| it.leg == Leg::Arrive && it.packet.copy_of.is_none());
+        let needs_sequel =
+            |arrow: &Arrow<'_>| arrow.fate == Fate::InFlight && !self.admits(arrow.packet.to, home);
+        requests().any(needs_sequel) && !requests().any(|arrow| matches!(arrow.fate, Fate::Arrived { .. }))
+    }
+
+    /// Returns a message's place in the latest sequel for such messages, if it can still arrive there.
+    fn sequel_place(&self, arrow: &Arrow<'_>) -> Option<Place> {
+        let key = |arrow: &Arrow<'_>| {
+            let Packet { message, copy_of, .. } = arrow.packet;
+            (self.home_column(arrow), message.kind(), message.ballot(), message.index(), copy_of.is_some())
+        };
+        let is_alike = |&column: &usize| matches!(self.columns[column].topic, Topic::Late(other) if key(&other) == key(arrow));
+        let column = match self.home_column(arrow) {
+            Some(home) => self.columns[home].sequels.iter().copied().rfind(is_alike),
+            None => self.columns.len().checked_sub(1).filter(is_alike),
+        };
+        Some(Place { column: column?, leg: arrow.leg }).filter(|&place| self.admits(arrow.packet.to, place))
     }
 
     fn admits(&self, node: NodeId, place: Place) -> bool {
@@ -236,6 +270,7 @@ impl<'a> Plot<'a> {
         if matches!(step.event, Event::Crash(_)) && story.changes.contains(&position) {
             self.first_open_column = self.columns.len();
         }
+        self.note_reception(story, position);
         match (&step.event, step.consumed.as_deref()) {
             (_, Some(packet)) if step.is_unsent() => _ = self.arrows.remove(&packet.id),
             (_, Some(packet)) if is_surplus_reply(story, position, packet) => {
@@ -263,6 +298,23 @@ impl<'a> Plot<'a> {
         }
         for packet in &step.lost {
             self.arrow_of(packet).fate = Fate::Lost { step: position };
+        }
+    }
+
+    /// Records at its origin what a step makes of a reply. A reply is counted if any of its copies is.
+    fn note_reception(&mut self, story: &Story<'a>, position: usize) {
+        let Some(turn) = Turn::at(story, position) else { return };
+        let Some(packet) = turn.step.consumed.as_deref() else { return };
+        let origin = self.arrows.get(&packet.id).and_then(|arrow| arrow.origin);
+        // A learner also gets the vote, but the count is that of the node that asked.
+        let is_for_asker = |&stop: &usize| {
+            let request =
+                story.history.at(self.stops[stop].step).step.as_ref().and_then(|step| step.consumed.as_ref());
+            leg_of(packet) == Leg::Return && request.is_some_and(|request| request.from == packet.to)
+        };
+        if let Some(stop) = origin.filter(is_for_asker) {
+            let reception = if turn.counts_reply() { Reception::Counted } else { Reception::Ignored };
+            self.stops[stop].reply = self.stops[stop].reply.max(Some(reception));
         }
     }
 
@@ -357,33 +409,33 @@ impl<'a> Plot<'a> {
 
     fn arrive(&mut self, position: usize, packet: &'a Packet, deed: Option<Deed>) -> usize {
         let arrow = *self.arrow_of(packet);
-        let is_of_same_round = |topic| {
-            let key = |arrow: &Arrow<'_>| {
-                let Packet { message, copy_of, .. } = arrow.packet;
-                (
-                    self.home_column(arrow),
-                    message.kind(),
-                    message.ballot(),
-                    message.index(),
-                    copy_of.is_some(),
-                )
-            };
-            matches!(topic, Topic::Late(other) if key(&other) == key(&arrow))
-        };
         let has_room = |place: &Place| {
             let is_box = |stop: &Stop| stop.place == *place && stop.node == packet.to && stop.deed.is_some();
             deed.is_none() || !self.stops_in(place.column).any(is_box)
         };
-        let places = [self.timely_place(&arrow), self.last_place(packet.to, arrow.leg, is_of_same_round)];
-        let place = places.into_iter().flatten().find(has_room);
-        let place = place.unwrap_or_else(|| {
-            let timely = self.home_column(&arrow).map(|column| Place { column, leg: arrow.leg });
-            let column = self.open(Topic::Late(arrow), position);
-            self.columns[column].is_overtaken =
-                timely.is_none_or(|timely| !self.is_next_on_lane(packet.to, timely));
-            Place { column, leg: arrow.leg }
-        });
-        self.stop(packet.to, place, position, deed)
+        let place =
+            [self.timely_place(&arrow), self.sequel_place(&arrow)].into_iter().flatten().find(has_room);
+        let place = place.unwrap_or_else(|| self.open_sequel(arrow, position));
+        let newest = self.newest.get(&packet.to).copied().unwrap_or(0).max(packet.sent_at as usize);
+        let stop = self.stop(packet.to, place, position, deed);
+        self.newest.insert(packet.to, newest);
+        stop
+    }
+
+    fn open_sequel(&mut self, arrow: Arrow<'a>, position: usize) -> Place {
+        let Packet { to, sent_at, .. } = *arrow.packet;
+        let home = self.home_column(&arrow);
+        let is_overtaken = |home| {
+            !self.is_next_on_lane(to, Place { column: home, leg: arrow.leg })
+                && self.newest.get(&to).is_some_and(|&newest| newest > sent_at as usize)
+        };
+        let is_overtaken = home.is_none_or(is_overtaken);
+        let column = self.open(Topic::Late(arrow), position);
+        self.columns[column].is_overtaken = is_overtaken;
+        if let Some(home) = home {
+            self.columns[home].sequels.push(column);
+        }
+        Place { column, leg: arrow.leg }
     }
 
     fn haunt(&mut self, ghost: Ghost) {
@@ -415,15 +467,23 @@ impl<'a> Plot<'a> {
     }
 
     fn open(&mut self, topic: Topic<'a>, step: usize) -> usize {
-        self.columns.push(Column { topic, step, is_overtaken: false, stops: Vec::new(), sent: Vec::new() });
+        self.columns.push(Column {
+            topic,
+            step,
+            is_overtaken: false,
+            sequels: Vec::new(),
+            stops: Vec::new(),
+            sent: Vec::new(),
+        });
         self.columns.len() - 1
     }
 
     fn stop(&mut self, node: NodeId, place: Place, step: usize, deed: Option<Deed>) -> usize {
         let index = self.stops.len();
-        self.stops.push(Stop { node, place, step, deed, trigger: None });
+        self.stops.push(Stop { node, place, step, deed, trigger: None, reply: None });
         self.columns[place.column].stops.push(index);
         self.lane_ends.insert(node, place);
+        self.newest.insert(node, step);
         index
     }
 }

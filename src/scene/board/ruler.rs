@@ -1,8 +1,9 @@
 //! Gives the columns of an untimed run their x coordinates.
 
 use super::Form;
-use super::lanes::Side;
+use super::lanes::{Perch, Side};
 use super::plot::Leg;
+use std::collections::BTreeMap;
 
 /// The horizontal length of an arrow.
 pub(super) const LONG_RUN: f32 = 56.0;
@@ -36,7 +37,7 @@ pub(super) enum Detail {
 pub(super) struct Room {
     /// The column's index in the plot.
     pub index: usize,
-    pub side: Side,
+    pub perch: Perch,
     /// Whether its heading is a pill in full detail.
     pub is_round: bool,
     pub has_arrows: bool,
@@ -109,6 +110,8 @@ pub(super) struct Ruler {
     pub width: f32,
     pub run: f32,
     pub form: Form,
+    /// Whether the lanes are far enough apart for labels between them.
+    pub has_gaps: bool,
 }
 
 #[derive(Default)]
@@ -127,6 +130,8 @@ impl Ruler {
         let mut x = self.left + GAP;
         let mut above = self.left;
         let mut below = self.left;
+        // Where the last label in each gap ends.
+        let mut gaps: BTreeMap<usize, f32> = BTreeMap::new();
         let mut has_omission = false;
         for (room, &detail) in rooms.iter().zip(details) {
             has_omission |= room.follows_omission;
@@ -139,7 +144,16 @@ impl Ruler {
                 x += ELLIPSIS_WIDTH;
             }
             x = x.max(room.earliest);
-            let label_end = if room.side == Side::Above { &mut above } else { &mut below };
+            if room.has_arrows && detail >= Detail::Arrows {
+                let (top, bottom) = room.perch.lanes;
+                let crossed = gaps.iter().filter(|&(&gap, _)| top < gap && gap <= bottom);
+                x = crossed.fold(x, |x, (_, &label_end)| x.max(label_end));
+            }
+            let label_end = match (self.gap(room, detail), room.perch.side) {
+                (Some(gap), _) => gaps.entry(gap).or_insert(self.left),
+                (None, Side::Above) => &mut above,
+                (None, Side::Below) => &mut below,
+            };
             let mut extent = if detail == Detail::Boxes || !room.has_arrows || self.form == Form::Strip {
                 self.boxes_only(room, x, label_end)
             } else {
@@ -160,7 +174,18 @@ impl Ruler {
             arrangement.ellipses.push(x + (ELLIPSIS_WIDTH - GAP) / 2.0);
             x += ELLIPSIS_WIDTH;
         }
-        Arrangement { lanes_end: x, labels_end: above.max(below), ..arrangement }
+        // A label between the lanes must not reach the nodes' states.
+        Arrangement {
+            lanes_end: gaps.into_values().fold(x, f32::max),
+            labels_end: above.max(below),
+            ..arrangement
+        }
+    }
+
+    /// The gap between two lanes that holds a column's label. Only a pill is low enough.
+    pub fn gap(self, room: &Room, detail: Detail) -> Option<usize> {
+        let is_pill = room.is_round && room.has_arrows && detail == Detail::Full;
+        room.perch.gap.filter(|_| self.has_gaps && is_pill && room.line_width > 0.0)
     }
 
     fn with_arrows(self, room: &Room, detail: Detail, x: f32, label_end: &mut f32) -> Extent {

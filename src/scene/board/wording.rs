@@ -5,13 +5,13 @@ use super::heartbeats::Fold;
 use super::ink::Tone;
 use super::lanes::{Separation, separation};
 use super::operations::{Operation, Reply};
-use super::plot::{Arrow, Fate, Leg, Plot, Topic};
+use super::plot::{Arrow, Fate, Leg, Plot, Reception, Topic};
 use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
 use crate::scene::board::deeds::Deed;
 use crate::scene::causes::{Causes, proposal_of};
 use crate::scene::narration::operation_text;
 use crate::scene::typesetting::{Font, ShortForms};
-use crate::scene::{View, hue};
+use crate::scene::{RequestOrder, View, bank_slot, hue};
 use crate::sim::Packet;
 use crate::text::say;
 use std::collections::BTreeSet;
@@ -43,12 +43,24 @@ pub(super) struct Wording<'a> {
     pub short_forms: ShortForms,
     /// A promise that is one of these shows its report for their slots.
     pub causes: Causes,
+    requests: RequestOrder<'a>,
 }
 
 impl<'a> Wording<'a> {
     pub fn new(story: &'a Story<'a>, position: usize, causes: Causes) -> Self {
         let view = story.at(position);
-        Wording { story, short_forms: ShortForms::new(&view), view, causes }
+        Wording {
+            story,
+            short_forms: ShortForms::new(&view),
+            requests: RequestOrder::of(view.world),
+            view,
+            causes,
+        }
+    }
+
+    /// A value's palette index.
+    pub fn colour(&self, value: &Value) -> usize {
+        bank_slot(self.story.history, value).unwrap_or_else(|| self.requests.slot(self.view.world, value))
     }
 
     pub fn short(&self, text: &str) -> String {
@@ -163,22 +175,23 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// Sums up the replies that a round's sender had when it next acted. If none has arrived, it names those that are
-    /// on their way.
+    /// Sums up the replies of a whole round that its sender has counted. If there is none, it names those that are on
+    /// their way from this column.
     pub fn summary(&self, plot: &Plot<'_>, column: usize) -> Option<String> {
         let (Topic::Round(request) | Topic::Late(Arrow { packet: request, .. })) = plot.columns[column].topic
         else {
             return None;
         };
         let notation = self.view.notation();
-        let replies =
-            || plot.sent_in(column).filter(|arrow| arrow.packet.message.kind() != request.message.kind());
-        let deadline = plot.next_action(request.from, column);
-        let is_in_time = |arrow: &&Arrow<'_>| {
+        let is_reply = |arrow: &&Arrow<'_>| arrow.packet.message.kind() != request.message.kind();
+        let replies = || plot.sent_in(column).filter(is_reply);
+        let is_counted = |arrow: &&Arrow<'_>| {
             arrow.packet.to == request.from
-                && matches!(arrow.fate, Fate::Arrived { stop } if plot.stops[stop].place.column < deadline)
+                && matches!(arrow.fate, Fate::Arrived { .. })
+                && arrow.origin.is_some_and(|stop| plot.stops[stop].reply == Some(Reception::Counted))
         };
-        let mut arrived: Vec<&Packet> = replies().filter(is_in_time).map(|arrow| arrow.packet).collect();
+        let counted = plot.sent_in_round(column).filter(is_reply).filter(is_counted);
+        let mut arrived: Vec<&Packet> = counted.map(|arrow| arrow.packet).collect();
         // A duplicate is not another reply.
         let mut seen = BTreeSet::new();
         arrived.retain(|packet| seen.insert((packet.from, packet.message.kind())));

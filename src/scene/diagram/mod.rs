@@ -10,7 +10,7 @@ pub use lanes::{Lane, Lanes};
 pub(crate) use spans::crash_summary;
 pub use spans::{Band, Happening, Span, SpanKind};
 
-use super::Knowledge;
+use super::{Knowledge, RequestOrder};
 use crate::protocol::NodeId;
 use crate::sim::compare;
 use crate::sim::{History, MomentId};
@@ -67,7 +67,8 @@ impl Stretch {
 pub fn diagram(history: &History, terms: Terms, order: &Lanes, stretch: Stretch) -> Diagram {
     let length = history.line().len() - 1;
     let to = stretch.to.min(length);
-    let scope = Scope { history, terms, from: stretch.from.min(to), to };
+    let requests = RequestOrder::of(&history.at(to).world);
+    let scope = Scope { history, terms, from: stretch.from.min(to), to, requests };
     let lanes = order.lanes(&scope);
     let spans = scope.spans(&lanes);
     let happenings = scope.happenings(&lanes);
@@ -115,6 +116,7 @@ struct Scope<'a> {
     terms: Terms,
     from: usize,
     to: usize,
+    requests: RequestOrder<'a>,
 }
 
 impl<'a> Scope<'a> {

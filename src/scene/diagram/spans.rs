@@ -7,7 +7,7 @@ use crate::scene::drawing::Sign;
 use crate::scene::fields::field_rows;
 use crate::scene::narration::choice_text;
 use crate::scene::stage::refusals::{Severity, refusal};
-use crate::scene::{View, event_words, owner_slot, value_slot};
+use crate::scene::{View, event_words, owner_slot};
 use crate::sim::{Event, Step, World};
 use crate::text::{Arg, say};
 
@@ -144,7 +144,7 @@ impl Scope<'_> {
         let accepted = accepted.as_ref().map(|(slot, proposal)| SpanKind::Accepted {
             owner: owner_slot(proposal.ballot),
             value: proposal.value.to_string(),
-            slot: value_slot(world, &proposal.value),
+            slot: self.requests.slot(world, &proposal.value),
             proposal: match slot {
                 Some(slot) => notation.pvalue_of(*slot, proposal),
                 None => notation.proposal(proposal),
@@ -172,7 +172,8 @@ impl Scope<'_> {
             if let Some((node, lane)) = node.and_then(|node| Some((node, lane_of(lanes, node)?))) {
                 let executed = executed(before, self.world(at), node);
                 // Executions are drawn like learned values, as the deck's grey box.
-                let value = executed.last().map(|value| (value_slot(before, value), value.to_string()));
+                let value =
+                    executed.last().map(|value| (self.requests.slot(before, value), value.to_string()));
                 let sign = value.as_ref().map(|_| Sign::Learned).or(own.map(|(_, sign)| sign));
                 found.extend(sign.map(|sign| {
                     let label = match own {
@@ -221,7 +222,7 @@ impl Scope<'_> {
         let notation = self.notation();
         let ledger = world.ledger();
         let happening = |lane, label, value: &Value, is_choice| {
-            let value = Some((value_slot(world, value), value.to_string()));
+            let value = Some((self.requests.slot(world, value), value.to_string()));
             Happening { at, lane, sign: Sign::Learned, label, leaves: None, value, is_choice }
         };
         for choice in ledger.chosen.iter().rev().take(step.chosen) {

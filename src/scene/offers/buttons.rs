@@ -102,9 +102,9 @@ fn new_command(view: &View<'_>, node: NodeId) -> Option<Offer> {
     direct_command(view, node)
 }
 
-/// Returns the action that gives a leader a command without a client.
+/// Returns the action that gives a node a command without a client.
 pub(super) fn direct_command(view: &View<'_>, node: NodeId) -> Option<Offer> {
-    if !depiction(view.setup()).offers_direct_commands() || !view.world.node(node).leads() {
+    if !depiction(view.setup()).offers_direct_commands(view.world, node) {
         return None;
     }
     // Clients name their commands m1, m2 and so on.

@@ -4,8 +4,10 @@ pub(super) mod buttons;
 pub(super) mod timers;
 
 use super::protocols::depiction;
+use crate::protocol::store::Operation;
 use crate::protocol::{Act, Link, NodeId, Phase, Role, Timer};
 use crate::scene::View;
+use crate::scene::narration::operation_of;
 use crate::scene::typesetting::abbreviated;
 use crate::sim::{Event, MsgId, World};
 use crate::text::say;
@@ -260,9 +262,21 @@ fn proposed_value(view: &View<'_>, node: NodeId) -> Option<String> {
 
 fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
     let notation = view.notation();
+    let command = view.world.node(node).act_value(view.setup(), node, act);
     let label = match act {
-        Act::Ask | Act::Propose { .. } | Act::Resend { .. } | Act::Execute { .. } | Act::Reply { .. } => {
-            let value = crate::scene::narration::act_value(view.world, node, act).unwrap_or_default();
+        Act::Ask
+            if let Some(command) = &command
+                && let Operation::Get(key) = operation_of(view.setup(), command) =>
+        {
+            say("offer-read", &[("key", key.into()), ("value", command.as_str().into())])
+        }
+        Act::Ask
+        | Act::AskAt { .. }
+        | Act::Propose { .. }
+        | Act::Resend { .. }
+        | Act::Execute { .. }
+        | Act::Reply { .. } => {
+            let value = command.as_ref().map(ToString::to_string).unwrap_or_default();
             view.terms.say(&format!("offer-{}", act_key(act)), &[("value", value.into())])
         }
         Act::Prepare { round } => {

@@ -80,7 +80,7 @@ pub(crate) trait Depiction {
     }
 
     /// Whether a leader's card offers to give it a command without a client.
-    fn offers_direct_commands(&self) -> bool {
+    fn offers_direct_commands(&self, _world: &World, _node: NodeId) -> bool {
         false
     }
 

@@ -209,9 +209,9 @@ impl<'a> Labeller<'a> {
     fn least_covered(&self, draft: &Draft<'_>, reach: f32) -> Spot {
         let side = dot_size(self.unit).width + 2.0;
         let spots = draft.spots(None, Size { width: side, height: side }, reach);
-        let near = self.placer.near(draft.route.bounds().inset(-(reach + 1.0) * side));
-        let free = spots.iter().find(|spot| near.is_free(spot.rect));
-        let least = || spots.iter().min_by(|a, b| near.conflict(a.rect).total_cmp(&near.conflict(b.rect)));
+        let free = spots.iter().find(|spot| self.placer.is_free(spot.rect));
+        let conflict = |spot: &Spot| self.placer.conflict(spot.rect);
+        let least = || spots.iter().min_by(|a, b| conflict(a).total_cmp(&conflict(b)));
         *free.or_else(least).expect("a token has at least one spot")
     }
 

@@ -79,14 +79,6 @@ impl Route {
         (0..=50_u8).map(|step| f32::from(step) / 50.0)
     }
 
-    /// Returns a rectangle that contains the route.
-    pub(crate) fn bounds(&self) -> Rect {
-        let points = || self.via.into_iter().flatten().chain([self.from, self.to]);
-        let (x, y) = points().fold((f32::MAX, f32::MAX), |(x, y), at| (x.min(at.x), y.min(at.y)));
-        let (right, bottom) = points().fold((x, y), |(x, y), at| (x.max(at.x), y.max(at.y)));
-        Rect { x, y, width: right - x, height: bottom - y }
-    }
-
     /// Whether the route passes through a rectangle.
     pub(crate) fn crosses(&self, rect: &Rect) -> bool {
         (1..16_u8).any(|index| rect.contains(self.at(f32::from(index) / 16.0)))

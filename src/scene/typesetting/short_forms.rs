@@ -108,11 +108,17 @@ pub(crate) fn distinct_abbreviation(value: &str, others: &[String]) -> Option<St
 /// Writes `Withdraw $20` as `W $20`, as the decks do. A longer phrase keeps its first words instead.
 pub(crate) fn abbreviated(value: &str) -> String {
     const PHRASE_MAX: usize = 12;
+    const WORD_MAX: usize = 7;
     match value.split_once(' ') {
         Some((first, rest)) if rest.contains(' ') && rest.chars().count() > PHRASE_MAX - 2 => {
             let mut ends = value.match_indices(' ').map(|(at, _)| &value[..at]);
             format!("{}…", ends.rfind(|start| start.chars().count() <= PHRASE_MAX).unwrap_or(first))
         }
+        // `R 2` would look like the replica R₂.
+        Some((first, rest)) if rest.parse::<u32>().is_ok() && first.chars().count() > WORD_MAX => {
+            format!("{}. {rest}", first.chars().take(WORD_MAX - 1).collect::<String>())
+        }
+        Some((_, rest)) if rest.parse::<u32>().is_ok() => value.to_owned(),
         // A number, such as an entry's term, stays whole.
         Some((first, rest)) if !first.contains(char::is_numeric) => {
             first.chars().take(1).chain([' ']).chain(rest.chars()).collect()

@@ -239,7 +239,34 @@ board-crash = { $bug ->
    *[other] Absturz
 }
 board-wipe = Platte leer
-board-log = Log { $entries }
+board-log-executed = ausgeführt { $entries }
+board-log-learned = gelernt { $entries }
+board-log-accepted = akzeptiert { $entries }
+board-omits = verschweigt { $vote }
+board-not-counted = nicht gezählt
+board-quorum = { $chosen }: { $count } von { $of }
+board-key = Zeichen in diesem Diagramm
+board-mark-request = Eine Anfrage, vom Sender zum Empfänger
+board-mark-reply = Eine Antwort
+board-mark-in-flight = Eine Nachricht, die noch unterwegs ist
+board-mark-held = Eine zurückgehaltene Nachricht
+board-mark-lost = Eine verlorene Nachricht
+board-mark-promise = Ein Versprechen für dieses Ballot, mit der Stimme, die es meldet
+board-mark-uncounted = Ein Versprechen, das zu spät kam und nicht zählt
+board-mark-vote = Eine Stimme: der Wert, den der Knoten akzeptiert hat, gegebenenfalls mit Ballot
+board-mark-refusal = Der Knoten lehnt diese Nachricht ab
+board-mark-quorum = Die Stimmen eines Quorums, die einen Wert wählen. Bei einem zweiten Wert sind sie rot.
+board-mark-result = Was ein Knoten gelernt, ausgeführt oder entschieden hat, oder die beendete Operation eines Clients
+board-mark-waiting = Ein Client wartet auf seine Antwort
+board-mark-timeout = Ein Timer läuft ab
+board-mark-down = Der Knoten ist ausgefallen
+board-mark-cut-off = Die Verbindungen des Knotens sind getrennt
+board-mark-lease = Der Leader hält eine Lease
+board-mark-grant = Der Server hat eine Lease gewährt und unterstützt keinen Rivalen
+board-mark-omission = Hier fehlen Schritte
+board-mark-cause = Was zu diesem Schritt geführt hat
+board-mark-fault = Der Fehler hinter dem Versagen, oder sonst der Schritt, der es zeigt
+board-mark-repair = Die neue Regel greift, oder die Störung, die sie übersteht
 board-restart = Neustart
 board-place = { $command } kam { $place ->
     [1] zuerst

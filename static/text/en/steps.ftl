@@ -239,7 +239,34 @@ board-crash = { $bug ->
    *[other] crash
 }
 board-wipe = disk lost
-board-log = log { $entries }
+board-log-executed = ran { $entries }
+board-log-learned = learned { $entries }
+board-log-accepted = accepted { $entries }
+board-omits = omits { $vote }
+board-not-counted = not counted
+board-quorum = { $chosen }: { $count } of { $of }
+board-key = Marks in this diagram
+board-mark-request = A request, from its sender to its receiver
+board-mark-reply = A reply
+board-mark-in-flight = A message that is still on its way
+board-mark-held = A message that is held back
+board-mark-lost = A message that was lost
+board-mark-promise = A promise for this ballot, with any vote that it reports
+board-mark-uncounted = A promise that arrived too late to be counted
+board-mark-vote = A vote: the value that the node has accepted, with its ballot if there is one
+board-mark-refusal = The node refuses this message
+board-mark-quorum = The votes of a quorum, which choose a value. They are red if it is a second value.
+board-mark-result = What a node has learned, executed or decided, or a client’s finished operation
+board-mark-waiting = A client waits for its reply
+board-mark-timeout = A timer fires
+board-mark-down = The node is down
+board-mark-cut-off = The node’s links are cut
+board-mark-lease = The leader holds a lease
+board-mark-grant = The server has granted a lease, and supports no rival
+board-mark-omission = Steps are left out
+board-mark-cause = What led to this step
+board-mark-fault = The fault behind the failure, or else the step that reveals it
+board-mark-repair = The new rule takes effect, or the fault that it overcomes
 board-restart = restart
 board-place = { $command } was { $place ->
     [1] first

@@ -12,6 +12,7 @@ use crate::scene::narration::message_spoken;
 use crate::scene::typesetting::{Font, Placer, count};
 use crate::scene::{Point, Rect};
 use crate::text::say;
+use std::collections::BTreeSet;
 
 /// The room for the end of a message that has not arrived.
 const TIP: f32 = 13.0;
@@ -87,14 +88,14 @@ impl Pen<'_> {
     /// Writes "lost" beside one loss in each column.
     pub(super) fn losses(&mut self) {
         let word = say("board-loss", &[]);
-        let mut labelled = Vec::new();
+        let mut labelled = BTreeSet::new();
         for (column, step, rect) in std::mem::take(&mut self.losses) {
             self.begin(step);
             self.canvas.is_unknown = self.layout.story.knowledge.is_some();
             if !labelled.contains(&column)
                 && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
             {
-                labelled.push(column);
+                labelled.insert(column);
             }
         }
     }
@@ -222,20 +223,32 @@ impl Pen<'_> {
 
     fn arrival(&mut self, arrow: &Arrow<'_>, stop: &Stop, y: f32) {
         let layout = self.layout;
-        let Some(((left, right), extent)) = layout.edges(stop).zip(layout.extent(stop.place.column)) else {
+        let Some(((mut left, right), extent)) = layout.edges(stop).zip(layout.extent(stop.place.column))
+        else {
             return;
         };
         let tone = self.tone(arrow);
         let is_missed = matches!(arrow.fate, Fate::Missed { .. });
         let mut end = point(f32::midpoint(left, right), y);
         let mut grip = Rect::around(end, (right - left).max(GRIP), layout.rows.box_height());
+        // On a time axis, a box may have to start after its moment. The arrow reaches it, and a press on it means the message.
+        if let Fate::Arrived { stop: index } = arrow.fate
+            && let Some(caused) =
+                self.boxes.get(&index).filter(|_| extent.is_timed && arrow.leg == Leg::Arrive)
+        {
+            left = left.max(caused.x);
+            grip.width = grip.right().max(caused.right()) - grip.x;
+        }
         self.begin(stop.step);
         let route = self.route(arrow, stop, extent, point(left, y));
         if let Some(route) = &route {
             let last_bend = route[route.len() - 2];
             end.x = left;
             self.shaft(arrow, route);
-            if !is_missed {
+            // On a time axis, a reply can arrive beneath the text of a box.
+            let is_covered =
+                arrow.leg == Leg::Return && !self.canvas.placer.lets_through(end, point(end.x + 0.1, y));
+            if !is_missed && !is_covered {
                 self.canvas.arrowhead(last_bend, end, if arrow.leg == Leg::Arrive { 7.5 } else { 6.0 }, tone);
             }
             let is_ignored = self.reason_for_ignoring(arrow).is_some();

@@ -3,11 +3,11 @@
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
 use crate::check::{Property, Verdict, first_violation, judge, properties};
+use crate::scene::Rect;
 use crate::scene::board::operations::{End, Operation};
 use crate::scene::board::{BoardInk, Tone};
 use crate::scene::causes::{Causes, Why};
 use crate::scene::typesetting::{Font, count};
-use crate::scene::{Rect, command_slot};
 
 /// A narrower bar lies entirely in steps that are left out.
 const WIDTH_MIN: f32 = 6.0;
@@ -29,7 +29,7 @@ impl Pen<'_> {
         let mut bars = Vec::new();
         for operation in &layout.operations {
             let Some(rect) = self.bar_rect(operation) else { continue };
-            let colour = || command_slot(layout.story.history, layout.wording.view.world, &operation.command);
+            let colour = || layout.wording.colour(&operation.command);
             let step = operation.end.unwrap_or(operation.start).step;
             let (ink, tone, why) = match operation.end {
                 None => (BoardInk::Waiting, Tone::Ink, Why::Step(step)),

@@ -2,56 +2,77 @@
 
 use super::Pen;
 use super::canvas::point;
+use crate::protocol::NodeId;
 use crate::scene::board::badges::Badge;
 use crate::scene::board::deeds::Deed;
-use crate::scene::board::plot::{Leg, Stop};
-use crate::scene::board::ruler::Extent;
+use crate::scene::board::plot::{Leg, Reception, Stop};
 use crate::scene::board::{BoardInk, Pick, Subject, Tone};
 use crate::scene::causes::Why;
 use crate::scene::diagram::crash_summary;
 use crate::scene::typesetting::Font;
 use crate::scene::{Point, Rect, event_words};
 use crate::text::say;
+use std::collections::{BTreeMap, BTreeSet};
+use std::iter::successors;
 
 /// The size of a box that has no room for its text.
 const DOT: f32 = 9.0;
 const REFUSAL_DOT: f32 = 14.0;
 
+fn dot_size(badge: &Badge) -> f32 {
+    if badge.ink == BoardInk::Refusal { REFUSAL_DOT } else { DOT }
+}
+
+fn is_outage(stop: &Stop) -> bool {
+    matches!(stop.deed, Some(Deed::Crashed | Deed::Wiped | Deed::Restarted))
+}
+
 impl Pen<'_> {
-    /// Draws the boxes of some columns. Where they compete for room, the causes come first.
-    pub(super) fn boxes(&mut self, is_wanted: impl Fn(Extent) -> bool) {
+    /// Where boxes compete for room, the causes come first.
+    pub(super) fn boxes(&mut self) {
         let layout = self.layout;
         let mut stops: Vec<(usize, &Stop)> = layout.plot.stops.iter().enumerate().collect();
-        stops.retain(|(_, stop)| layout.extent(stop.place.column).is_some_and(&is_wanted));
+        stops.retain(|(_, stop)| layout.extent(stop.place.column).is_some());
+        let is_cause = |stop: &Stop| layout.plot.is_cause(stop, &layout.causes);
         stops.sort_by_key(|(_, stop)| {
-            layout.x_of_step(stop.step).is_some() && !layout.plot.is_cause(stop, &layout.causes)
+            layout.x_of_step(stop.step).is_some() && !is_cause(stop) && !is_outage(stop)
         });
+        let mut moments = self.moments();
         for (index, stop) in stops {
             let Some(((left, right), y)) = layout.edges(stop).zip(layout.rows.y(stop.node)) else { continue };
-            let rect =
+            let place =
                 Rect::around(point(f32::midpoint(left, right), y), right - left, layout.rows.box_height());
-            let is_timed = layout.x_of_step(stop.step).is_some();
             self.begin(stop.step);
+            let drawn = layout.wording.badge(stop).map(|badge| match layout.x_of_step(stop.step) {
+                Some(_) => self.box_in_time(place, badge, moments.entry(stop.node).or_default()),
+                None => self.box_in_column(place, &badge),
+            });
             if stop.is_step() {
-                self.canvas.landmark(stop.node, stop.step, rect);
+                // On a time axis, a step reaches from its moment to the end of its box.
+                let end = drawn.map_or(place.right(), |drawn| drawn.right().max(place.right()));
+                self.canvas.landmark(stop.node, stop.step, Rect { width: end - place.x, ..place });
             }
-            let Some((deed, badge)) = stop.deed.as_ref().zip(layout.wording.badge(stop)) else { continue };
-            let rect =
-                if is_timed { self.box_in_time(rect, badge) } else { self.box_in_column(rect, &badge) };
+            let Some((deed, rect)) = stop.deed.as_ref().zip(drawn) else { continue };
             self.boxes.insert(index, rect);
-            if let Some(id) = layout.story.at(stop.step).step.and_then(|step| step.event.message())
-                && is_timed
-                && stop.place.leg == Leg::Arrive
-                && *deed != Deed::Ghost
-            {
-                self.canvas.widen_handle(&Subject::Past(Pick::Message(id)), rect);
-            }
-            if matches!(deed, Deed::Crashed | Deed::Wiped | Deed::Restarted | Deed::TimedOut) {
+            if is_outage(stop) || *deed == Deed::TimedOut {
                 let name = self.event_name(stop);
                 self.canvas.title(&name);
                 self.canvas.handle(Subject::Past(Pick::Step(stop.step)), rect, name);
             }
         }
+    }
+
+    /// For each lane on a time axis, the places at which a message arrives or leaves, from left to right.
+    fn moments(&self) -> BTreeMap<NodeId, Vec<f32>> {
+        let layout = self.layout;
+        let mut moments: BTreeMap<NodeId, Vec<f32>> = BTreeMap::new();
+        for stop in layout.plot.stops.iter().filter(|stop| layout.extent(stop.place.column).is_some()) {
+            // A reply without a box only adds to a count, so its arrowhead may lie on another's box.
+            if stop.deed.is_some() || stop.place.leg != Leg::Return {
+                moments.entry(stop.node).or_default().extend(layout.x_of_step(stop.step));
+            }
+        }
+        moments
     }
 
     /// Lets a press on each box ask why it is there.
@@ -71,7 +92,7 @@ impl Pen<'_> {
 
     /// An explanation could answer an open question.
     pub(super) fn ask(&mut self, why: Why, rect: Rect, name: &str) {
-        if !self.layout.story.is_secret {
+        if !self.layout.story.is_secret && !self.layout.is_figure {
             self.canvas.question(why, rect, say("why-about", &[("subject", name.into())]));
         }
     }
@@ -99,83 +120,70 @@ impl Pen<'_> {
             rect
         };
         self.canvas.placer.occupy([rect]);
-        self.badge(rect, badge)
-    }
-
-    /// On a time axis, a box must find room near its moment. A promise gives up its report before its box.
-    fn box_in_time(&mut self, moment: Rect, mut badge: Badge) -> Rect {
-        loop {
-            let width = badge.width();
-            let beside = [3.0, 8.0, 14.0].into_iter().flat_map(|gap| [gap, -width - gap]);
-            let spots = [-width / 2.0].into_iter().chain(beside).map(|offset| Rect {
-                x: moment.x + offset,
-                width,
-                ..moment
-            });
-            if let Some(spot) = self.canvas.placer.place_among(spots) {
-                return self.badge(spot, &badge);
-            }
-            if badge.report.take().is_none() {
-                return self.dot(moment.centre(), &badge);
-            }
-        }
-    }
-
-    fn badge(&mut self, rect: Rect, badge: &Badge) -> Rect {
-        let centre = rect.centre();
-        let sign = BoardInk::Sign(badge.tone);
-        match badge.ink {
-            BoardInk::Timer => {
-                self.canvas.circle(centre, 6.5, badge.ink);
-                self.canvas.line(centre, point(centre.x, centre.y - 4.5), sign);
-                self.canvas.line(centre, point(centre.x + 3.5, centre.y), sign);
-            }
-            BoardInk::Result(_) => self.canvas.rect(rect, rect.height / 2.0, badge.ink),
-            BoardInk::Refusal => self.refusal(rect),
-            _ => self.canvas.rect(rect, 5.0, badge.ink),
-        }
-        let Some(report) = &badge.report else {
-            self.canvas.text(centre, &badge.text, Font::STAGE_BOLD, badge.tone);
-            return rect;
-        };
-        let divider = rect.x + badge.text_width();
-        self.canvas.line(point(divider, rect.y), point(divider, rect.bottom()), BoardInk::Reply(badge.tone));
-        self.canvas.text(
-            point(f32::midpoint(rect.x, divider), centre.y),
-            &badge.text,
-            Font::STAGE_BOLD,
-            badge.tone,
-        );
-        self.canvas.text(
-            point(f32::midpoint(divider, rect.right()), centre.y),
-            report,
-            Font::STAGE,
-            Tone::Ink,
-        );
+        self.canvas.badge(rect, badge);
         rect
     }
 
-    /// A refused message is struck out.
-    fn refusal(&mut self, rect: Rect) {
-        let inner = rect.inset(2.5);
-        self.canvas.octagon(rect, BoardInk::Refusal);
-        self.canvas.line(
-            point(inner.x, inner.bottom()),
-            point(inner.right(), inner.y),
-            BoardInk::Reply(Tone::Ink),
-        );
+    /// On a time axis, a box starts at its moment, or after the boxes of the same moment. It must end before the lane's
+    /// next moment, unless it marks an outage. A promise gives up its report before its box.
+    fn box_in_time(&mut self, moment: Rect, mut badge: Badge, lane: &[f32]) -> Rect {
+        const SHIFT: f32 = 2.0;
+        const SHIFT_MAX: f32 = 160.0;
+        let is_outage = matches!(badge.ink, BoardInk::Crash | BoardInk::Restart);
+        let next = lane.get(lane.partition_point(|&x| x <= moment.x + 0.01)).copied().filter(|_| !is_outage);
+        let shifted = |width: f32| {
+            let starts = successors(Some(moment.x), |x| Some(x + SHIFT))
+                .take_while(move |x| *x < moment.x + SHIFT_MAX);
+            let fitting = starts.take_while(move |x| next.is_none_or(|next| x + width <= next));
+            fitting.map(move |x| Rect { x, width, ..moment })
+        };
+        loop {
+            if let Some(spot) = self.canvas.placer.place_among(shifted(badge.width())) {
+                self.canvas.badge(spot, &badge);
+                return spot;
+            }
+            if badge.report.take().is_none() {
+                break;
+            }
+        }
+        let size = dot_size(&badge);
+        let free = shifted(size).find(|spot| self.canvas.placer.is_free(*spot)).map(|spot| spot.centre());
+        if free.is_none() && !self.canvas.placer.is_free(Rect::around(moment.centre(), 1.0, 1.0)) {
+            // A dot would hide a letter of the box that is already there.
+            return Rect::around(moment.centre(), size, size);
+        }
+        self.dot(free.unwrap_or(moment.centre()), &badge)
     }
 
     fn dot(&mut self, centre: Point, badge: &Badge) -> Rect {
-        let size = if badge.ink == BoardInk::Refusal { REFUSAL_DOT } else { DOT };
-        let rect = Rect::around(centre, size, size);
+        let rect = Rect::around(centre, dot_size(badge), dot_size(badge));
         if badge.ink == BoardInk::Refusal {
-            self.refusal(rect);
+            self.canvas.refusal(rect);
         } else {
             self.canvas.rect(rect, 2.0, badge.ink);
         }
         self.canvas.placer.occupy([rect]);
         rect
+    }
+
+    /// A promise that was not counted says so, once in each column.
+    pub(super) fn uncounted_promises(&mut self) {
+        let plot = &self.layout.plot;
+        let is_uncounted = |stop: &Stop| {
+            stop.reply == Some(Reception::Ignored) && matches!(stop.deed, Some(Deed::Promised(_)))
+        };
+        let boxes = self.boxes.iter().map(|(&index, &rect)| (&plot.stops[index], rect));
+        let uncounted: Vec<_> = boxes.filter(|(stop, _)| is_uncounted(stop)).collect();
+        let word = say("board-not-counted", &[]);
+        let mut labelled = BTreeSet::new();
+        for (stop, rect) in uncounted {
+            self.begin(stop.step);
+            if !labelled.contains(&stop.place)
+                && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
+            {
+                labelled.insert(stop.place);
+            }
+        }
     }
 
     /// Says why nodes refused. A reason appears once in a column.

@@ -1,12 +1,14 @@
 //! Collects the board's shapes, scales them, and remembers what they cover.
 
 use crate::protocol::NodeId;
+use crate::scene::board::ruler::ELLIPSIS_WIDTH;
 use crate::scene::board::{Board, BoardInk, Handle, Landmark, Pick, Subject, Tone, Trail};
 use crate::scene::causes::Why;
 use crate::scene::drawing::distance;
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Anchor, Drawing, ExportInk, Part, Point, Rect, Shape, Size};
 use crate::sim::MsgId;
+use crate::text::say;
 
 pub(super) const LINE_HEIGHT: f32 = 15.0;
 /// The distance from the middle of a line of text to its baseline.
@@ -56,6 +58,7 @@ impl Canvas {
             trails: Vec::new(),
             landmarks: Vec::new(),
             texts: Vec::new(),
+            plates: Vec::new(),
             outlines: Vec::new(),
             bars: Vec::new(),
             explanation: None,
@@ -68,8 +71,19 @@ impl Canvas {
         let layer = |ink| match ink {
             ExportInk::Board(BoardInk::Lane | BoardInk::LaneDown) => 0,
             ExportInk::Board(BoardInk::Omission) => 1,
-            ExportInk::Board(BoardInk::Band | BoardInk::ChosenArea(_) | BoardInk::Thread(_)) => 2,
-            _ => 3,
+            ExportInk::Board(
+                BoardInk::Band
+                | BoardInk::ChosenArea(_)
+                | BoardInk::Thread(_)
+                | BoardInk::Lease(_)
+                | BoardInk::Grant(_)
+                | BoardInk::Ungranted(_)
+                | BoardInk::Stem(_),
+            ) => 2,
+            ExportInk::Board(
+                BoardInk::Request(_) | BoardInk::Reply(_) | BoardInk::InFlight(_) | BoardInk::Held(_),
+            ) => 3,
+            _ => 4,
         };
         self.board.drawing.parts.sort_by_key(|part| layer(part.ink));
         self.board
@@ -109,6 +123,12 @@ impl Canvas {
         self.add(Shape::Rect(self.scaled_rect(rect), radius * self.board.drawing.unit), ink);
     }
 
+    /// Draws a filled shape for text. It hides the lines that pass beneath it.
+    pub fn plate(&mut self, rect: Rect, radius: f32, ink: BoardInk) {
+        self.rect(rect, radius, ink);
+        self.board.plates.push(self.scaled_rect(rect));
+    }
+
     pub fn circle(&mut self, centre: Point, radius: f32, ink: BoardInk) {
         self.add(Shape::Circle(self.scaled(centre), radius * self.board.drawing.unit), ink);
     }
@@ -128,6 +148,7 @@ impl Canvas {
             (left, top + cut),
         ];
         self.add(Shape::Polygon(corners.map(|(x, y)| self.scaled(point(x, y))).to_vec()), ink);
+        self.board.plates.push(self.scaled_rect(rect));
     }
 
     /// The bar across the end of a line, at which a lost message stops.
@@ -189,6 +210,25 @@ impl Canvas {
         self.board.outlines.push((title.to_owned(), self.scaled_rect(rect)));
     }
 
+    /// Interrupts a lane where steps are left out.
+    pub fn ellipsis(&mut self, centre: Point) {
+        self.rect(Rect::around(centre, ELLIPSIS_WIDTH, 4.0), 0.0, BoardInk::Omission);
+        self.title(&say("board-omission", &[]));
+        for dx in [-4.5, 0.0, 4.5] {
+            self.circle(point(centre.x + dx, centre.y), 1.2, BoardInk::Fill(Tone::Muted));
+        }
+    }
+
+    /// Marks one vote of a quorum.
+    pub fn tick(&mut self, centre: Point, tone: Tone) {
+        self.circle(centre, 5.5, BoardInk::Fill(tone));
+        let trace =
+            [(-2.6, 0.2), (-0.7, 2.2), (2.7, -2.0)].map(|(dx, dy)| point(centre.x + dx, centre.y + dy));
+        for ends in trace.windows(2) {
+            self.line(ends[0], ends[1], BoardInk::Sign(Tone::OnFill));
+        }
+    }
+
     /// Writes text next to a rectangle, or else past the arrows on its right. Returns its place, if it found one.
     pub fn note(&mut self, near: Rect, text: &str, font: Font, tone: Tone) -> Option<Rect> {
         let spots = spots_around(near, note_width(text, font));
@@ -235,17 +275,6 @@ impl Canvas {
         self.rect(rect, rect.height / 2.0, ink);
         self.title(text);
         self.board.bars.push((text.to_owned(), self.scaled_rect(rect)));
-    }
-
-    /// Makes a handle cover a box beside it too.
-    pub fn widen_handle(&mut self, subject: &Subject, beside: Rect) {
-        let beside = self.scaled_rect(beside);
-        if let Some(Handle { rect, .. }) =
-            self.board.handles.iter_mut().find(|handle| handle.subject == *subject)
-        {
-            let x = rect.x.min(beside.x);
-            *rect = Rect { x, width: rect.right().max(beside.right()) - x, ..*rect };
-        }
     }
 
     pub fn landmark(&mut self, node: NodeId, step: usize, rect: Rect) {

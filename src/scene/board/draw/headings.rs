@@ -12,41 +12,97 @@ use crate::scene::board::ruler::{Detail, Extent, PILL_LEAD, PILL_PADDING};
 use crate::scene::board::wording::Heading;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::causes::{Why, value_of};
-use crate::scene::typesetting::Font;
+use crate::scene::typesetting::{Font, count};
 use crate::text::say;
 
 const PILL_HEIGHT: f32 = 21.0;
+const GAP_PILL_HEIGHT: f32 = 18.0;
+
+/// The label of a sequel, with the place that it has in the margin. It moves to its first box if there is room.
+pub(super) struct LateLabel {
+    column: usize,
+    margin: Rect,
+}
 
 impl Pen<'_> {
+    /// Draws the labels for which the columns have left room, apart from those that are returned.
+    pub(super) fn headings(&mut self) -> Vec<LateLabel> {
+        let columns = self.layout.columns.values().rev().filter(|(_, extent)| !extent.is_timed);
+        columns.filter_map(|(column, extent)| self.heading(column, *extent)).collect()
+    }
+
     /// On a time axis, labels compete for room. The latest win.
-    pub(super) fn headings(&mut self) {
+    pub(super) fn headings_in_time(&mut self) {
+        for (column, extent) in self.layout.columns.values().rev().filter(|(_, extent)| extent.is_timed) {
+            self.heading(column, *extent);
+        }
+    }
+
+    fn heading(&mut self, column: &Measured, extent: Extent) -> Option<LateLabel> {
+        let heading = column.heading.as_ref().filter(|_| column.room.shows_heading(extent.detail))?;
+        let topic = self.layout.plot.columns[column.room.index].topic;
+        self.begin(self.layout.plot.columns[column.room.index].step);
+        if column.fold != Fold::Open {
+            self.plain(column, heading, extent);
+            self.pulse(heading, extent);
+            return None;
+        }
+        let shows_summary = extent.detail == Detail::Full && !extent.is_timed && column.summary.is_some();
+        let rect = match topic {
+            Topic::Late(arrow) if extent.is_timed && arrow.packet.copy_of.is_none() => None,
+            Topic::Late(_) if !extent.is_timed && !shows_summary && extent.has_arrows() => {
+                let margin = self.place_plain(column, heading, extent)?;
+                return Some(LateLabel { column: column.room.index, margin });
+            }
+            Topic::Round(_) if extent.detail == Detail::Full => self.pill(column, heading, extent),
+            _ => self.plain(column, heading, extent),
+        }?;
+        if column.room.is_round && extent.has_arrows() {
+            self.stem(column, heading, extent, rect);
+        }
+        self.heading_handle(column, heading, rect);
+        if shows_summary {
+            self.summary(column, heading.tone, rect);
+        }
+        None
+    }
+
+    pub(super) fn late_labels(&mut self, labels: Vec<LateLabel>) {
         let layout = self.layout;
-        let (timed, untimed): (Vec<_>, Vec<_>) =
-            layout.columns.values().partition(|(_, extent)| extent.is_timed);
-        for (column, extent) in untimed.into_iter().rev().chain(timed.into_iter().rev()) {
-            let Some(heading) = column.heading.as_ref().filter(|_| column.room.shows_heading(extent.detail))
+        for LateLabel { column, margin } in labels {
+            let Some(heading) = layout.columns.get(&column).and_then(|(column, _)| column.heading.as_ref())
             else {
                 continue;
             };
-            self.begin(layout.plot.columns[column.room.index].step);
-            let is_pill = column.room.is_round && column.fold == Fold::Open && extent.detail == Detail::Full;
-            let rect = if is_pill {
-                self.pill(column, heading, *extent)
-            } else {
-                self.plain(column, heading, *extent)
+            let sequel = &layout.plot.columns[column];
+            let Topic::Late(arrow) = sequel.topic else { continue };
+            let home = layout.plot.home_column(&arrow).and_then(|home| layout.extent(home));
+            let starts_at_label = arrow.packet.copy_of.is_none() && home.is_some_and(Extent::has_arrows);
+            // An arrow that is not late needs no second label.
+            if starts_at_label && !sequel.is_overtaken {
+                continue;
+            }
+            self.begin(sequel.step);
+            let arrival = |&index: &usize| {
+                let stop = &layout.plot.stops[index];
+                let head = point(layout.edges(stop)?.0, layout.rows.y(stop.node)?);
+                let without_box = Rect::around(head, 2.0, layout.rows.box_height() + 1.0);
+                Some(self.boxes.get(&index).map_or(without_box, |rect| rect.inset(-4.0)))
             };
-            if column.fold != Fold::Open {
-                self.pulse(heading, *extent);
-            } else if let Some(rect) = rect {
-                self.heading_handle(column, heading, rect);
-                if extent.detail == Detail::Full && !extent.is_timed {
-                    self.summary(column, heading.tone, rect);
-                }
+            let arrivals: Vec<Rect> = sequel.stops.iter().filter_map(arrival).collect();
+            let is_placed = [heading.line(), heading.name.clone()].iter().any(|text| {
+                arrivals
+                    .iter()
+                    .any(|&near| self.canvas.close_note(near, text, Font::STAGE_BOLD, heading.tone).is_some())
+            });
+            // In the margin, it would seem to belong to the outer lane.
+            if !is_placed && !starts_at_label {
+                self.write_lines(heading, margin);
             }
         }
     }
 
-    fn place_heading(
+    fn place_in_margin(
         &mut self,
         side: Side,
         extent: Extent,
@@ -59,13 +115,14 @@ impl Pen<'_> {
             self.canvas.placer.framed(Rect { x: left, y: rows.label_y(side) - height / 2.0, width, height });
         if extent.is_timed {
             // It may slide to the left, as long as it stays over its round and does not reach the one before.
-            let starts = self
+            let rounds = self
                 .layout
                 .columns
-                .iter()
-                .filter(|(_, (column, _))| column.room.is_round && column.room.side == side);
-            let earlier = starts.map(|(_, (_, extent))| extent.start).filter(|&start| start < left);
-            let limit = earlier.map(|start| start + PILL_LEAD).fold(self.layout.ruler.left, f32::max);
+                .values()
+                .rev()
+                .filter(|(column, _)| column.room.is_round && column.room.perch.side == side);
+            let earlier = rounds.map(|(_, extent)| extent.start).find(|&start| start < left);
+            let limit = earlier.map_or(0.0, |start| start + PILL_LEAD).max(self.layout.ruler.left);
             let slid = [0.0, 0.25, 0.5, 0.75, 0.9].map(|share| Rect { x: spot.x - share * width, ..spot });
             return self
                 .canvas
@@ -77,50 +134,96 @@ impl Pen<'_> {
         Some(spot)
     }
 
+    fn place_in_gap(
+        &mut self,
+        column: &Measured,
+        heading: &Heading,
+        extent: Extent,
+        width: f32,
+    ) -> Option<Rect> {
+        let layout = self.layout;
+        let perch = column.room.perch;
+        let at = |x: f32, y: f32| Rect { x, y: y - GAP_PILL_HEIGHT / 2.0, width, height: GAP_PILL_HEIGHT };
+        let left = extent.start - PILL_LEAD;
+        if !extent.is_timed {
+            layout.ruler.gap(&column.room, extent.detail)?;
+            let spot = at(left, layout.rows.gap_y(perch)?);
+            self.canvas.placer.occupy([spot]);
+            return Some(spot);
+        }
+        let lane = layout.rows.y(heading.owner?)?;
+        let is_inner = |y: &f32| {
+            layout.rows.iter().any(|(_, other)| other < *y) && layout.rows.iter().any(|(_, other)| other > *y)
+        };
+        let reach = layout.rows.box_height() / 2.0 + GAP_PILL_HEIGHT / 2.0 + 1.0;
+        let rows = [lane - reach, lane + reach];
+        let has_room =
+            rows.iter().all(is_inner) && !perch.is_at_receiver && layout.rows.has_room_for_labels();
+        let spots = [left, extent.start + PILL_LEAD - width].into_iter().flat_map(|x| rows.map(|y| at(x, y)));
+        self.canvas.placer.place_among(spots.filter(|_| has_room))
+    }
+
     fn pill(&mut self, column: &Measured, heading: &Heading, extent: Extent) -> Option<Rect> {
         [heading.line(), heading.name.clone()].into_iter().find_map(|text| {
             let width = Font::STAGE_BOLD.width(&text) + PILL_PADDING;
-            let rect =
-                self.place_heading(column.room.side, extent, extent.start - PILL_LEAD, width, PILL_HEIGHT)?;
-            self.canvas.rect(rect, PILL_HEIGHT / 2.0, BoardInk::Fill(heading.tone));
+            let rect = self.place_in_gap(column, heading, extent, width).or_else(|| {
+                self.place_in_margin(
+                    column.room.perch.side,
+                    extent,
+                    extent.start - PILL_LEAD,
+                    width,
+                    PILL_HEIGHT,
+                )
+            })?;
+            self.canvas.plate(rect, rect.height / 2.0, BoardInk::Fill(heading.tone));
             self.canvas.text(rect.centre(), &text, Font::STAGE_BOLD, Tone::OnFill);
             Some(rect)
         })
     }
 
-    fn plain(&mut self, column: &Measured, heading: &Heading, extent: Extent) -> Option<Rect> {
-        let is_late = matches!(self.layout.plot.columns[column.room.index].topic, Topic::Late(arrow) if arrow.packet.copy_of.is_none());
-        if is_late && extent.is_timed {
-            return None;
+    /// Joins a label to the point from which its round is sent, unless it touches an outer lane that the round ends on.
+    fn stem(&mut self, column: &Measured, heading: &Heading, extent: Extent, label: Rect) {
+        let rows = &self.layout.rows;
+        let Some(lane) = heading.owner.and_then(|node| rows.y(node)) else { return };
+        let from = if label.y < lane { label.bottom() } else { label.y };
+        let is_outer = rows.iter().all(|(_, y)| y >= lane) || rows.iter().all(|(_, y)| y <= lane);
+        if !column.room.perch.is_at_receiver && !is_outer && rows.form != Form::Strip {
+            self.canvas.line(
+                point(extent.start, from),
+                point(extent.start, lane),
+                BoardInk::Stem(heading.tone),
+            );
         }
-        let is_one_line = self.layout.ruler.form == Form::Strip || heading.detail.is_empty();
-        let lines = if is_one_line {
+    }
+
+    fn lines(&self, heading: &Heading) -> Vec<String> {
+        if self.layout.ruler.form == Form::Strip || heading.detail.is_empty() {
             vec![heading.line()]
         } else {
             vec![heading.name.clone(), heading.detail.clone()]
-        };
+        }
+    }
+
+    fn place_plain(&mut self, column: &Measured, heading: &Heading, extent: Extent) -> Option<Rect> {
+        let lines = self.lines(heading);
         let width = lines.iter().map(|line| Font::STAGE_BOLD.width(line)).fold(0.0, f32::max);
         let left = if extent.detail == Detail::Boxes {
             (extent.arrive + extent.reply - width) / 2.0
         } else {
             extent.start - PILL_LEAD
         };
-        let rect = self.place_heading(
-            column.room.side,
-            extent,
-            left,
-            width,
-            if is_one_line { LINE_HEIGHT } else { 2.0 * LINE_HEIGHT },
-        )?;
-        for (line, offset) in lines.iter().zip([0.5, 1.5]) {
-            self.canvas.text(
-                point(rect.centre().x, rect.y + offset * LINE_HEIGHT),
-                line,
-                Font::STAGE_BOLD,
-                heading.tone,
-            );
+        self.place_in_margin(column.room.perch.side, extent, left, width, count(lines.len()) * LINE_HEIGHT)
+    }
+
+    fn write_lines(&mut self, heading: &Heading, rect: Rect) {
+        for (line, offset) in self.lines(heading).iter().zip([0.5, 1.5]) {
+            let centre = point(rect.centre().x, rect.y + offset * LINE_HEIGHT);
+            self.canvas.text(centre, line, Font::STAGE_BOLD, heading.tone);
         }
-        Some(rect)
+    }
+
+    fn plain(&mut self, column: &Measured, heading: &Heading, extent: Extent) -> Option<Rect> {
+        self.place_plain(column, heading, extent).inspect(|&rect| self.write_lines(heading, rect))
     }
 
     /// Marks folded heartbeats on their sender's lane.
@@ -155,15 +258,25 @@ impl Pen<'_> {
     fn summary(&mut self, column: &Measured, tone: Tone, heading: Rect) {
         let Some(text) = &column.summary else { return };
         let width = Font::STAGE.width(text) + PILL_PADDING - 2.0;
-        let rect =
-            Rect::around(point(heading.right() + 2.0 + width / 2.0, heading.centre().y), width, PILL_HEIGHT);
-        let replies: Vec<_> =
-            self.layout.plot.sent_in(column.room.index).filter(|arrow| arrow.leg == Leg::Return).collect();
+        let rect = Rect::around(
+            point(heading.right() + 2.0 + width / 2.0, heading.centre().y),
+            width,
+            heading.height,
+        );
+        let replies: Vec<_> = self
+            .layout
+            .plot
+            .sent_in_round(column.room.index)
+            .filter(|arrow| arrow.leg == Leg::Return)
+            .collect();
         let last_arrival = self.layout.plot.stops_in(column.room.index).map(|stop| stop.step).max();
         self.begin(last_arrival.unwrap_or_default());
-        if replies.iter().any(|arrow| arrow.fate == Fate::InFlight) {
-            self.canvas.rect(rect, PILL_HEIGHT / 2.0, BoardInk::Frame(tone));
-        }
+        let is_awaited = replies.iter().any(|arrow| arrow.fate == Fate::InFlight);
+        self.canvas.plate(
+            rect,
+            rect.height / 2.0,
+            if is_awaited { BoardInk::Frame(tone) } else { BoardInk::Plate },
+        );
         self.canvas.placer.occupy([rect]);
         self.canvas.text(rect.centre(), text, Font::STAGE, tone);
         if let Some(first) = replies.first() {

@@ -7,7 +7,6 @@ use crate::scene::board::deeds::Deed;
 use crate::scene::board::ends::{EDGE, LaneText, STATE_PADDING};
 use crate::scene::board::lanes::separation;
 use crate::scene::board::plot::{Stop, Topic};
-use crate::scene::board::ruler::ELLIPSIS_WIDTH;
 use crate::scene::board::{BoardInk, Form, Pick, Subject, Tone};
 use crate::scene::offers::buttons::{Turn, card_buttons};
 use crate::scene::typesetting::{Font, count};
@@ -85,11 +84,7 @@ impl Pen<'_> {
     /// Interrupts a lane wherever steps are left out.
     fn ellipses(&mut self, y: f32) {
         for &x in &self.layout.ellipses {
-            self.canvas.rect(Rect::around(point(x, y), ELLIPSIS_WIDTH, 4.0), 0.0, BoardInk::Omission);
-            self.canvas.title(&say("board-omission", &[]));
-            for dx in [-4.5, 0.0, 4.5] {
-                self.canvas.circle(point(x + dx, y), 1.2, BoardInk::Fill(Tone::Muted));
-            }
+            self.canvas.ellipsis(point(x, y));
         }
     }
 

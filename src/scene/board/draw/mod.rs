@@ -2,6 +2,7 @@
 //! notes, which avoid both.
 
 mod arrows;
+mod badge;
 mod bars;
 mod boxes;
 mod canvas;
@@ -9,7 +10,10 @@ mod headings;
 mod lanes;
 mod leases;
 mod quorums;
+mod samples;
 mod thread;
+
+pub(super) use samples::sample;
 
 use super::Board;
 use super::focus::Thread;
@@ -30,7 +34,7 @@ struct Pen<'a> {
     losses: Vec<(usize, usize, Rect)>,
 }
 
-pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
+pub(super) fn board(layout: &Layout<'_>, threads: &[Thread]) -> Board {
     let mut pen = Pen {
         layout,
         canvas: Canvas::new(layout.size(), layout.unit),
@@ -40,12 +44,11 @@ pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
     };
     let bands = pen.leases();
     pen.lanes();
-    pen.headings();
+    let late_labels = pen.headings();
     let bars = pen.bars();
-    // On a time axis it is the arrows that have fixed places.
-    pen.boxes(|extent| !extent.is_timed);
+    pen.boxes();
     pen.arrows();
-    pen.boxes(|extent| extent.is_timed);
+    pen.headings_in_time();
     let unlabelled_bars = pen.texts_in_bars(bars);
     pen.questions();
     // From here on, text goes between the lanes.
@@ -55,10 +58,12 @@ pub(super) fn board(layout: &Layout<'_>, thread: Option<&Thread>) -> Board {
     pen.quorums();
     pen.texts_beside_bars(unlabelled_bars);
     pen.reasons();
+    pen.uncounted_promises();
+    pen.late_labels(late_labels);
     pen.losses();
     pen.ignored_replies();
     pen.names_of_bands(bands);
-    if let Some(thread) = thread {
+    for thread in threads {
         pen.thread(thread);
     }
     pen.canvas.finish()

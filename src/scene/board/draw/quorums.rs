@@ -4,9 +4,9 @@ use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
 use crate::protocol::NodeId;
 use crate::scene::Rect;
-use crate::scene::board::Tone;
 use crate::scene::board::deeds::Deed;
 use crate::scene::board::lanes::Side;
+use crate::scene::board::{BoardInk, Tone};
 use crate::scene::causes::{Record, Why};
 use crate::scene::narration::choice_text;
 use crate::scene::typesetting::Font;
@@ -79,6 +79,10 @@ impl Pen<'_> {
         for outline in &outlines {
             self.canvas.outline(outline.rect, novelty.tone(), &title.join(". "));
         }
+        // Separate outlines are easily overlooked, or taken for separate choices.
+        for vote in votes.iter().filter(|_| outlines.len() > 1) {
+            self.canvas.tick(point(vote.rect.right() + 1.0, vote.rect.y - 1.0), novelty.tone());
+        }
         // Beside an earlier vote, the word would say that the value was chosen too soon.
         let completing = votes.iter().find(|vote| vote.step == step);
         let outline = completing
@@ -111,44 +115,63 @@ impl Pen<'_> {
         }
     }
 
-    /// Writes the word next to the vote that completes a choice. Returns its place.
+    /// The forms of a choice's label, such as "chosen: 3 of 5", from the fullest.
+    fn phrases(&self, choice: &Choice, novelty: Novelty) -> [String; 3] {
+        let world = self.layout.story.at(choice.step as usize).world;
+        let chosen = world.setup().say("cell-chosen", &[]);
+        let phrase = match novelty {
+            Novelty::First => chosen.clone(),
+            Novelty::Repeat => say("board-chosen-again", &[("chosen", chosen.as_str().into())]),
+            Novelty::Conflict => say("board-chosen-too", &[("chosen", chosen.as_str().into())]),
+        };
+        let quorums = choice.slot.map_or(world.setup().quorums(), |slot| world.quorums_in(slot));
+        let voters = quorums.map_or(0, |quorums| quorums.voters.len());
+        let counted = |text: &str| {
+            say(
+                "board-quorum",
+                &[("chosen", text.into()), ("count", choice.quorum.len().into()), ("of", voters.into())],
+            )
+        };
+        [counted(&phrase), counted(&chosen), chosen]
+    }
+
+    /// Writes the label next to the vote that completes a choice. Returns its place.
     fn label(&mut self, vote: Rect, outline: Rect, choice: &Choice, novelty: Novelty) -> Option<Rect> {
         let layout = self.layout;
-        let setup = layout.wording.view.setup();
-        let word = setup.say("cell-chosen", &[]);
-        let phrase = match novelty {
-            Novelty::First => word.clone(),
-            Novelty::Repeat => say("board-chosen-again", &[("chosen", word.as_str().into())]),
-            Novelty::Conflict => say("board-chosen-too", &[("chosen", word.as_str().into())]),
-        };
+        let [phrase, count, word] = self.phrases(choice, novelty);
         let around = |text: &str, x: f32, y: f32| {
             Rect::around(point(x, y), Font::STAGE_BOLD.width(text) + 2.0, LINE_HEIGHT)
         };
         let margin = ENCLOSURE + LINE_HEIGHT / 2.0 + 0.5;
-        let mut spots: Vec<(String, Rect)> = Vec::new();
-        for text in [&phrase, &word] {
-            let beside = outline.right() + 3.0 + Font::STAGE_BOLD.width(text) / 2.0;
-            let centre = vote.centre().x;
+        let spots = |text: &str| {
+            let half = Font::STAGE_BOLD.width(text) / 2.0;
+            let [centre, beside] = [vote.centre().x, outline.right() + 3.0 + half];
             let inwards =
                 vote.centre().y + (LINE_HEIGHT / 2.0 + 1.0).copysign(outline.centre().y - vote.centre().y);
-            let [below, above] = [vote.bottom() + margin, vote.y - margin];
-            let places =
-                [(centre, below), (centre, above), (beside, inwards), (beside, below), (beside, above)];
-            spots.extend(places.map(|(x, y)| (text.clone(), around(text, x, y))));
+            let rows = [
+                vote.bottom() + margin,
+                vote.y - margin,
+                outline.bottom() + margin - ENCLOSURE,
+                outline.y - margin + ENCLOSURE,
+            ];
+            let aligned =
+                [centre, vote.x + half, vote.right() - half].into_iter().flat_map(|x| rows.map(|y| (x, y)));
+            let places = aligned.chain([inwards, rows[0], rows[1]].map(|y| (beside, y)));
+            // A word must not lie across the edge of its outline.
+            let is_clear =
+                |spot: &Rect| outline.overlap(spot) <= 0.0 || outline.overlap(spot) >= spot.area() - 1.0;
+            places.map(|(x, y)| around(text, x, y)).filter(is_clear).collect::<Vec<Rect>>()
+        };
+        // Arrows fan out on both sides of a vote, so the label may have to cover some.
+        for text in [&phrase, &count, &word] {
+            if let Some(spot) = self.canvas.placer.place_over_lines(&spots(text)) {
+                self.canvas.plate(spot, 3.0, BoardInk::Plate);
+                self.canvas.text(spot.centre(), text, Font::STAGE_BOLD, novelty.tone());
+                return Some(spot);
+            }
         }
-        // A word must not lie across the edge of its outline.
-        spots.retain(|(_, spot)| outline.overlap(spot) <= 0.0 || outline.overlap(spot) >= spot.area() - 1.0);
-        let near = self.canvas.placer.place(spots);
-        if let Some((text, spot)) = &near {
-            self.canvas.text(spot.centre(), text, Font::STAGE_BOLD, novelty.tone());
-            return Some(*spot);
-        }
-        if let Some(spot) = self.canvas.note(outline, &word, Font::STAGE_BOLD, novelty.tone()) {
-            return Some(spot);
-        }
-        // Arrows are all round it, but the row opposite its label is usually free. It may then follow a rival's label, so
-        // it names the value.
-        let text = format!("{} {word}", layout.wording.value(&choice.proposal.value));
+        // The row opposite its round's label is usually free. It may then follow a rival's label, so it names the value.
+        let text = format!("{} {count}", layout.wording.value(&choice.proposal.value));
         let rows = [Side::Above, Side::Below].map(|side| layout.rows.label_y(side));
         let spot =
             self.canvas.placer.place_among(rows.map(|y| around(&text, outline.centre().x, y).inset(-2.0)))?;
@@ -176,15 +199,14 @@ impl Pen<'_> {
         outlines
     }
 
-    /// Finds the first box whose step reported a node's vote for a choice.
+    /// Finds the box of a node's vote for a choice.
     fn vote(&self, node: NodeId, choice: &Choice) -> Option<Vote> {
+        let stops = &self.layout.plot.stops;
         let record = Record::new(self.layout.story.history);
-        let reports_it = |step: usize| record.casts(step, choice.slot, &choice.proposal);
-        self.boxes.iter().find_map(|(&index, &rect)| {
-            let stop = &self.layout.plot.stops[index];
-            let is_vote = stop.node == node && matches!(stop.deed, Some(Deed::Accepted { .. }));
-            (is_vote && stop.step <= choice.step as usize && reports_it(stop.step))
-                .then_some(Vote { rect, step: stop.step })
-        })
+        let step = record.vote(node, choice.slot, &choice.proposal, choice.step as usize)?;
+        let mut of_step = (stops.partition_point(|stop| stop.step < step)..stops.len())
+            .take_while(|&index| stops[index].step == step);
+        let is_vote = |&index: &usize| matches!(stops[index].deed, Some(Deed::Accepted { slot, .. }) if slot >= choice.slot);
+        Some(Vote { rect: *self.boxes.get(&of_step.find(is_vote)?)?, step })
     }
 }

@@ -23,6 +23,7 @@ use crate::scene::causes::Causes;
 use crate::scene::typesetting::count;
 use crate::scene::{Size, Stretch};
 use crate::sim::Time;
+use std::collections::BTreeMap;
 
 /// No window has room for more steps than these.
 pub(super) const STEPS_MAX: usize = 256;
@@ -41,6 +42,8 @@ pub(super) struct Layout<'a> {
     pub rows: Rows,
     pub ends: Ends,
     pub has_states: bool,
+    /// A picture outside the page answers no questions.
+    pub is_figure: bool,
     pub ruler: Ruler,
     pub axis: Option<TimeAxis>,
     /// The latest steps in the plot. Before them, it has only causes.
@@ -49,7 +52,7 @@ pub(super) struct Layout<'a> {
     /// The causes that come first where marks compete for room.
     pub causes: Causes,
     /// The columns that are shown, by their index in the plot.
-    pub columns: Map<usize, (Measured, Extent)>,
+    pub columns: BTreeMap<usize, (Measured, Extent)>,
     /// The middle of each mark for steps that are left out.
     pub ellipses: Vec<f32>,
     /// The first step after which everything is shown, or 0 if nothing is folded.
@@ -67,6 +70,7 @@ impl<'a> Layout<'a> {
         let rows = Rows::new(story, Form::Full);
         let mut layout = Layout {
             axis,
+            is_figure: true,
             ..Layout::empty(story, plot, rows, steps, width, Wording::new(story, steps.to, Causes::default()))
         };
         let measured = layout.measurer().earliest(0, usize::MAX);
@@ -135,15 +139,23 @@ impl<'a> Layout<'a> {
             operations: operations(story, &plot),
             plot,
             wording,
-            ruler: Ruler { left: ends.names_width, right, width, run: USUAL_RUN, form: rows.form },
+            ruler: Ruler {
+                left: ends.names_width,
+                right,
+                width,
+                run: USUAL_RUN,
+                form: rows.form,
+                has_gaps: rows.has_room_for_labels(),
+            },
             rows,
             ends,
             has_states: true,
+            is_figure: false,
             axis: None,
             steps,
             unit: FIGURE_UNIT,
             causes: Causes::default(),
-            columns: Map::default(),
+            columns: BTreeMap::new(),
             ellipses: Vec::new(),
             first_step: 0,
         }
@@ -162,6 +174,7 @@ impl<'a> Layout<'a> {
             ends: &self.ends,
             unit: self.unit,
             unit_max: size.height / self.rows.roomy_height(),
+            unit_for_gaps: size.height / self.rows.height_for_labels(),
         }
     }
 
@@ -185,9 +198,12 @@ impl<'a> Layout<'a> {
         Layout { ellipses: arrangement.ellipses, ..self }
     }
 
-    /// The steps that open the first and the last of the latest columns with nothing left out between them.
+    /// The steps that open the first and the last of the latest columns with nothing left out in or between them.
     pub fn page(&self) -> Stretch {
-        let start = self.ellipses.last().copied().unwrap_or(0.0);
+        let extents = self.columns.values().map(|(_, extent)| extent);
+        let without_arrows =
+            extents.filter(|extent| extent.detail == Detail::Boxes).map(|extent| extent.start);
+        let start = without_arrows.chain(self.ellipses.iter().copied()).fold(0.0, f32::max);
         let latest = || self.columns.iter().filter(|(_, (_, extent))| extent.start > start);
         let steps = || latest().map(|(&index, _)| self.plot.columns[index].step);
         Stretch { from: steps().min().unwrap_or(self.steps.to), to: steps().max().unwrap_or(self.steps.to) }
@@ -221,7 +237,7 @@ impl<'a> Layout<'a> {
 
     /// Where a column begins. One that is not shown counts as the end of the one before it.
     pub fn x_of_column(&self, column: usize) -> f32 {
-        match self.columns.iter().rfind(|&(&index, _)| index <= column) {
+        match self.columns.range(..=column).next_back() {
             Some((&index, (_, extent))) if index == column => extent.start,
             Some(_) if self.is_beyond_edge(column) => self.ruler.right,
             Some((_, (_, extent))) => extent.end,
@@ -231,7 +247,7 @@ impl<'a> Layout<'a> {
 
     /// Whether a column comes after all that are shown.
     pub fn is_beyond_edge(&self, column: usize) -> bool {
-        self.columns.keys().all(|&index| index < column)
+        self.columns.keys().next_back().is_none_or(|&last| last < column)
     }
 
     /// Returns the x coordinates at which arrows reach and leave a stop, if it is shown.

@@ -43,11 +43,12 @@ impl CardBuilder<'_> {
         };
         let first = self.labelled(FieldKey::Round, "card-round").or_else(state);
         let count = self.promises_line().or_else(|| self.learns_line());
-        let commit = self.commit_line();
-        // A card has three lines. Its buttons and the log grid show the pending requests too.
-        let count = count.or_else(|| self.read_line());
-        let pending = self.pending_line().filter(|_| count.is_none() || commit.is_none());
-        [first, commit, pending, count].into_iter().flatten().collect()
+        // A card has three lines. The log grid shows the commit index too, and the buttons the pending requests.
+        let read = self.read_line().filter(|_| count.is_none() || self.view.setup().cluster().has_leases());
+        let commit = self.commit_line().filter(|_| count.is_none() || read.is_none());
+        let is_full = [&commit, &count, &read].into_iter().flatten().count() > 1;
+        let pending = self.pending_line().filter(|_| !is_full);
+        [first, commit, pending, count, read].into_iter().flatten().collect()
     }
 
     /// Returns the leader's count of grants, or of confirmations while a read waits, or else a follower's grant.

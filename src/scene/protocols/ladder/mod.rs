@@ -143,8 +143,8 @@ impl Depiction for Config {
     }
 
     /// With clients, it is they who send commands.
-    fn offers_direct_commands(&self) -> bool {
-        self.has_commit_index() && self.clients == 0
+    fn offers_direct_commands(&self, world: &World, node: NodeId) -> bool {
+        self.has_commit_index() && self.clients == 0 && world.node(node).leads()
     }
 
     fn promises_report(&self) -> bool {

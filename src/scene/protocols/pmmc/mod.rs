@@ -7,10 +7,15 @@ use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Styl
 use crate::protocol::pmmc::{Config, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
-use crate::protocol::{self, Cluster, Role};
+use crate::protocol::{self, Cluster, NodeId, Role};
 use crate::scene::stage::card::{CardBuilder, Line, ValuePill};
+use crate::sim::World;
 
 impl Depiction for Config {
+    fn offers_direct_commands(&self, world: &World, node: NodeId) -> bool {
+        self.clients == 0 && world.setup().role(node) == Role::Replica && !world.is_down(node)
+    }
+
     fn style(&self) -> Style {
         Style {
             summary: Summary::Slots,

@@ -9,9 +9,10 @@ pub(crate) mod reach;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::raft::{Config, KEY, Rule};
-use crate::protocol::{self, FieldKey, FieldValue, Phase, Role};
+use crate::protocol::{self, FieldKey, FieldValue, NodeId, Phase, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
 use crate::scene::stage::refusals::Ground;
+use crate::sim::World;
 use crate::text::say;
 
 impl Depiction for Config {
@@ -124,7 +125,7 @@ impl Depiction for Config {
         matches!(Rule::of(rule), Some(Rule::StepDown { .. }))
     }
 
-    fn offers_direct_commands(&self) -> bool {
-        true
+    fn offers_direct_commands(&self, world: &World, node: NodeId) -> bool {
+        world.node(node).leads()
     }
 }

@@ -7,7 +7,7 @@ use crate::check::first_violation;
 use crate::protocol::log_entry::{Entry, Status};
 use crate::protocol::{Ballot, NodeId, Role, Value};
 use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
-use crate::scene::{Dots, ValuePill, View, command_slot, has_instances};
+use crate::scene::{Dots, ValuePill, View, bank_slot, has_instances, value_slot};
 use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::say;
@@ -271,6 +271,7 @@ impl Cells<'_> {
     }
 
     pub fn pill(&self, command: &Value) -> ValuePill {
-        ValuePill { text: command.to_string(), slot: command_slot(self.history, self.view.world, command) }
+        let slot = bank_slot(self.history, command).unwrap_or_else(|| value_slot(self.view.world, command));
+        ValuePill { text: command.to_string(), slot }
     }
 }

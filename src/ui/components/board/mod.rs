@@ -10,6 +10,7 @@ mod scroll;
 use crate::app::WhatIfAction;
 use crate::picture::inline::InlineSvg;
 use crate::picture::number as px;
+use crate::scene::board::key::Mark;
 use crate::scene::board::{Board, Form, Plan, Story, Window};
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Past};
@@ -162,6 +163,7 @@ pub fn BoardView(props: &BoardProps) -> Html {
     let drag = drag::use_drag(props, board, *size);
     let controls = handles::Controls { props, board, dispatch: &dispatch, menu: &menu, drag: &drag };
     let label = say("time-diagram-label", &[("at", props.sight.past.shown().position().to_string().into())]);
+    let marks: Vec<&str> = board.marks().into_iter().map(Mark::key).collect();
     let style = format!(
         "width:{}px;height:{}px;font-size:{}px;margin-bottom:{}px",
         px(size.width),
@@ -172,7 +174,7 @@ pub fn BoardView(props: &BoardProps) -> Html {
     html! {
         <div class="time-window" ref={window} {onscroll} tabindex="0" role="group" aria-label={label}>
             <div class="board-track" style={format!("width:calc(100% + {spare_width}px)")}>
-                <div class="board" {style}>
+                <div class="board" {style} data-marks={marks.join(" ")}>
                     { drag.preview().unwrap_or(picture).clone() }
                     { controls.render() }
                     if board.explanation.is_none() { { scroll::pager(board.scrollback, props.sight.first, &on_turn) } }

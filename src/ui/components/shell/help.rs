@@ -1,13 +1,16 @@
-//! The help dialog: keyboard shortcuts and a legend for the stage.
+//! The help dialog: a key to the diagram, keyboard shortcuts and a legend for the stage.
 
 use super::backup::backup_controls;
 use super::offline::about;
 use crate::app::{PreferenceChange, Progress, Session, ViewChange, commands};
 use crate::protocol::Setup;
+use crate::scene::board::key::Mark;
 use crate::share::{Route, write_route};
 use crate::text::{Notation, Terms, in_english, say};
+use crate::ui::components::board::picture;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{button, leaf, localized, swatch};
+use crate::ui::platform::dom;
 use crate::ui::store::{send, use_dispatch, use_language};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -38,6 +41,7 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
     let dialog = use_modal();
     let body = html! {
             <div class="help-body" tabindex="0">
+                { diagram_key() }
                 <section>
                     { leaf("h3", "", localized("help-keys")) }
                     <label class="letters">
@@ -67,6 +71,26 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
             </div>
     };
     modal_dialog(&dispatch, &dialog, "help", &say("help-title", &[]), body)
+}
+
+/// Explains the marks of the diagram behind the dialog. Which it has depends on the size of its window.
+fn diagram_key() -> Html {
+    let Some(listed) = dom::find(".board").and_then(|board| board.get_attribute("data-marks")) else {
+        return Html::default();
+    };
+    let marks: Vec<Mark> = listed.split(' ').filter_map(|key| key.parse().ok()).collect();
+    html! {
+        if !marks.is_empty() {
+            <section class="diagram-key">
+                { leaf("h3", "", localized("board-key")) }
+                <ul>
+                    for mark in marks {
+                        <li><span aria-hidden="true">{ picture(&mark.sample(), usize::MAX) }</span>{ mark.meaning() }</li>
+                    }
+                </ul>
+            </section>
+        }
+    }
 }
 
 /// Lists the commands that a lecture needs, or all others.
