@@ -90,9 +90,14 @@ impl Name {
         self.loose.iter().filter(|word| word.len() > 1).count() >= 2
     }
 
+    /// What [`Name::equals`] compares. A name without words equals none.
+    pub fn key(&self) -> Option<&[String]> {
+        Some(&self.exact[..]).filter(|words| !words.is_empty())
+    }
+
     /// Whether two names are the same, apart from case and punctuation. Li Yang is not Yang Li.
     pub fn equals(&self, other: &Name) -> bool {
-        !self.exact.is_empty() && self.exact == other.exact
+        self.key().is_some() && self.key() == other.key()
     }
 
     /// How well a typed name agrees with this one from a sheet. The order matters: a student may leave out any

@@ -12,6 +12,7 @@ use crate::files::has_extension;
 use anyhow::Result;
 use paxoscope::app::homework::{AnswerKey, HandIn, Student};
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's row in the results.
 pub struct Row {
@@ -125,14 +126,14 @@ fn of_course(key: &AnswerKey, file: HandIn) -> Result<HandIn, String> {
 /// files of unknown origin.
 pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
     // Moodle stores a student's remark beside their file.
-    let served: Vec<Uploader> =
+    let served: BTreeSet<Uploader> =
         rows.iter().filter(|row| row.is_current()).filter_map(|row| row.uploader.clone()).collect();
     let is_remark = |row: &Row| row.work.is_none() && row.path.contains("_assignsubmission_onlinetext");
     rows.retain(|row| {
         !is_remark(row) || row.uploader.as_ref().is_none_or(|uploader| !served.contains(uploader))
     });
     rows.sort_by_key(|row| Reverse(row.work.as_ref().and_then(|work| work.time)));
-    for index in 0..rows.len() {
+    for (index, related) in related_newer_rows(rows).into_iter().enumerate() {
         let (newer, rest) = rows.split_at_mut(index);
         let row = &mut rest[0];
         let Some(work) = &row.work else { continue };
@@ -142,16 +143,63 @@ pub fn review(key: &AnswerKey, rows: &mut Vec<Row>, verdicts: &Verdicts) {
             row.problems
                 .push(format!("the file is in the name of {}, who is not its uploader", student.name));
         }
-        match newer.iter_mut().find(|other| other.is_current() && other.is_same_person(row)) {
-            Some(newest) => replace(row, newest, verdicts),
-            None => newer
-                .iter_mut()
-                .filter(|other| other.work.is_some())
-                .for_each(|other| compare_people(row, other)),
+        if let Some(&newest) =
+            related.iter().find(|&&other| newer[other].is_current() && newer[other].is_same_person(row))
+        {
+            replace(row, &mut newer[newest], verdicts);
+            continue;
+        }
+        for other in related {
+            compare_people(row, &mut newer[other]);
         }
     }
     flag_unreadable_versions(rows);
     rows.sort_by_cached_key(|row| (row.name().is_none(), row.name().map(slug::slugify)));
+}
+
+/// Lists the positions of the items that have each key.
+pub fn indexed<T, Keys: IntoIterator<Item: Ord>>(
+    items: &[T],
+    keys: impl Fn(&T) -> Keys,
+) -> BTreeMap<Keys::Item, Vec<usize>> {
+    let mut index: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (position, item) in items.iter().enumerate() {
+        for key in keys(item).into_iter().collect::<BTreeSet<_>>() {
+            index.entry(key).or_default().push(position);
+        }
+    }
+    index
+}
+
+/// What the files of two rows can have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Trait {
+    Uploader(Uploader),
+    Number(String),
+    Content(u64),
+}
+
+/// For each row, returns the earlier ones that have its uploader, its number or its content.
+fn related_newer_rows(rows: &[Row]) -> Vec<BTreeSet<usize>> {
+    /// A whole class may share one file. Each copy is flagged once, so a few others are enough to compare it with.
+    const COPIES_MAX: usize = 20;
+    let traits = |row: &Row| {
+        let Some(work) = &row.work else { return Vec::new() };
+        let uploader = row.uploader.clone().map(Trait::Uploader);
+        uploader
+            .into_iter()
+            .chain([Trait::Number(row.typed_number.clone()), Trait::Content(work.hash)])
+            .collect()
+    };
+    let index = indexed(rows, traits);
+    let related = |(position, row): (usize, &Row)| {
+        let sharing = |shared: Trait| {
+            let count = if matches!(shared, Trait::Content(_)) { COPIES_MAX } else { usize::MAX };
+            index[&shared].iter().copied().take(count).take_while(move |&other| other < position)
+        };
+        traits(row).into_iter().flat_map(sharing).collect()
+    };
+    rows.iter().enumerate().map(related).collect()
 }
 
 /// A file that cannot be marked may be the one that its uploader meant.

@@ -32,7 +32,8 @@ pub enum Subject {
     LongRuns,
     /// Time and memory for 1,000 and 100,000 timed elections
     Elections,
-
+    /// Time to export the diagrams of 2,000 and 20,000 steps
+    Pictures,
     /// Every protocol's preset, with and without reduction
     Presets,
     /// The random search: runs per second, and the time to find each known bug
@@ -61,7 +62,7 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::MultiPaxos => multi_paxos(workspace),
             Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
             Subject::Elections => process::run(&mut example(workspace, "elections")),
-
+            Subject::Pictures => process::run(&mut example(workspace, "pictures")),
             Subject::Presets => process::run(&mut example(workspace, "presets")),
             Subject::Random => process::run(&mut example(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),

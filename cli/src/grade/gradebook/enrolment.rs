@@ -4,9 +4,10 @@
 use super::layout::Enrolled;
 use crate::grade::Results;
 use crate::grade::names::{Fit, LOST_LETTER, Name, normal_number};
-use crate::grade::roster::Row;
+use crate::grade::roster::{Row, indexed};
+use crate::grade::uploader::System;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A student of the sheet, prepared for comparison.
 struct Candidate<'a> {
@@ -15,6 +16,19 @@ struct Candidate<'a> {
     name: Option<Name>,
     numbers: Vec<String>,
 }
+
+/// The students of the sheet. The indices keep the time linear in the size of the class.
+struct Class<'a> {
+    candidates: Vec<Candidate<'a>>,
+    by_number: BTreeMap<String, Vec<usize>>,
+    by_name: BTreeMap<Vec<String>, Vec<usize>>,
+    by_id: BTreeMap<(System, String), Vec<usize>>,
+    systems: BTreeSet<System>,
+}
+
+/// Similar names are looked for in this many files without a student. With more, the sheet is the wrong one.
+const SUGGESTIONS_MAX: usize = 50;
+const NO_MATCH: &str = "no student has this name or number";
 
 /// Why a file is taken to be a student's, from the strongest reason to the weakest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,15 +44,15 @@ type Found<'a> = Result<(&'a Candidate<'a>, Evidence), String>;
 
 /// Marks the files for which two of the uploader, the name and the number are one student's, and no name is a classmate's.
 pub fn confirm(students: &[Enrolled], rows: &mut [Row]) {
-    let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
+    let class = Class::new(students);
     for row in rows {
-        row.is_confirmed = find(&candidates, row).is_ok_and(|(student, evidence)| {
+        row.is_confirmed = find(&class, row).is_ok_and(|(student, evidence)| {
             let agrees = if evidence == Evidence::UploaderId {
                 student.has_number_of(row) || student.fit(&row.typed_name) >= Some(Fit::Respelled)
             } else {
                 student.has_number_of(row) && !row.names_another()
             };
-            agrees && named_classmate(&candidates, student, row).is_none()
+            agrees && named_classmate(&class, student, row).is_none()
         });
     }
 }
@@ -46,13 +60,11 @@ pub fn confirm(students: &[Enrolled], rows: &mut [Row]) {
 /// Returns the index of each student's file, by their row in the sheet. Adds a problem to each file that fits badly.
 pub fn assign(students: &[Enrolled], results: &mut Results) -> BTreeMap<usize, usize> {
     let Results { key, rows, verdicts, .. } = results;
-    let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
+    let class = Class::new(students);
     // The sheet may have numbers that students never see.
-    let are_numbers_typed =
-        rows.iter().any(|row| candidates.iter().any(|student| student.has_number_of(row)));
+    let are_numbers_typed = rows.iter().any(|row| class.with_number_of(row).next().is_some());
     let current = rows.iter().enumerate().filter(|(_, row)| !row.is_replaced);
-    let mut found: Vec<(usize, Found<'_>)> =
-        current.map(|(index, row)| (index, find(&candidates, row))).collect();
+    let mut found: Vec<(usize, Found<'_>)> = current.map(|(index, row)| (index, find(&class, row))).collect();
     // Several files may lead to one student. Prefer one that is marked, that is surely theirs, and that is new.
     found.sort_by_cached_key(|(index, found)| {
         let row = &rows[*index];
@@ -65,6 +77,7 @@ pub fn assign(students: &[Enrolled], results: &mut Results) -> BTreeMap<usize, u
         )
     });
     let mut files = BTreeMap::new();
+    let mut unmatched = 0;
     for (index, found) in found {
         if let Some((student, _)) = found.as_ref().ok().filter(|_| key.has_personal_test()) {
             let row = &mut rows[index];
@@ -73,7 +86,7 @@ pub fn assign(students: &[Enrolled], results: &mut Results) -> BTreeMap<usize, u
         }
         let problem = match found {
             Ok((student, evidence)) => match *files.entry(student.enrolled.row).or_insert(index) {
-                first if first == index => doubt(&candidates, student, evidence, &rows[index]),
+                first if first == index => doubt(&class, student, evidence, &rows[index]),
                 first => {
                     if !rows[index].names_another() && rows[index].has_more_than(&rows[first], verdicts) {
                         let problem =
@@ -83,6 +96,10 @@ pub fn assign(students: &[Enrolled], results: &mut Results) -> BTreeMap<usize, u
                     Some(format!("not in the gradebook: that student's file is {}", rows[first].path))
                 }
             },
+            Err(problem) if problem == NO_MATCH && unmatched < SUGGESTIONS_MAX => {
+                unmatched += 1;
+                Some(format!("not in the gradebook: {problem}{}", suggestion(&class, &rows[index])))
+            }
             Err(problem) => Some(format!("not in the gradebook: {problem}")),
         };
         if rows[index].is_current() {
@@ -121,11 +138,6 @@ impl<'a> Candidate<'a> {
         self.name.as_ref().map(|own| own.fit(name))
     }
 
-    fn has_id_of(&self, row: &Row) -> bool {
-        let ids = self.enrolled.id.as_ref().zip(row.uploader.as_ref());
-        ids.is_some_and(|((system, id), uploader)| *system == uploader.system && *id == uploader.id)
-    }
-
     /// Whether the sheet has the kind of id that a file's name has.
     fn could_have_id_of(&self, row: &Row) -> bool {
         let ids = self.enrolled.id.as_ref().zip(row.uploader.as_ref());
@@ -145,14 +157,44 @@ impl<'a> Candidate<'a> {
     }
 }
 
-fn having<'a>(
-    candidates: &'a [Candidate<'a>],
-    test: impl Fn(&Candidate<'_>) -> bool,
-) -> Vec<&'a Candidate<'a>> {
-    candidates.iter().filter(|candidate| test(candidate)).collect()
+impl<'a> Class<'a> {
+    fn new(students: &'a [Enrolled]) -> Self {
+        let candidates: Vec<Candidate<'_>> = students.iter().map(Candidate::new).collect();
+        Class {
+            by_number: indexed(&candidates, |student| student.numbers.clone()),
+            by_name: indexed(&candidates, |student| {
+                student.name.as_ref().and_then(Name::key).map(<[_]>::to_vec)
+            }),
+            by_id: indexed(&candidates, |student| student.enrolled.id.clone()),
+            systems: students.iter().filter_map(|student| Some(student.id.as_ref()?.0)).collect(),
+            candidates,
+        }
+    }
+
+    fn at<'s>(
+        &'s self,
+        indices: Option<&'s Vec<usize>>,
+    ) -> impl Iterator<Item = &'s Candidate<'a>> + use<'s, 'a> {
+        indices.into_iter().flatten().map(|&index| &self.candidates[index])
+    }
+
+    fn with_number_of<'s>(&'s self, row: &Row) -> impl Iterator<Item = &'s Candidate<'a>> + use<'s, 'a> {
+        self.at(self.by_number.get(&row.typed_number))
+    }
+
+    fn called<'s>(&'s self, name: &Name) -> impl Iterator<Item = &'s Candidate<'a>> + use<'s, 'a> {
+        self.at(name.key().and_then(|key| self.by_name.get(key)))
+    }
+
+    fn with_id_of<'s>(&'s self, row: &Row) -> impl Iterator<Item = &'s Candidate<'a>> + use<'s, 'a> {
+        self.at(row
+            .uploader
+            .as_ref()
+            .and_then(|uploader| self.by_id.get(&(uploader.system, uploader.id.clone()))))
+    }
 }
 
-fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
+fn find<'a>(class: &'a Class<'a>, row: &Row) -> Found<'a> {
     let uploader_name = row.uploader_name();
     // The files of a group have the group's name and id, and that id may also be some student's.
     let is_plausible = |candidate: &Candidate<'_>| {
@@ -160,14 +202,19 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
             || candidate.could_be_called(&row.typed_name)
             || candidate.has_number_of(row)
     };
-    if let [found] = having(candidates, |candidate| candidate.has_id_of(row) && is_plausible(candidate))[..] {
+    if let [found] = class.with_id_of(row).filter(|candidate| is_plausible(candidate)).collect::<Vec<_>>()[..]
+    {
         return Ok((found, Evidence::UploaderId));
     }
-    let is_listed_by_id = candidates.iter().any(|candidate| candidate.could_have_id_of(row));
+    let is_listed_by_id = row
+        .uploader
+        .as_ref()
+        .is_some_and(|uploader| uploader.name.is_some() && class.systems.contains(&uploader.system));
     let name = uploader_name.as_ref().unwrap_or(&row.typed_name);
-    let namesakes = having(candidates, |candidate| candidate.is_called(name));
+    // Two tell that the name is ambiguous.
+    let namesakes: Vec<_> = class.called(name).take(2).collect();
     if namesakes.is_empty()
-        && let Some(owner) = candidates.iter().find(|other| other.has_lost_name() && other.has_number_of(row))
+        && let Some(owner) = class.with_number_of(row).find(|other| other.has_lost_name())
     {
         return Err(format!(
             "the number is that of {}, whose name is unreadable; use a fresh export",
@@ -177,29 +224,24 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
     let by_number = |name: &Name| {
         // A similar name will do only if nobody has the very name.
         let fits = if namesakes.is_empty() { Candidate::could_be_called } else { Candidate::is_called };
-        let owners = candidates.iter().filter(|candidate| candidate.has_number_of(row));
-        owners.filter(|candidate| fits(candidate, name)).collect::<Vec<_>>()
+        class.with_number_of(row).filter(|candidate| fits(candidate, name)).collect::<Vec<_>>()
     };
     if let Some([found]) = uploader_name.as_ref().map(by_number).as_deref() {
-        check_best_fit(candidates, found, row)?;
+        check_best_fit(&class.candidates, found, row)?;
         return Ok((found, Evidence::UploaderNameAndNumber));
     }
-    let number_owner = candidates.iter().find(|candidate| candidate.has_number_of(row));
+    let number_owner = class.with_number_of(row).next();
     match (&namesakes[..], &by_number(&row.typed_name)[..]) {
         ([found], _) if uploader_name.is_some() && !is_listed_by_id => Ok((found, Evidence::UploaderName)),
         // A file's name may only look like Canvas's.
         (_, [found]) if uploader_name.is_none() || namesakes.is_empty() => {
-            check_best_fit(candidates, found, row)?;
+            check_best_fit(&class.candidates, found, row)?;
             Ok((found, Evidence::TypedNameAndNumber))
         }
-        _ if is_listed_by_id
-            && let Some(owner) = candidates.iter().find(|candidate| candidate.has_id_of(row)) =>
-        {
-            Err(format!(
-                "the uploader's id has another name in the sheet, {}; use a fresh export",
-                owner.label()
-            ))
-        }
+        _ if is_listed_by_id && let Some(owner) = class.with_id_of(row).next() => Err(format!(
+            "the uploader's id has another name in the sheet, {}; use a fresh export",
+            owner.label()
+        )),
         // A student who has left the course must not get a namesake's row.
         _ if is_listed_by_id => {
             Err("no student has the uploader's id; the sheet may be another assignment's".to_owned())
@@ -212,7 +254,7 @@ fn find<'a>(candidates: &'a [Candidate<'a>], row: &Row) -> Found<'a> {
             owner.label()
         )),
         _ if let Some(owner) = number_owner => Err(mismatch(owner, "differs")),
-        _ => Err(format!("no student has this name or number{}", suggestion(candidates, name))),
+        _ => Err(NO_MATCH.to_owned()),
     }
 }
 
@@ -244,10 +286,11 @@ fn mismatch(owner: &Candidate<'_>, objection: &str) -> String {
     format!("the number is that of {}, but the name {objection}; enter the total by hand", owner.label())
 }
 
-fn suggestion(candidates: &[Candidate<'_>], name: &Name) -> String {
+fn suggestion(class: &Class<'_>, row: &Row) -> String {
     const SUGGESTED_MAX: usize = 3;
+    let name = row.uploader_name().unwrap_or_else(|| row.typed_name.clone());
     let similar =
-        candidates.iter().filter(|candidate| candidate.name.is_some() && candidate.could_be_called(name));
+        class.candidates.iter().filter(|other| other.name.is_some() && other.could_be_called(&name));
     let labels: Vec<String> = similar.take(SUGGESTED_MAX).map(Candidate::label).collect();
     if labels.is_empty() {
         String::new()
@@ -258,23 +301,18 @@ fn suggestion(candidates: &[Candidate<'_>], name: &Name) -> String {
 
 /// Finds another student who has exactly the name that is typed into a student's file.
 fn named_classmate<'a>(
-    candidates: &'a [Candidate<'a>],
+    class: &'a Class<'a>,
     student: &Candidate<'_>,
     row: &Row,
 ) -> Option<&'a Candidate<'a>> {
     if student.is_called(&row.typed_name) {
         return None;
     }
-    candidates.iter().find(|other| other.is_called(&row.typed_name))
+    class.called(&row.typed_name).next()
 }
 
 /// Says why a file may not be the student's.
-fn doubt(
-    candidates: &[Candidate<'_>],
-    student: &Candidate<'_>,
-    evidence: Evidence,
-    row: &Row,
-) -> Option<String> {
+fn doubt(class: &Class<'_>, student: &Candidate<'_>, evidence: Evidence, row: &Row) -> Option<String> {
     if evidence != Evidence::UploaderId && student.could_have_id_of(row) {
         return Some(format!(
             "found only by number: {} has another id than the uploader. Is this the assignment's sheet?",
@@ -284,10 +322,10 @@ fn doubt(
     if student.has_number_of(row) {
         return None;
     }
-    if let Some(owner) = candidates.iter().find(|other| other.has_number_of(row)) {
+    if let Some(owner) = class.with_number_of(row).next() {
         return Some(format!("the typed number is that of {}", owner.label()));
     }
-    if let Some(owner) = named_classmate(candidates, student, row) {
+    if let Some(owner) = named_classmate(class, student, row) {
         return Some(format!("the typed name is that of {}", owner.label()));
     }
     let listed = student.listed_number()?;

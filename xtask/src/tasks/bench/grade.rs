@@ -10,9 +10,21 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+const WITH_GRADEBOOK: [&str; 6] = [
+    "grade",
+    ".",
+    "--gradebook=sheet.csv",
+    "--csv=grades.csv",
+    "--graded=course-quorums",
+    "--weights=lessons=50,test=50",
+];
+
 pub fn measure(workspace: &Workspace, program: &Path) -> Result<()> {
     for students in [300, 3_000] {
         without_code(program, students)?;
+    }
+    for students in [300, 3_000] {
+        with_wrong_sheet(program, students)?;
     }
     for count in [1, 20, 60] {
         large_files(program, count)?;
@@ -63,10 +75,35 @@ fn without_code(program: &Path, students: u32) -> Result<()> {
     }
     std::fs::write(folder.path().join("sheet.csv"), sheet.join("\n"))?;
     let start = Instant::now();
-    let arguments = ["grade", ".", "--gradebook=sheet.csv", "--csv=grades.csv"];
-    let output = Command::new(program).current_dir(folder.path()).args(arguments).output()?;
+    let output = Command::new(program).current_dir(folder.path()).args(WITH_GRADEBOOK).output()?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     println!("{students} submissions without code: {:.1?}", start.elapsed());
+    Ok(())
+}
+
+/// Times a class of which nobody is in the sheet. They have no test, so matching them is all the work.
+fn with_wrong_sheet(program: &Path, students: u32) -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let mut sheet = vec!["Student,ID,SIS User ID,Section".to_owned()];
+    let name = |number: u32| {
+        number.to_string().bytes().map(|digit| char::from(digit + b'a' - b'0')).collect::<String>()
+    };
+    for number in 1..=students {
+        let answer = json!({"item": {"position": 1}, "first": {"choice": 0}, "latest": {"choice": 1}});
+        let student = json!({"name": format!("Kim Lee{}", name(number)), "number": number.to_string()});
+        let file = json!({
+            "paxoscope-hand-in": 1, "student": student, "created": "",
+            "lessons": {"course-quorums": [answer]}, "tests": {}, "lab": {},
+        });
+        std::fs::write(folder.path().join(format!("{number}.json")), file.to_string())?;
+        sheet.push(format!("\"Roy{0}, Sam\",{1},{1},A", name(number), students + number));
+    }
+    std::fs::write(folder.path().join("sheet.csv"), sheet.join("\n"))?;
+    let start = Instant::now();
+    let output = Command::new(program).current_dir(folder.path()).args(WITH_GRADEBOOK).output()?;
+    let grades = std::fs::read_to_string(folder.path().join("grades.csv")).unwrap_or_default();
+    ensure!(grades.contains("not in the gradebook"), "{}", String::from_utf8_lossy(&output.stderr));
+    println!("{students} submissions that match nobody: {:.2?}", start.elapsed());
     Ok(())
 }
 
