@@ -10,6 +10,7 @@ use super::sheet::sheet;
 use super::slides::{card, new_pictures, section_pictures, warning};
 use crate::app::lecture::item::Material;
 use crate::app::{AppState, Exhibit, Page, Slide, SlideCard};
+use crate::lesson::prose::Block;
 use crate::picture::inline::InlineSvg;
 use crate::scene::board::{Board, Form, Story, Window};
 use crate::scene::{GridWindow, SheetLine, Size, algorithm, grid, typesetting::count};
@@ -83,8 +84,16 @@ fn is_asking(state: &AppState, slide: &Slide) -> bool {
 /// Whether a slide shows a run that the class has yet to make, or the proof on that run.
 fn awaits_class(state: &AppState) -> bool {
     let is_live = matches!(state.page, Page::Sandbox(_)) && state.section().is_none();
-    let is_proof = state.player().is_some_and(|player| matches!(player.item().material, Material::Proof));
-    (is_live || is_proof) && state.session().is_some_and(|session| session.history.position() == 0)
+    is_live && is_at_start(state) || is_proof_without_run(state)
+}
+
+pub(super) fn is_proof_without_run(state: &AppState) -> bool {
+    is_at_start(state)
+        && state.player().is_some_and(|player| matches!(player.item().material, Material::Proof))
+}
+
+fn is_at_start(state: &AppState) -> bool {
+    state.session().is_some_and(|session| session.history.position() == 0)
 }
 
 impl Handout {
@@ -159,7 +168,10 @@ impl Handout {
 
 fn words(state: &AppState, slide: &Slide, is_asking: bool) -> Vec<Element> {
     let prose = Prose(state.catalogue());
-    let mut words: Vec<Element> = slide.text.iter().map(|block| prose.block(block)).collect();
+    // The figure shows a later state, of which this would be false.
+    let describes_start = |block: &&Block| block.plain().starts_with(&say("step-start", &[]));
+    let text = slide.text.iter().filter(|block| !describes_start(block));
+    let mut words: Vec<Element> = text.map(|block| prose.block(block)).collect();
     if let Some((page, shown)) = state.page.shown_lesson().zip(slide.card) {
         match shown {
             SlideCard::Question(item, _) if !is_asking => {

@@ -1,7 +1,7 @@
 //! A lecture's slides for the printer, with vector pictures and plain text. They are divided as in the presentation.
 
 use super::beat::{protocol, recap, repairs};
-use super::handout::{Answers, handout};
+use super::handout::{Answers, handout, is_proof_without_run};
 use super::html::{Element, element};
 use super::lesson::illustration;
 use super::prose::Prose;
@@ -40,7 +40,7 @@ pub(crate) fn printed_lecture(state: &AppState) -> Element {
 fn slides(state: &AppState) -> Element {
     let mut pages = Vec::new();
     state.rehearse(&mut |state| {
-        if !awaits_plot(state) {
+        if !awaits_plot(state) && !is_proof_without_run(state) {
             pages.extend(page(state, &state.slide()));
         }
     });

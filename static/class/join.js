@@ -26,11 +26,11 @@ function parseCode(text) {
 }
 
 /** @param {Phone} phone */
-function status({ connection, poll, saved, isDelivered }) {
+function status({ connection, poll, saved, answer, isDelivered }) {
   if (connection !== "online") return TEXTS[connection];
   if (!poll) return TEXTS.waiting;
   if (poll.phase === "closed") return saved.wanted === saved.confirmed ? TEXTS.closed : TEXTS.tooLate;
-  if (poll.phase !== "open") return saved.confirmed !== null && saved.confirmed === poll.phase.revealed.right ? TEXTS.right : TEXTS.solution;
+  if (poll.phase !== "open") return answer !== null && answer === poll.phase.revealed.right ? TEXTS.right : TEXTS.solution;
   if (saved.wanted === null) return poll.round > 1 ? TEXTS.again : TEXTS.choose;
   return isDelivered ? TEXTS.received : TEXTS.sending;
 }
@@ -52,7 +52,7 @@ function showOptions(phone) {
       button.addEventListener("click", () => phone.choose(index));
     }
     const button = list.children[index];
-    const isOwn = index === (isOpen ? saved.wanted : saved.confirmed);
+    const isOwn = index === (isOpen ? saved.wanted : phone.answer);
     const isRight = phone.revealed.right === index;
     const mark = isRight ? TEXTS.rightMark : isOwn ? TEXTS.ownMark : "";
     [String(index + 1), text, mark].forEach((part, at) => write(button.children[at], part));

@@ -11,6 +11,8 @@ import { randomSecret } from "./secret.js";
  * @property {number | null} poll The poll that the two choices belong to.
  * @property {number | null} wanted The option that the student chose last.
  * @property {number | null} confirmed The option that the relay confirmed last.
+ * @property {number | null} [earlier] The confirmed option in an earlier round of the same question.
+ * @property {string} [question]
  * @property {{text: string, link: string}[]} links The steps of the revealed questions.
  */
 
@@ -73,6 +75,12 @@ export class Phone {
     // A request from before a sleep or a change of network may never finish.
     addEventListener("online", () => this.waiting.abort());
     document.addEventListener("visibilitychange", () => document.hidden || this.waiting.abort());
+  }
+
+  /** The student's last confirmed option. It stays if they sit out a further round, or if the lecturer skips that. */
+  get answer() {
+    const { confirmed, earlier = null } = this.saved;
+    return confirmed === null ? earlier : confirmed;
   }
 
   get isOpen() {
@@ -153,7 +161,10 @@ export class Phone {
     this.load();
     this.poll = poll;
     this.connection = "online";
-    if (poll && poll.id !== this.saved.poll) Object.assign(this.saved, { poll: poll.id, wanted: choice, confirmed: null });
+    if (poll && poll.id !== this.saved.poll) {
+      const earlier = poll.round > 1 && poll.text === this.saved.question ? this.answer : null;
+      Object.assign(this.saved, { poll: poll.id, question: poll.text, wanted: choice, confirmed: null, earlier });
+    }
     this.isDelivered = choice === this.saved.wanted;
     const { link } = this.revealed;
     if (poll && link) {

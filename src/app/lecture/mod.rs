@@ -66,6 +66,8 @@ pub enum LectureAction {
     Construction(ConstructionAction),
     /// Chooses what the browser prints.
     Print(Printout),
+    /// Leaves the optional items out of printouts, or puts them back.
+    ToggleShortPrintout,
     Create,
     Copy,
     Delete,
@@ -139,6 +141,7 @@ pub(crate) struct Lectures {
     pub saved: SavedLectures,
     pub dialog: Option<LectureDialog>,
     pub printout: Printout,
+    pub prints_short_route: bool,
     /// The tab's state from before a reload, until the lecture has arrived.
     pub tab: Option<String>,
     /// Our lectures by path, or `None` after a failure.
@@ -255,6 +258,7 @@ impl Lectures {
                 self.printout = printout;
                 self.dialog = None;
             }
+            (LectureAction::ToggleShortPrintout, _) => self.prints_short_route = !self.prints_short_route,
             (LectureAction::Construction(action), _) => {
                 return Vec::from_iter(self.update_construction(action, context));
             }

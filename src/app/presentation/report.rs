@@ -150,6 +150,7 @@ impl LessonPage {
         self.hands.get(&(self.at().part, item, choice)).copied().unwrap_or(0)
     }
 }
+use std::rc::Rc;
 
 impl AppState {
     /// Returns the current and last step: of the lesson while on its path, and otherwise of the current branch.
@@ -272,6 +273,7 @@ impl AppState {
     #[cfg_attr(not(feature = "ui"), expect(dead_code, reason = "only the page prints"))]
     pub(crate) fn rehearse(&self, visit: &mut dyn FnMut(&AppState)) {
         let Some(lecture) = self.lectures().open(self.context()).cloned() else { return };
+        let lecture = if self.lectures().prints_short_route { Rc::new(lecture.shortened()) } else { lecture };
         let mut state = self.clone();
         *state.presentation_mut() = PresentationState { is_on: true, ..PresentationState::default() };
         let extension = state.extension_mut();

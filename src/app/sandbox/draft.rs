@@ -1,7 +1,7 @@
 //! The cluster form's draft, which holds the input as typed until it is applied.
 
 use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Map, Member, SettingError, Setup, Value, script};
+use crate::protocol::{Map, Member, Setup, Value, script};
 use crate::share::{ClusterError, escaped, parse_cluster};
 
 /// The settings of a cluster that is being edited.
@@ -84,7 +84,10 @@ impl WordsDraft {
         for (_, old) in next.settings.iter_mut().filter(|(other, _)| *other == key) {
             value.clone_into(old);
         }
-        next
+        // A way to read shows nothing unless a client reads.
+        let lacks_operations = next.settings.contains(&("operations", String::new()));
+        let has_own_reads = key == "reads" && value != "log";
+        if has_own_reads && lacks_operations { next.with("operations", "Put k x; Get k") } else { next }
     }
 
     /// Returns a copy with a member list resized to `count`.
@@ -120,15 +123,8 @@ impl WordsDraft {
     fn build(&self) -> Result<Setup, String> {
         let mut setup = self.setup.clone();
         for (key, value) in &self.settings {
-            setup.cluster_mut().set(key, value.trim()).map_err(|error| {
-                let error = match error {
-                    SettingError::Unknown => ClusterError::Setting((*key).to_owned()),
-                    SettingError::Bad => {
-                        ClusterError::Value { setting: (*key).to_owned(), value: value.clone() }
-                    }
-                };
-                error.words()
-            })?;
+            let outcome = setup.cluster_mut().set(key, value.trim());
+            outcome.map_err(|error| ClusterError::of_setting(error, &setup, key, value).words())?;
         }
         match setup.cluster().validate() {
             Ok(_) => Ok(setup.ranked()),

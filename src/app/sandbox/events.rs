@@ -4,7 +4,7 @@ use super::guided_duel::{new_cluster, new_sandbox};
 use super::reconfigure::Reconfiguration;
 use super::restrictions::describe_bans;
 use crate::app::{Alert, AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
-use crate::protocol::Setup;
+use crate::protocol::{NodeId, Setup};
 use crate::scene::{Target, Verb, early_expiry_notice, neighbour_setup, offers, shared_ballot_notice};
 use crate::sim::{ClockEvent, Event, transpose};
 use crate::text::{Terms, say};
@@ -29,13 +29,7 @@ impl AppState {
         let is_answer = matches!(simulation, Simulation::Choose(_)) && self.current_question().is_some();
         match simulation {
             Simulation::Do(event) => self.act(&event),
-            Simulation::Submit(node, text) => {
-                if let Some(event) =
-                    self.session().map(|session| session.history.world().new_request(node, &text))
-                {
-                    self.act(&event);
-                }
-            }
+            Simulation::Submit(node, text) => self.submit(node, &text),
             Simulation::Choose(number) => self.choose(number),
             Simulation::Act(verb, target) => self.act_on(verb, target),
             Simulation::ActOnAll(verb, messages) => self.act_on_all(verb, &messages),
@@ -62,6 +56,15 @@ impl AppState {
         }
     }
 
+    fn submit(&mut self, node: NodeId, text: &str) {
+        let Some(world) = self.session().map(|session| session.history.world()) else { return };
+        let request = world.new_request(node, text);
+        match world.futility(&request) {
+            Some(reason) => self.problem = Some(Problem::Refused(say(reason.key(), &[]).into())),
+            None => self.act(&request),
+        }
+    }
+
     fn has_just_delivered(&self) -> bool {
         let step = self.view().and_then(|view| view.step);
         step.is_some_and(|step| matches!(step.event.bare(), Event::Deliver(_)))
@@ -73,6 +76,7 @@ impl AppState {
         let world = sandbox.session.history.world();
         let timing = world.timing().cloned();
         self.rebuild(Setup::clone(world.setup()));
+        self.extension_mut().layout.is_duel_guided = false;
         if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
             self.page.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }

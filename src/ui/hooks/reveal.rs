@@ -90,9 +90,9 @@ pub fn use_reveal(state: &AppState) {
         let is_at_start = place.as_ref().is_some_and(|(_, (stop, _))| *stop == 0);
         let is_open = previous.replace(lesson.clone()) == lesson && !(is_at_start && *focus == Focus::Table);
         if is_in_task && is_stacked() {
-            // The stage, its controls and the task fit one screen, and no move scrolls it.
+            // The text, the stage, its controls and the task usually fit one screen, and no move scrolls it.
             if *focus == Focus::Question {
-                dom::scroll_to(".overview > .network", ScrollLogicalPosition::Start);
+                dom::scroll_to(".story .told", ScrollLogicalPosition::Start);
             } else if *focus == Focus::Feedback {
                 dom::reveal(".question .explanation > b");
             }

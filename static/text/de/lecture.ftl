@@ -120,6 +120,7 @@ lecture-slides = Folien
 lecture-slides-hint = Eine 16:9-Seite je Folie.
 lecture-handout = Handout
 lecture-handout-hint = Der Text mit einer Abbildung je Gedanke. Fragen bleiben ohne Antwort.
+lecture-print-short = Nur der { $minutes }-Minuten-Weg, ohne die optionalen Einträge
 lecture-handout-answers = Handout mit Antworten
 lecture-handout-answers-hint = Dasselbe mit jeder Antwort und dem, was aus ihr folgt.
 handout-answer = Antwort: { $number }

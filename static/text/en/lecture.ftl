@@ -120,6 +120,7 @@ lecture-slides = Slides
 lecture-slides-hint = One 16:9 page per slide.
 lecture-handout = Handout
 lecture-handout-hint = The text, with a figure for each idea. Questions have no answers.
+lecture-print-short = Only the { $minutes }-minute route, without the optional items
 lecture-handout-answers = Handout with answers
 lecture-handout-answers-hint = The same, with each answer and what follows from it.
 handout-answer = Answer: { $number }

@@ -20,7 +20,8 @@ pub fn buttons_for(messages: &[MsgId], offers: &[Offer], class: &'static str) ->
         html! {
             <Move {class} {request} verb={offer.verb} event={offer.event.clone()}>
                 { &offer.label }
-                if let Some(key) = offer.verb.key() {
+                // A key takes the first action of its kind.
+                if let Some(key) = offer.verb.key().filter(|_| offers.iter().find(|it| it.verb == offer.verb) == Some(offer)) {
                     <kbd aria-hidden="true">{ key }</kbd>
                 }
             </Move>

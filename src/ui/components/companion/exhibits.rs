@@ -35,23 +35,27 @@ pub fn proof_slide(dispatch: &Dispatch, run: &OpenRun, step: &ProofStep) -> Html
     }
 }
 
-/// Offers the chosen slots around the one that is shown.
+/// Offers the chosen slots around the one that is shown. An ellipsis leads to the nearest of the others.
 fn slot_buttons(dispatch: &Dispatch, run: &OpenRun, shown: u32) -> Html {
     const BUTTONS_MAX: usize = 5;
-    let mut slots = scene::chosen_slots(&run.session().history);
+    let all = scene::chosen_slots(&run.session().history);
+    let mut slots = all.clone();
     slots.sort_by_key(|slot| slot.abs_diff(shown));
     slots.truncate(BUTTONS_MAX);
     slots.sort_unstable();
+    let earlier = all.iter().filter(|&slot| Some(slot) < slots.first()).max();
+    let later = all.iter().filter(|&slot| Some(slot) > slots.last()).min();
     let button = |&slot: &u32| {
         let onclick = send(dispatch, LayoutChange::OpenSlot(Some(slot)));
         let name = say("instance-corner", &[("slot", slot.to_string().into())]);
-        html! { <button type="button" class="line" aria-label={name} aria-pressed={flag(slot == shown)} {onclick}>{ slot }</button> }
+        let text = if slots.contains(&slot) { slot.to_string() } else { "…".to_owned() };
+        html! { <button type="button" class="line" aria-label={name} aria-pressed={flag(slot == shown)} {onclick}>{ text }</button> }
     };
     html! {
         if slots.iter().any(|&slot| slot != shown) {
             <p class="proof-slots" role="group" aria-label={localized_attr("instance-slots")}>
                 <span aria-hidden="true">{ say("instance-corner", &[("slot", "".into())]) }</span>
-                { for slots.iter().map(button) }
+                { for earlier.into_iter().chain(&slots).chain(later).map(button) }
             </p>
         }
     }

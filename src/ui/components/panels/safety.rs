@@ -20,6 +20,8 @@ pub fn SafetyPanel(OpenRunProps { run }: &OpenRunProps) -> Html {
     let costs = &scene::costs(&view);
     let shows_knowledge = session.knower.is_some();
     let met = Met::default();
+    // The panel may be too low for the whole list.
+    let (violated, others): (Vec<_>, Vec<_>) = safety.properties.iter().partition(|row| !row.holds);
     html! {
         <section class="block" data-unknown={shows_knowledge.then_some("true")} aria-label={localized_attr("region-safety")}>
             { leaf("h3", "", localized("region-safety")) }
@@ -30,7 +32,7 @@ pub fn SafetyPanel(OpenRunProps { run }: &OpenRunProps) -> Html {
                 <p class="standstill">{ icon("pause") }<span>{ &standstill.words }</span></p>
             }
             <ul class="properties">
-                for row in &safety.properties {
+                for row in violated.into_iter().chain(others) {
                     <li data-holds={row.holds.to_string()} key={row.key}>
                         { icon(if row.is_unchecked() { "help" } else if row.holds { "check" } else { "drop" }) }
                         <span>

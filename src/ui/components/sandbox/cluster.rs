@@ -67,7 +67,7 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
                 </label>
             }
             { match &shown {
-                Draft::Apart(apart) => apart_fields(&draft, apart),
+                Draft::Apart(apart) => apart_fields(&draft, apart, &props.setup),
                 Draft::Words(settings) => key_value_fields(&draft, settings),
             } }
             <div role="status">
@@ -92,7 +92,7 @@ fn protocols(current: &str, shows_all: bool) -> Vec<&'static str> {
     keys
 }
 
-fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
+fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft, setup: &Setup) -> Html {
     let set =
         |name: &'static str| change(draft, apart, move |apart, value| Draft::Apart(apart.with(name, value)));
     let resize = change(draft, apart, |apart, value| {
@@ -105,7 +105,7 @@ fn apart_fields(draft: &Callback<Draft>, apart: &ApartDraft) -> Html {
             { number("role-proposers", &count, 1..=Config::PROPOSERS_MAX, &resize) }
             { number("role-acceptors", apart.get("acceptors"), 1..=Config::ACCEPTORS_MAX, &set("acceptors")) }
             { number("role-learners", apart.get("learners"), 0..=Config::LEARNERS_MAX, &set("learners")) }
-            { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, index)) }
+            { for (0..apart.proposers.len()).map(|index| proposer(draft, apart, setup, index)) }
             <p class="actions"><a class="button line small" href={format!("#/sandbox?{SERVERS}")}>{ localized("start-servers") }</a></p>
             for setting in CHOICES {
                 { choice(setting.key(), apart.get(setting.key()), setting.options(), set(setting.key())) }
@@ -280,8 +280,9 @@ const CHOICES: [Setting; 6] = [
     Setting::Eager,
 ];
 
-fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, index: usize) -> Html {
-    let name = char::from(b'A' + u8::try_from(index).unwrap_or(0)).to_string();
+fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, setup: &Setup, index: usize) -> Html {
+    let present = setup.apart().and_then(|config| config.proposers.get(index)).cloned();
+    let name = crate::text::node_label(&present.unwrap_or_else(|| Config::usual_proposer(index)).name);
     let (wants, first) = &apart.proposers[index];
     let change = |set: fn(&mut (String, String), String)| {
         change(draft, apart, move |apart, value| {

@@ -146,7 +146,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
                 <p class="chips">{ choice_chip(&dispatch, safety, Why::about_choice(view.world), knowledge.as_ref()) }{ status_chips(&dispatch, safety, knowledge.as_ref()) }</p>
             }
             <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
-                data-flat={flag(stage.is_flat)} onclick={select(&dispatch, marks.selected)}>
+                data-flat={flag(stage.is_flat)} onclick={select(&dispatch, menu)}>
                 { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), buttons, movement, own: None }) }
                 if let Some(note) = &stage.overflow {
                     <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>

@@ -45,7 +45,7 @@ pub fn Dialog(StateProps { state }: &StateProps) -> Html {
     let (title, body) = match (state.lectures().dialog, state.lectures().open(state.context())) {
         (Some(LectureDialog::Add), _) => ("lecture-add", add(dispatch, state, &target)),
         (Some(LectureDialog::Lessons), _) => ("lecture-choose-lesson", lessons(dispatch, state, &query)),
-        (Some(LectureDialog::Print), _) => ("lecture-pdf", print(dispatch)),
+        (Some(LectureDialog::Print), Some(lecture)) => ("lecture-pdf", print(dispatch, state, lecture)),
         (Some(LectureDialog::Share), Some(lecture)) => {
             ("nav-share", share(dispatch, state, lecture, &status, &with_notes))
         }
@@ -240,7 +240,7 @@ fn share(
     }
 }
 
-fn print(dispatch: &Dispatch) -> Html {
+fn print(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html {
     let choice = |label, hint, printout| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_| {
@@ -254,8 +254,17 @@ fn print(dispatch: &Dispatch) -> Html {
         choice("lecture-handout", "lecture-handout-hint", Printout::Handout),
         choice("lecture-handout-answers", "lecture-handout-answers-hint", Printout::HandoutWithAnswers),
     ];
-    Html::from_iter(vec![
-        leaf("div", "tiles", Html::from_iter(choices)),
-        leaf("p", "quiet", localized("lecture-pdf-hint")),
-    ])
+    let toggle = send(dispatch, LectureAction::ToggleShortPrintout);
+    html! {
+        <>
+            if lecture.file.has_short_route() {
+                <label class="with-notes">
+                    <input type="checkbox" checked={state.lectures().prints_short_route} onchange={toggle} />
+                    { say("lecture-print-short", &[("minutes", lecture.shortened().total_minutes().into())]) }
+                </label>
+            }
+            { leaf("div", "tiles", Html::from_iter(choices)) }
+            { leaf("p", "quiet", localized("lecture-pdf-hint")) }
+        </>
+    }
 }

@@ -123,6 +123,7 @@ event-resend = { $node } schlägt { $value } im eigenen Ballot vor
 event-execute = { $node } führt { $value } aus
 event-reply = { $node } antwortet auf { $value }
 offer-ask = { $value } schicken
+offer-read = { $key } lesen ({ $value })
 offer-propose = { $value } vorschlagen
     .meling = { $value } anordnen
 offer-resend = { $value } vorschlagen

@@ -122,6 +122,7 @@ event-resend = { $node } proposes { $value } in its own ballot
 event-execute = { $node } executes { $value }
 event-reply = { $node } replies to { $value }
 offer-ask = Send { $value }
+offer-read = Read { $key } ({ $value })
 offer-propose = Propose { $value }
     .meling = Order { $value }
 offer-resend = Propose { $value }

@@ -72,7 +72,7 @@ async fn focus_stays_on_a_card_whose_button_is_used_up() -> Result<()> {
 
 #[tokio::test]
 async fn task_on_a_phone_keeps_its_stage_and_controls_in_view() -> Result<()> {
-    const BOXES: &str = "['.canvas', '.rounds', '.task-card'].map(part => document.querySelector(part).getBoundingClientRect())";
+    const BOXES: &str = "['.told', '.canvas', '.rounds', '.task-card'].map(part => document.querySelector(part).getBoundingClientRect())";
     first_visit("#/", async |page| {
         page.resize(PHONE).await?;
         page.goto_route("#/lesson/course-phases/10").await?;
