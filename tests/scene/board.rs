@@ -528,6 +528,28 @@ fn promise_that_is_not_counted_or_omits_a_vote_says_so() {
 }
 
 #[test]
+fn marks_the_adopted_report_and_the_value_that_a_vote_replaces() {
+    let second = "B prepares 2; deliver prepare B -> Y, Z; deliver promise Y, Z -> B; B sends accept; deliver accept B -> Y";
+    let third = "A prepares 3; deliver prepare 3 A -> X, Y; deliver every promise 3";
+    let script = format!("{BALLOT}; deliver accept A -> X; {second}; {third}");
+    let adopted = |board: &Board| ["highest: adopted", "adopted"].map(|text| places(board, text)).concat();
+    assert!(adopted(&whole(&played(DUEL, &script))).is_empty());
+    let board = whole(&played(DUEL, &format!("{script}; A sends accept; deliver accept 3 A -> X")));
+    let distance = |report: &str| (places(&board, report)[0].y - adopted(&board)[0].y).abs();
+    assert!(distance("had (2, bar)") <= distance("had (1, foo)"));
+    assert_eq!((adopted(&board).len(), places(&board, "replaces foo").len()), (1, 1));
+}
+
+#[test]
+fn count_of_votes_says_if_replies_are_missing() {
+    let voted = format!("{BALLOT}; deliver every accept; deliver accepted X -> A");
+    let board = whole(&played(DUEL, &voted));
+    assert_eq!(["1 of 3 replies", "in flight"].map(|text| places(&board, text).len()), [1, 1]);
+    let board = whole(&played(DUEL, &format!("{voted}; deliver every accepted")));
+    assert_eq!(["3 accepted", "in flight"].map(|text| places(&board, text).len()), [1, 0]);
+}
+
+#[test]
 fn outage_on_a_time_axis_has_all_its_words_and_no_box_precedes_its_cause() {
     let history =
         played("protocol: raft\nbegins: first\ndelays: 10", "C1 asks; wait 60 ms; wipe S3; wait 60 ms");

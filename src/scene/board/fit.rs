@@ -11,9 +11,10 @@ use std::iter::successors;
 /// The width at unit 1. It gives a slide of 1280 px type of just over 18 px.
 pub(super) const DESIGN_WIDTH: f32 = 915.0;
 pub(super) const UNIT_MIN: f32 = 12.0 / 13.0;
-/// The factors by which the type grows on a board with room to spare, and shrinks on one that cannot hold its causes.
+/// The factors by which the type grows on a board with room to spare.
 const GROWTH: [f32; 2] = [1.6, 1.3];
-const SHRINKAGE: [f32; 3] = [0.85, 0.7, 0.0];
+/// The factor by which it shrinks on a board that cannot hold its causes at any size.
+const PARTIAL_SIZE: f32 = 0.7;
 
 /// The least width at unit 1 for a run that is known in advance. It limits the type on a slide to about 21 px.
 const PLANNED_WIDTH_MIN: f32 = 570.0;
@@ -54,6 +55,12 @@ pub(super) fn usual_unit(size: Size, height: f32) -> f32 {
     bounded((size.height / height).min(by_width), UNIT_MIN, f32::MAX)
 }
 
+/// Ever smaller units, down to the least.
+fn units_from(largest: f32) -> impl Iterator<Item = f32> {
+    const RATIO: f32 = 0.96;
+    successors(Some(largest.max(UNIT_MIN)), |&unit| (unit > UNIT_MIN).then(|| (unit * RATIO).max(UNIT_MIN)))
+}
+
 impl Fitter<'_> {
     pub fn usual(&self) -> Frame {
         Frame { unit: self.unit, has_states: self.wants_states, run: MODERATE_RUN }
@@ -88,9 +95,7 @@ impl Fitter<'_> {
 
     /// The frames without states, from the largest type to the smallest. Of each size, longer arrows come first.
     pub fn descending(&self, unit_max: f32) -> impl Iterator<Item = Frame> {
-        const RATIO: f32 = 0.96;
-        let largest = unit_max.min(self.size.width / PLANNED_WIDTH_MIN).max(UNIT_MIN);
-        let units = successors(Some(largest), |unit| Some(unit * RATIO).filter(|&unit| unit >= UNIT_MIN));
+        let units = units_from(unit_max.min(self.size.width / PLANNED_WIDTH_MIN));
         let runs = [LONG_RUN, USUAL_RUN, MODERATE_RUN, SHORT_RUN];
         units.flat_map(move |unit| runs.map(|run| Frame { unit, has_states: false, run }))
     }
@@ -111,17 +116,13 @@ impl Fitter<'_> {
     }
 
     pub fn shrunk(&self, rooms: &[Room], priorities: &Priorities) -> Option<Fit> {
-        let frame = |factor: f32| Frame {
-            unit: (factor * self.unit).max(UNIT_MIN),
-            has_states: false,
-            run: SHORT_RUN,
-        };
-        SHRINKAGE.map(frame).into_iter().find_map(|frame| self.fold_in(frame, rooms, priorities, 0.0))
+        let mut frames = units_from(self.unit).map(|unit| Frame { unit, has_states: false, run: SHORT_RUN });
+        frames.find_map(|frame| self.fold_in(frame, rooms, priorities, 0.0))
     }
 
     /// Shows as many of the required columns as fit, the latest first. A phone cannot hold them all.
     pub fn partial(&self, rooms: &[Room], priorities: &Priorities) -> Fit {
-        let frame = Frame { unit: UNIT_MIN.max(SHRINKAGE[1] * self.unit), has_states: false, run: SHORT_RUN };
+        let frame = Frame { unit: UNIT_MIN.max(PARTIAL_SIZE * self.unit), has_states: false, run: SHORT_RUN };
         let latest = |dropped: usize| Priorities {
             required: priorities.required[dropped..].to_vec(),
             wanted: priorities.required[..dropped].iter().rev().map(|&column| vec![column]).collect(),

@@ -6,7 +6,7 @@ use super::ink::Tone;
 use super::lanes::{Separation, separation};
 use super::operations::{Operation, Reply};
 use super::plot::{Arrow, Fate, Leg, Plot, Reception, Topic};
-use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value};
+use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value, saturating_u32};
 use crate::scene::board::deeds::Deed;
 use crate::scene::causes::{Causes, proposal_of};
 use crate::scene::narration::operation_text;
@@ -225,7 +225,18 @@ impl<'a> Wording<'a> {
                 _ => {}
             }
         }
+        let is_vote = |arrow: &&Arrow<'_>| {
+            arrow.packet.message.kind() == MessageKind::Accepted && arrow.packet.to == request.from
+        };
+        let voters: NodeSet =
+            plot.sent_in_round(column).filter(is_vote).map(|arrow| arrow.packet.from).collect();
+        let missing = voters.iter().filter(|&voter| !seen.contains(&(voter, MessageKind::Accepted))).count();
         let counted = counts.iter().map(|(&kind, &count)| match notation.kind(kind) {
+            // Above three votes, "1 accepted" would seem to be a miscount.
+            _ if kind == MessageKind::Accepted && missing > 0 => say(
+                "board-some-replies",
+                &[("count", count.into()), ("of", (count + saturating_u32(missing)).into())],
+            ),
             name if count > 1 => say("board-several", &[("count", count.into()), ("kind", name.into())]),
             name => format!("{count} {name}"),
         });

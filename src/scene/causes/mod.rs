@@ -5,6 +5,7 @@
 
 mod fault;
 mod record;
+mod reports;
 mod step;
 mod value;
 mod violation;

@@ -1,22 +1,16 @@
 //! Follows a value back: from a choice to its votes, from a vote to its proposal, and from there to a report or a request.
 
 use super::Tracer;
-use super::record::{Promise, proposal_of, reports_of, value_of};
+use super::record::{Promise, proposal_of, value_of};
+use super::reports::Reported;
 use crate::protocol::{MessageKind, NodeId, NodeSet, Proposal, Value};
 use crate::scene::narration::choice_text;
-use crate::scene::protocols::Achievement;
 use crate::scene::summary::names;
 use crate::sim::{Choice, Event};
 use crate::text::{Arg, say};
 
 /// A value that has travelled further is traced only this far.
 const HOPS_MAX: usize = 6;
-
-/// A vote that a promise reported.
-struct Reported<'a> {
-    promise: Promise<'a>,
-    vote: Proposal,
-}
 
 impl<'a> Tracer<'a> {
     /// Explains the value that a step proposes or accepts in a slot.
@@ -25,7 +19,7 @@ impl<'a> Tracer<'a> {
         let proposals = self.record.proposals(step);
         if let Some((_, proposal)) = proposals.iter().find(|(packet, _)| packet.message.slot() == slot) {
             // The sentences about promises end with the proposal, and the one about a request does not.
-            if self.counted_reports(step, slot, proposal).is_none() {
+            if self.record.counted_reports(step, slot, proposal).is_none() {
                 self.say_rule(step);
             }
             return self.proposal(step, slot, proposal);
@@ -94,36 +88,16 @@ impl<'a> Tracer<'a> {
             self.add_wait(first, step);
             return self.proposal(first, slot, proposal);
         }
-        match self.counted_reports(step, slot, proposal) {
+        match self.record.counted_reports(step, slot, proposal) {
             Some(promises) => self.pick_among(&promises, step, slot, proposal),
             None => self.provenance(step, &proposal.value),
         }
     }
 
-    /// The promises whose reports determine a proposal. A leader's new command depends on none.
-    fn counted_reports(
-        &self,
-        step: usize,
-        slot: Option<u32>,
-        proposal: &Proposal,
-    ) -> Option<Vec<Promise<'a>>> {
-        let recovers = self.record.achievements(step).any(|achievement| achievement == Achievement::Recovers);
-        if slot.is_some() && !recovers && !self.record.is_elected(step) {
-            return None;
-        }
-        let promises = self.record.promises(self.record.node(step)?, proposal.ballot, step);
-        let carries_reports =
-            |promise: &Promise<'_>| promise.packet.is_some_and(|packet| reports_of(packet).is_some());
-        promises.iter().any(carries_reports).then_some(promises)
-    }
-
     /// Explains a proposal by what the promises reported.
     fn pick_among(&mut self, promises: &[Promise<'a>], step: usize, slot: Option<u32>, proposal: &Proposal) {
         let Some(node) = self.record.node(step) else { return };
-        let numbering = self.record.setup().numbering();
-        let mut reports: Vec<Reported<'a>> =
-            promises.iter().flat_map(|&promise| self.reported(promise, slot)).collect();
-        reports.sort_by(|a, b| numbering.compare(a.vote.ballot, b.vote.ballot));
+        let reports = self.record.reports(promises, slot);
         let mut args = vec![
             ("node", Arg::from(self.notation.node(node))),
             ("value", proposal.value.as_str().into()),
@@ -161,19 +135,6 @@ impl<'a> Tracer<'a> {
         }
     }
 
-    fn reported(&self, promise: Promise<'a>, slot: Option<u32>) -> Vec<Reported<'a>> {
-        let own_vote = || {
-            let own = self.record.latest_vote(promise.from, slot, promise.counted);
-            own.map(|(_, vote)| (slot, vote.clone())).into_iter().collect()
-        };
-        let votes = promise.packet.map_or_else(own_vote, |packet| reports_of(packet).unwrap_or_default());
-        votes
-            .into_iter()
-            .filter(|(other, _)| *other == slot)
-            .map(|(_, vote)| Reported { promise, vote })
-            .collect()
-    }
-
     /// Adds the thread from a vote through its promise to the step that uses it. Returns the vote's step.
     fn report(
         &mut self,
@@ -197,7 +158,7 @@ impl<'a> Tracer<'a> {
     /// Adds the thread from a promise to the step that uses it. Returns the step that made the promise.
     pub(super) fn add_promise(&mut self, promise: Promise<'a>, user: usize) -> usize {
         self.add_wait(promise.counted, user);
-        promise.packet.map_or(promise.counted, |packet| self.record.sending(packet))
+        self.record.making(promise)
     }
 
     /// Adds the first proposal of an adopted value, if that is older than the reported vote's.

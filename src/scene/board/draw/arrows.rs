@@ -30,6 +30,14 @@ pub(super) struct Arrowhead {
     is_ignored: bool,
 }
 
+/// The end of a message that is lost or in flight.
+pub(super) struct OpenEnd {
+    is_lost: bool,
+    column: usize,
+    step: usize,
+    rect: Rect,
+}
+
 impl Pen<'_> {
     pub(super) fn arrows(&mut self) {
         let layout = self.layout;
@@ -85,17 +93,19 @@ impl Pen<'_> {
         }
     }
 
-    /// Writes "lost" beside one loss in each column.
-    pub(super) fn losses(&mut self) {
-        let word = say("board-loss", &[]);
+    /// Writes "lost" beside one loss in each column, and "in flight" beside one message that is on its way.
+    pub(super) fn open_ends(&mut self) {
+        let mut ends = std::mem::take(&mut self.open_ends);
+        ends.sort_by_key(|end| !end.is_lost);
         let mut labelled = BTreeSet::new();
-        for (column, step, rect) in std::mem::take(&mut self.losses) {
+        for OpenEnd { is_lost, column, step, rect } in ends {
             self.begin(step);
             self.canvas.is_unknown = self.layout.story.knowledge.is_some();
-            if !labelled.contains(&column)
+            let word = say(if is_lost { "board-loss" } else { "board-on-its-way" }, &[]);
+            if !labelled.contains(&(column, is_lost))
                 && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
             {
-                labelled.insert(column);
+                labelled.insert((column, is_lost));
             }
         }
     }
@@ -120,7 +130,12 @@ impl Pen<'_> {
         // On a time axis, the word could be taken for a neighbour's.
         let is_timed = layout.extent(column).is_some_and(|extent| extent.is_timed);
         if !is_timed || layout.causes.messages.contains(&arrow.packet.id) {
-            self.losses.push((column, self.canvas.step.unwrap_or_default(), rect));
+            self.open_ends.push(OpenEnd {
+                is_lost: true,
+                column,
+                step: self.canvas.step.unwrap_or_default(),
+                rect,
+            });
         }
     }
 
@@ -198,6 +213,7 @@ impl Pen<'_> {
 
     fn open_end(&mut self, arrow: &Arrow<'_>, tip: Point) {
         let tone = self.layout.wording.tone(arrow.packet);
+        let column = self.layout.plot.home_column(arrow).unwrap_or_default();
         self.begin_open(arrow);
         if arrow.fate == Fate::InFlight {
             if self.start(arrow).is_none() {
@@ -209,14 +225,20 @@ impl Pen<'_> {
                 _ => 4.5,
             };
             self.canvas.circle(tip, radius, BoardInk::Frame(tone));
-            self.canvas.placer.occupy([Rect::around(tip, TIP, TIP)]);
+            let rect = Rect::around(tip, TIP, TIP);
+            self.canvas.placer.occupy([rect]);
+            // A board that is driven by hand has these circles all the time, and a click explains them.
+            if self.layout.axis.is_none() && self.layout.ruler.form == Form::Full && !self.is_leftover(arrow)
+            {
+                self.open_ends.push(OpenEnd {
+                    is_lost: false,
+                    column,
+                    step: arrow.packet.sent_at as usize,
+                    rect,
+                });
+            }
         } else {
-            self.dead_end(
-                arrow,
-                self.start(arrow),
-                tip,
-                self.layout.plot.home_column(arrow).unwrap_or_default(),
-            );
+            self.dead_end(arrow, self.start(arrow), tip, column);
         }
         self.message_handle(arrow, Rect::around(tip, GRIP, GRIP));
     }

@@ -5,14 +5,13 @@ use super::canvas::point;
 use crate::protocol::NodeId;
 use crate::scene::board::badges::Badge;
 use crate::scene::board::deeds::Deed;
-use crate::scene::board::plot::{Leg, Reception, Stop};
-use crate::scene::board::{BoardInk, Pick, Subject, Tone};
+use crate::scene::board::plot::{Leg, Stop};
+use crate::scene::board::{BoardInk, Pick, Subject};
 use crate::scene::causes::Why;
 use crate::scene::diagram::crash_summary;
-use crate::scene::typesetting::Font;
 use crate::scene::{Point, Rect, event_words};
 use crate::text::say;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::iter::successors;
 
 /// The size of a box that has no room for its text.
@@ -164,51 +163,5 @@ impl Pen<'_> {
         }
         self.canvas.placer.occupy([rect]);
         rect
-    }
-
-    /// A promise that was not counted says so, once in each column.
-    pub(super) fn uncounted_promises(&mut self) {
-        let plot = &self.layout.plot;
-        let is_uncounted = |stop: &Stop| {
-            stop.reply == Some(Reception::Ignored) && matches!(stop.deed, Some(Deed::Promised(_)))
-        };
-        let boxes = self.boxes.iter().map(|(&index, &rect)| (&plot.stops[index], rect));
-        let uncounted: Vec<_> = boxes.filter(|(stop, _)| is_uncounted(stop)).collect();
-        let word = say("board-not-counted", &[]);
-        let mut labelled = BTreeSet::new();
-        for (stop, rect) in uncounted {
-            self.begin(stop.step);
-            if !labelled.contains(&stop.place)
-                && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
-            {
-                labelled.insert(stop.place);
-            }
-        }
-    }
-
-    /// Says why nodes refused. A reason appears once in a column.
-    pub(super) fn reasons(&mut self) {
-        let plot = &self.layout.plot;
-        let mut refusals: Vec<_> =
-            self.boxes.iter().map(|(&index, &rect)| (&plot.stops[index], rect)).collect();
-        refusals.sort_by(|(_, one), (_, other)| other.y.total_cmp(&one.y));
-        let mut given = Vec::new();
-        for (stop, rect) in refusals.into_iter().filter(|(stop, _)| stop.place.leg == Leg::Arrive) {
-            let Some(Deed::Refused { reason }) = &stop.deed else { continue };
-            if given.contains(&(stop.place, reason)) {
-                continue;
-            }
-            self.begin(stop.step);
-            let short = self.layout.wording.short(reason);
-            let forms = [say("board-refused", &[("reason", short.as_str().into())]), short];
-            // Right after the same words, the short form would run into them.
-            let is_repeat = given.iter().any(|&(_, earlier)| earlier == reason);
-            if forms[..if is_repeat { 1 } else { 2 }]
-                .iter()
-                .any(|text| self.canvas.note(rect.inset(-1.0), text, Font::STAGE, Tone::Ink).is_some())
-            {
-                given.push((stop.place, reason));
-            }
-        }
     }
 }

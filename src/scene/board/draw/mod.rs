@@ -10,6 +10,7 @@ mod headings;
 mod lanes;
 mod leases;
 mod quorums;
+mod remarks;
 mod samples;
 mod thread;
 
@@ -21,7 +22,7 @@ use super::layout::Layout;
 use super::plot::Place;
 use crate::protocol::{Map, NodeId};
 use crate::scene::Rect;
-use arrows::Arrowhead;
+use arrows::{Arrowhead, OpenEnd};
 use canvas::{Canvas, point};
 
 struct Pen<'a> {
@@ -30,8 +31,7 @@ struct Pen<'a> {
     /// The box of each stop that has one.
     boxes: Map<usize, Rect>,
     arrowheads: Map<(Place, NodeId), Arrowhead>,
-    /// Where each lost message ends, with its column and the step that lost it.
-    losses: Vec<(usize, usize, Rect)>,
+    open_ends: Vec<OpenEnd>,
 }
 
 pub(super) fn board(layout: &Layout<'_>, threads: &[Thread]) -> Board {
@@ -40,7 +40,7 @@ pub(super) fn board(layout: &Layout<'_>, threads: &[Thread]) -> Board {
         canvas: Canvas::new(layout.size(), layout.unit),
         boxes: Map::default(),
         arrowheads: Map::default(),
-        losses: Vec::new(),
+        open_ends: Vec::new(),
     };
     let bands = pen.leases();
     pen.lanes();
@@ -58,11 +58,13 @@ pub(super) fn board(layout: &Layout<'_>, threads: &[Thread]) -> Board {
     pen.quorums();
     pen.texts_beside_bars(unlabelled_bars);
     pen.reasons();
-    pen.uncounted_promises();
+    pen.highest_reports();
+    pen.remarks(|_, stop| remarks::uncounted(stop));
     pen.late_labels(late_labels);
-    pen.losses();
+    pen.open_ends();
     pen.ignored_replies();
     pen.names_of_bands(bands);
+    pen.remarks(Pen::gloss);
     for thread in threads {
         pen.thread(thread);
     }
