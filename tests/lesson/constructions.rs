@@ -294,6 +294,21 @@ fn repair_is_judged_once_the_messages_have_arrived_in_their_worst_order() {
     assert!(outcomes.contains("AllSafe") && outcomes.contains("Violating"), "{outcomes:?}");
 }
 
+/// After its takeover, the follower could receive the second request first.
+#[test]
+fn other_orders_include_the_takeover_after_a_crash() {
+    let meling = constructions().find(|construction| construction.deck.key == "meling").expect("a deck");
+    let stages = meling.stages.iter();
+    let stage = stages.take_while(|stage| !stage.cluster.contains("single-server-rule")).count() - 1;
+    let run = crate::common::lessons::played(
+        "protocol: retrans-accept",
+        "C1 asks; C2 asks; deliver request C1 -> S1; S1 proposes m1; S1 executes m1; S1 replies m1; \
+         drop accept S1 -> S2; crash S1",
+    );
+    let verdict = retrial(&meling, stage, &run, &Setup::usual("single-server-rule").expect("a rung"));
+    assert!(matches!(verdict, RetrialVerdict::StillFails(RunOutcome::Unsafe(_))), "{verdict:?}");
+}
+
 fn is_unsafe(world: &World) -> bool {
     let for_slots = Some(Property::SlotAgreement).filter(|property| property.applies_to(world.setup()));
     let mut judged = properties(world.setup()).iter().copied().chain(for_slots);

@@ -378,3 +378,39 @@ fn second_value_is_not_blamed_on_a_lost_message() {
     let text = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation").text;
     assert!(text.contains("replacing x") && !text.contains("lost"), "{text}");
 }
+
+#[test]
+fn blame_goes_to_the_step_that_misses_the_chosen_value() {
+    let stale = "B prepares 2 to Y, Z; deliver every prepare; deliver promise Z -> B; A prepares 3 to X, Y;
+        deliver every prepare; deliver promise X, Y -> A; A sends accept to X, Y; deliver every accept;
+        B prepares 4 to Z; deliver promise Y -> B; deliver every prepare; deliver promise Z -> B; B sends accept";
+    let small =
+        "S1 wants a; S1 proposes a; deliver accept S1 -> S3; fire detector S2; S2 wants b; S2 proposes b";
+    let early =
+        "R1 wants a; deliver propose R1 -> L0; L0 prepares; deliver p1a L0 -> a1, a2; deliver every p1b;
+        deliver p2a L0 -> a1, a2; R2 wants b; deliver propose R2 -> L1; L1 prepares; deliver p1a L1 -> a3;
+        deliver p1b a3 -> L1";
+    for (settings, script, cause) in [
+        (&*format!("{DUEL}\ncounting: stale"), stale, "B counts promise 2 from Y"),
+        (
+            "protocol: textbook-multi-paxos\npromise-quorum: 1",
+            small,
+            "only from S₂, so it hears from nobody who voted for a",
+        ),
+        ("protocol: pmmc\nclients: 0\nwaits: no", early, "L₁ proposes without the promises of a quorum"),
+    ] {
+        let (_, text) = blame(&played(settings, script));
+        assert!(text.contains(cause), "{text}");
+    }
+}
+
+#[test]
+fn promise_from_before_a_crash_is_not_a_cause() {
+    let script =
+        "A prepares 1 to X; deliver every prepare; deliver every promise; reboot A; A prepares 1 to Y, Z;
+        deliver every prepare; deliver every promise; A sends accept";
+    let history = played(&format!("{DUEL}\nkeep-number: no"), script);
+    let why = Why::Value { step: history.position(), slot: None };
+    let text = Explanation::new(&history, Terms::Standard, why).expect("a proposal").text;
+    assert!(text.starts_with("Y and Z reported no vote"), "{text}");
+}

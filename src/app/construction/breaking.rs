@@ -155,6 +155,9 @@ impl Attempt {
             RetrialVerdict::Repaired if orders == Orders::NotAllTried => {
                 Status::Neutral(self.words("attempt-not-all-orders", self.change(&history)))
             }
+            RetrialVerdict::Repaired if history.world().in_flight().iter().any(|packet| packet.is_held) => {
+                Status::Neutral(self.words("attempt-while-held", self.change(&history)))
+            }
             RetrialVerdict::Repaired => Status::Good(self.words("attempt-repaired", self.change(&history))),
             RetrialVerdict::StillFails(outcome) if orders == Orders::Violating => {
                 Status::Bad(self.words("attempt-fails-in-order", &describe_failure(outcome, &next_setup)))

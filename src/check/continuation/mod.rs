@@ -16,7 +16,7 @@ pub use retrial::{Retrial, RetrialVerdict, RuleChange, applies};
 pub(crate) use run::Horizon;
 
 use crate::check::{Property, checks, first_violation, judge, properties};
-use crate::protocol::{Role, Value};
+use crate::protocol::{Role, Timer, Value};
 use crate::sim::replay::{Change, Changes, NewNodes, Replay, Replayer};
 use crate::sim::{Event, History, World, translate_event};
 use run::Continuation;
@@ -73,7 +73,9 @@ impl Completed {
         if !usual.ends_well() {
             return usual;
         }
-        let events = match orders::violating_order(run.world()) {
+        // If the run needs a takeover after a crash, that may come earlier too.
+        let timers = u8::from(!run.world().down().is_empty() && usual.has_takeover());
+        let events = match orders::violating_order(run.world(), timers) {
             Ok(events) => events,
             Err(orders) => return Completed { orders, ..usual },
         };
@@ -85,6 +87,13 @@ impl Completed {
             return Completed { orders: Orders::NotAllTried, ..usual };
         }
         Completed { orders: Orders::Violating, ..Self::play(run) }
+    }
+
+    /// Whether a failure detector fires after the replayed steps.
+    fn has_takeover(&self) -> bool {
+        let whole = self.whole();
+        let mut continued = whole.steps().skip(self.replay.history.position());
+        continued.any(|(_, step)| matches!(step.event.bare(), Event::Fire(_, Timer::Detector)))
     }
 
     fn play(mut run: Continuation<'_>) -> Self {

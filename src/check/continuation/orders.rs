@@ -17,8 +17,9 @@ pub enum Orders {
     Violating,
 }
 
-/// Returns the events of an order that violates a safety property, or else what the search has shown.
-pub(super) fn violating_order(world: &World) -> Result<Vec<Event>, Orders> {
+/// Returns the events of an order that violates a safety property, or else what the search has shown. Up to `timers`
+/// timeouts may come between the deliveries.
+pub(super) fn violating_order(world: &World, timers: u8) -> Result<Vec<Event>, Orders> {
     // With the clock running, the messages would have only one order.
     let stop = Event::clock(ClockEvent::Stop).filter(|_| world.timing().is_some());
     let held = world.in_flight().iter().filter(|packet| packet.is_held);
@@ -27,8 +28,8 @@ pub(super) fn violating_order(world: &World) -> Result<Vec<Event>, Orders> {
         root.apply(&event).expect("this event is enabled");
     }
     let goals = judged_properties(world).filter(|property| property.is_safety()).map(Goal::Breaks).collect();
-    let only_deliveries = Bounds { proposals: 0, depth: 1_000, ..Bounds::default() };
-    match Finder::new(root, only_deliveries, goals).advance(STATES_MAX) {
+    let bounds = Bounds { proposals: 0, timers, depth: 1_000, ..Bounds::default() };
+    match Finder::new(root, bounds, goals).advance(STATES_MAX) {
         Some(Outcome::Found(_, events)) => Ok(stop.into_iter().chain(events.iter().cloned()).collect()),
         Some(Outcome::Complete) => Err(Orders::AllSafe),
         Some(Outcome::Stopped(_)) | None => Err(Orders::NotAllTried),

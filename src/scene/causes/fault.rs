@@ -1,9 +1,10 @@
 //! Finds the fault that allowed a violation, once its two sides are known.
 
 use super::Tracer;
-use super::record::{Record, value_of};
-use crate::protocol::{Bug, NodeId, NodeSet, Observation, Proposal};
+use super::record::{Promise, Record, value_of};
+use crate::protocol::{Bug, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
 use crate::scene::panels::caveats::{blamed_expiry, early_expiry_words};
+use crate::scene::summary::names;
 use crate::sim::{Event, Notice};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -12,9 +13,19 @@ use std::ops::RangeInclusive;
 const FAULTS_MAX: usize = 2;
 
 /// Some steps of one node.
-pub(super) struct Stretch {
+struct Stretch {
     node: NodeId,
     steps: RangeInclusive<usize>,
+}
+
+/// Where the proof of agreement fails.
+pub(super) struct WeakPoint {
+    /// The proposer's steps, from its first promise to its proposal.
+    proposing: Stretch,
+    promisers: NodeSet,
+    /// For each of them that voted for the lower proposal, the steps between that vote and its promise.
+    voters: Vec<Stretch>,
+    missed: Value,
 }
 
 /// How closely a fault is tied to a violation.
@@ -26,15 +37,13 @@ enum Relevance {
     AmongCauses,
     /// It lies where the proof of agreement fails.
     Decisive,
+    /// There, it counts the promise of a node that voted for the lower proposal.
+    HidesVote,
 }
 
 /// Follows the proof of agreement to where it fails. The first ballot after the lower proposal's with another value should
 /// have heard of that proposal. So either its proposer went wrong, or an acceptor did between its vote and its promise.
-pub(super) fn weak_points(
-    record: Record<'_>,
-    slot: Option<u32>,
-    rivals: [&Proposal; 2],
-) -> Option<Vec<Stretch>> {
+pub(super) fn weak_point(record: Record<'_>, slot: Option<u32>, rivals: [&Proposal; 2]) -> Option<WeakPoint> {
     let now = record.history.position();
     let compare =
         |one: &Proposal, other: &Proposal| record.setup().numbering().compare(one.ballot, other.ballot);
@@ -51,14 +60,16 @@ pub(super) fn weak_points(
     let proposer = record.node(issuing)?;
     let promises = record.promises(proposer, culprit.ballot, issuing);
     let first_count = promises.iter().map(|promise| promise.counted).min().unwrap_or(issuing);
-    let mut stretches = vec![Stretch { node: proposer, steps: first_count..=issuing }];
-    for promise in promises {
-        let promising = promise.packet.map_or(promise.counted, |packet| record.sending(packet));
-        if let Some(vote) = record.vote(promise.from, slot, lower, now) {
-            stretches.push(Stretch { node: promise.from, steps: vote.min(promising)..=vote.max(promising) });
-        }
-    }
-    Some(stretches)
+    let between = |promise: &Promise<'_>| {
+        let (vote, promising) = (record.vote(promise.from, slot, lower, now)?, record.making(*promise));
+        Some(Stretch { node: promise.from, steps: vote.min(promising)..=vote.max(promising) })
+    };
+    Some(WeakPoint {
+        proposing: Stretch { node: proposer, steps: first_count..=issuing },
+        promisers: promises.iter().map(|promise| promise.from).collect(),
+        voters: promises.iter().filter_map(between).collect(),
+        missed: lower.value.clone(),
+    })
 }
 
 impl<'a> Tracer<'a> {
@@ -79,7 +90,7 @@ impl<'a> Tracer<'a> {
         let breaks_grant = |step: &usize| record.report(*step).bugs.contains(&Bug::BreaksGrant);
         let relevance = |&step: &usize| self.relevance(step, &steps);
         let takes_part =
-            |step: &usize| is_involved(step) || breaks_grant(step) || relevance(step) == Relevance::Decisive;
+            |step: &usize| is_involved(step) || breaks_grant(step) || relevance(step) >= Relevance::Decisive;
         let mut faults: Vec<usize> = (1..=end).filter(is_bug).filter(takes_part).collect();
         let closest = faults.iter().map(relevance).max();
         faults.retain(|step| Some(relevance(step)) == closest);
@@ -89,7 +100,7 @@ impl<'a> Tracer<'a> {
             self.causes.faults.insert(expiry.step as usize);
             self.say_with(|notation| early_expiry_words(notation, expiry));
         }
-        if faults.is_empty() && early_expiry.is_none() {
+        if faults.is_empty() && early_expiry.is_none() && !self.disjoint_quorums() {
             faults.extend((start..=end).filter(|&step| self.is_mishap(step, involved, &steps)));
         }
         for (index, &step) in faults.iter().rev().take(FAULTS_MAX).enumerate() {
@@ -101,11 +112,37 @@ impl<'a> Tracer<'a> {
         }
     }
 
+    /// Blames a proposal whose promises all come from nodes that did not vote for the lower one. Returns whether it has.
+    fn disjoint_quorums(&mut self) -> bool {
+        let Some(point) =
+            self.weak_point.take_if(|point| point.voters.is_empty() && !point.promisers.is_empty())
+        else {
+            return false;
+        };
+        let issuing = *point.proposing.steps.end();
+        self.add(issuing);
+        self.causes.faults.insert(issuing);
+        let args = [
+            ("node", self.notation.node(point.proposing.node).into()),
+            ("nodes", names(&self.notation, point.promisers).into()),
+            ("value", point.missed.as_str().into()),
+        ];
+        self.say("cause-disjoint", &args);
+        true
+    }
+
     fn relevance(&self, step: usize, causes: &BTreeSet<usize>) -> Relevance {
         let node = self.record.node(step);
         let is_on_lane = |other: &usize| self.record.node(*other) == node;
         let is_between = causes.range(..step).any(is_on_lane) && causes.range(step..).any(is_on_lane);
-        if self.suspects.iter().any(|stretch| node == Some(stretch.node) && stretch.steps.contains(&step)) {
+        let covers = |stretch: &Stretch| node == Some(stretch.node) && stretch.steps.contains(&step);
+        let promise =
+            self.record.consumed(step).filter(|packet| packet.message.kind() == MessageKind::Promise);
+        let is_its_sender = |voter: &Stretch| promise.is_some_and(|promise| promise.from == voter.node);
+        let point = self.weak_point.as_ref();
+        if point.is_some_and(|point| covers(&point.proposing) && point.voters.iter().any(is_its_sender)) {
+            Relevance::HidesVote
+        } else if point.is_some_and(|point| covers(&point.proposing) || point.voters.iter().any(covers)) {
             Relevance::Decisive
         } else if causes.contains(&step) || is_between {
             Relevance::AmongCauses
@@ -143,11 +180,13 @@ impl<'a> Tracer<'a> {
 
     /// A step's rule describes most bugs, but not what a crash erases, or what a node fails to do.
     fn say_fault(&mut self, step: usize) {
+        let has_log = self.record.setup().first_slot().is_some();
         let is_silent = |bug: &&Bug| {
             matches!(bug, Bug::ForgetsPromise | Bug::ForgetsVote | Bug::ForgetsBallot | Bug::HidesVotes)
                 || matches!(bug, Bug::AnswersBeforeRecovery | Bug::CountsOldRound | Bug::BreaksGrant)
                 || matches!(bug, Bug::KeepsLastVote | Bug::MisjudgesLog | Bug::DestroysEntry)
                 || matches!(bug, Bug::ExecutesTwice)
+                || has_log && matches!(bug, Bug::ProposesEarly | Bug::IgnoresReport | Bug::PicksOtherReport)
         };
         match self.record.report(step).bugs.iter().rfind(is_silent) {
             Some(&bug) => self.say_bug(step, bug),

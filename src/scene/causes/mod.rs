@@ -176,7 +176,7 @@ struct Tracer<'a> {
     causes: Causes,
     sentences: Vec<String>,
     /// Where a fault must lie, if two values conflict.
-    suspects: Vec<fault::Stretch>,
+    weak_point: Option<fault::WeakPoint>,
 }
 
 impl<'a> Tracer<'a> {
@@ -187,7 +187,7 @@ impl<'a> Tracer<'a> {
             depth,
             causes: Causes::default(),
             sentences: Vec::new(),
-            suspects: Vec::new(),
+            weak_point: None,
         }
     }
 

@@ -161,6 +161,9 @@ impl<'a> Record<'a> {
     pub(super) fn promises(self, node: NodeId, ballot: Ballot, until: usize) -> Vec<Promise<'a>> {
         let mut promises: Vec<Promise<'a>> = Vec::new();
         for position in (1..=until).rev().filter(|&position| self.node(position) == Some(node)) {
+            if self.step(position).is_some_and(|step| step.event == Event::Crash(node)) {
+                break;
+            }
             if self.is_elected(position) {
                 // Promises that arrived after the election were not needed.
                 promises.clear();

@@ -1,7 +1,7 @@
 //! The causes of a violation: the two sides that contradict each other.
 
 use super::Tracer;
-use super::fault::weak_points;
+use super::fault::weak_point;
 use crate::check::{Verdict, first_violation, judge};
 use crate::protocol::store::Operation;
 use crate::protocol::{Ballot, Fact, NodeId, Observation, Proposal, Sequence, Value};
@@ -91,7 +91,7 @@ impl Tracer<'_> {
             let voters = choice.map_or_else(|| record.setup().nodes().collect(), |choice| choice.quorum);
             self.votes(voters, slot, proposal, choice.map_or(now, |choice| choice.step as usize));
         }
-        self.suspects = weak_points(record, slot, [first, second]).unwrap_or_default();
+        self.weak_point = weak_point(record, slot, [first, second]);
         let issuing = |proposal| record.issuing(slot, proposal, now);
         self.causes.steps.extend(issuing(first));
         match (issuing(second), (1..=now).find(|&step| record.casts(step, slot, second))) {

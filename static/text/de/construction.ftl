@@ -72,6 +72,7 @@ attempt-repaired = Repariert. Das ist dein Lauf auf „{ $next }“, mit denselb
 attempt-still-fails = Scheitert weiterhin. Das ist dein Lauf auf „{ $next }“: { $detail }.
 attempt-fails-in-order = Scheitert in einer anderen Reihenfolge. Dein Lauf auf „{ $next }“ endet gut, wenn die Nachrichten so ankommen, wie sie gesendet wurden, aber nicht in der hier gezeigten Reihenfolge: { $detail }.
 attempt-not-all-orders = Das ist dein Lauf auf „{ $next }“. Nach der Änderung „{ $detail }“ geht er gut aus, aber seine Nachrichten können in zu vielen Reihenfolgen ankommen, um alle zu prüfen.
+attempt-while-held = Das ist dein Lauf auf „{ $next }“. Nach der Änderung „{ $detail }“ endet er gut, solange die zurückgehaltenen Nachrichten nie ankommen.
 attempt-fails-anew = Scheitert weiterhin, aber anders. Das ist dein Lauf auf „{ $next }“: { $detail }.
 attempt-rule-unused = Nicht übertragbar. Auf „{ $next }“ nimmt dein Lauf den hier gezeigten anderen Weg, und die neue Regel spielt keine Rolle.
 attempt-step-impossible = Nicht übertragbar. Der Schritt „{ $detail }“ ist auf „{ $next }“ nicht möglich, also lässt sich der Lauf dort nicht wiederholen.

@@ -16,6 +16,7 @@ cause-first-proposed = { $value } hat zuerst { $node } vorgeschlagen
 cause-requested = Die Anfrage nach { $value } begann bei { $node }
 cause-promised = { $node } hatte schon Ballot { $ballot } versprochen und lehnt deshalb { $message } von { $from } ab
 cause-unchosen = Kein Quorum hatte{ $slot } in einem Ballot für { $value } gestimmt
+cause-disjoint = { $node } braucht nur Versprechen von { $nodes } und hört so von niemandem, der für { $value } gestimmt hat: Die Quoren überschneiden sich nicht
 cause-elected = Unterstützt wird das von { $nodes }
 cause-ended-before = „{ $earlier }“ war bei { $client } beendet, bevor „{ $command }“ begann
 cause-bug = { $bug ->
@@ -30,6 +31,9 @@ cause-bug = { $bug ->
     [misjudges-log] { $node } beantwortet die Stimmanfrage von { $from }, ohne zu beachten, wessen Log aktueller ist
     [destroys-entry] { $node } entfernt einen Eintrag aus dem Log, der bleiben muss
     [executes-twice] { $node } führt eine Anfrage noch einmal aus, ohne die Wiederholung zu erkennen
+    [proposes-early] { $node } schlägt vor, ohne die Versprechen eines Quorums zu haben
+    [ignores-report] { $node } schlägt einen anderen Befehl vor, obwohl ein Versprechen für diesen Slot eine Stimme meldet
+    [picks-other-report] { $node } übernimmt eine gemeldete Stimme, die nicht den höchsten Ballot hat
     [hides-votes] { $node } hatte schon gestimmt, doch das Versprechen verschweigt es
     [forgets-promise] { $node } hat bei einem Absturz sein Versprechen verloren
     [forgets-vote] { $node } hat bei einem Absturz seine Stimme verloren

@@ -72,6 +72,7 @@ attempt-repaired = Repaired. This is your run on “{ $next }”, with the same 
 attempt-still-fails = Still fails. This is your run on “{ $next }”: { $detail }.
 attempt-fails-in-order = Still fails in another order. Your run on “{ $next }” ends well if its messages arrive as they were sent, but not in the order shown here: { $detail }.
 attempt-not-all-orders = This is your run on “{ $next }”. It ends well after the change “{ $detail }”, but its messages can arrive in too many orders to try them all.
+attempt-while-held = This is your run on “{ $next }”. It ends well after the change “{ $detail }”, as long as the held messages never arrive.
 attempt-fails-anew = Still fails, but in another way. This is your run on “{ $next }”: { $detail }.
 attempt-rule-unused = Does not apply. On “{ $next }” your run goes another way, as shown here, and the new rule plays no part.
 attempt-step-impossible = Does not apply. The step “{ $detail }” is not possible on “{ $next }”, so the run cannot be repeated there.

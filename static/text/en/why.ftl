@@ -16,6 +16,7 @@ cause-first-proposed = { $value } was first proposed by { $node }
 cause-requested = The request for { $value } began at { $node }
 cause-promised = { $node } had already promised ballot { $ballot }, so it refuses { $message } from { $from }
 cause-unchosen = No quorum had voted for { $value }{ $slot } in one ballot
+cause-disjoint = { $node } needs promises only from { $nodes }, so it hears from nobody who voted for { $value }: the quorums do not intersect
 cause-elected = It has the support of { $nodes }
 cause-ended-before = “{ $earlier }” had finished at { $client } before “{ $command }” began
 cause-bug = { $bug ->
@@ -30,6 +31,9 @@ cause-bug = { $bug ->
     [misjudges-log] { $node } answers { $from }’s request for a vote without regard to whose log is more up to date
     [destroys-entry] { $node } removes an entry from its log that it must keep
     [executes-twice] { $node } executes a request again, because it does not recognise the repetition
+    [proposes-early] { $node } proposes without the promises of a quorum
+    [ignores-report] { $node } proposes another command, although a promise reports a vote in that slot
+    [picks-other-report] { $node } takes a reported vote that is not the one with the highest ballot
     [hides-votes] { $node } had voted, but its promise leaves that out
     [forgets-promise] { $node } lost its promise in a crash
     [forgets-vote] { $node } lost its vote in a crash
