@@ -375,6 +375,7 @@ fn lines_are_read_as_people_write_them() {
             &*reads,
             "C1 asks to S2; expect no request C1 -> S1; deliver request C1 -> S2; deliver reply S2 -> C1",
         ),
+        (CLUSTER, "deliver all until quiet; expect in flight: 0"),
         (&*reads, "C1 asks to S1; deliver request C1 -> S1"),
         ("protocol: raft\nbegins: first", "C1 asks to S3; deliver all until quiet; expect S1: log = 1"),
         (&*writes, "C1 asks; C2 asks; deliver all; S1 proposes 2nd Put k v; deliver accept B S1 -> S2"),
@@ -413,6 +414,9 @@ fn refused_step_names_its_condition_and_the_lines_that_would_meet_it() {
     for (settings, lines, message) in [
         (TEXTBOOK, "S1 proposes x", "S1 has no pending request x. Before this line, add: S1 wants x"),
         (TEXTBOOK, "S2 wants x; S2 proposes x", "S2 does not lead. It needs \"S2 prepares\""),
+        ("protocol: paxos", "S1 wants x; S1 proposes x", "It needs \"fire detector S1\""),
+        ("protocol: raft", "S2 proposes x", "S2 has no such step"),
+        (TEXTBOOK, "S1 proposes x to S4", "S4\""),
         (TEXTBOOK, "C1 asks to S2, S3", "one server at a time"),
         ("protocol: pmmc\neager: no", "C1 asks; R1 proposes A", "R1 has no pending request A. Before"),
         (&*lease, "expect impossible: chosen slot 1 = Put k x", "Write the command’s name, such as A"),
@@ -455,4 +459,17 @@ fn other_bullets_and_no_break_spaces_are_read_as_marks() {
     let choices: Vec<_> =
         question.choices.iter().map(|choice| paxoscope::lesson::Inline::plain(&choice.text)).collect();
     assert_eq!(choices, ["Maybe", "No", "Yes", "Never, -10 is text", "Later", "Soon"]);
+}
+
+#[test]
+fn near_misses_of_headings_and_answers_are_read_or_reported() {
+    assert_one(&warned(&source(CLUSTER, "##Second")), "needs a space");
+    let body = "\u{200b}##\u{3000}Second\n\n```ask\nGiven:\n* A is down\n\nWho leads?\n*A\n>No.\n+ B\n= It is up.\n```";
+    let lesson = parse("case", &source(CLUSTER, body)).expect("a lesson");
+    let [paxoscope::lesson::Item::Ask(question)] = &lesson.parts[1].items[..] else {
+        panic!("expected a question")
+    };
+    let plain = paxoscope::lesson::Inline::plain;
+    assert_eq!(plain(&question.text), "Given: * A is down Who leads?");
+    assert_eq!(question.choices.iter().map(|choice| plain(&choice.text)).collect::<Vec<_>>(), ["A", "B"]);
 }

@@ -32,6 +32,9 @@ pub fn expand(file: &mut LessonFile, generator: &Generator, diagnostics: &mut Ve
             "{{" if ["site.", "page.", "'", "\""].iter().any(|prefix| inner.starts_with(prefix)) => {
                 variable(inner, file, generator)
             }
+            "{:" if let Some(id) = inner.strip_prefix('#').filter(|id| id.chars().all(is_in_id)) => {
+                Some(format!("<a id=\"{id}\"></a>"))
+            }
             "{:" if inner.starts_with(['.', '#']) || inner.contains("=\"") || inner.ends_with("toc") => {
                 Some(String::new())
             }
@@ -59,6 +62,10 @@ pub fn expand(file: &mut LessonFile, generator: &Generator, diagnostics: &mut Ve
     text += &source[end..];
     file.signs.extend(signs::unknown_directives(source, &interpreted, generator.uses_liquid(&file.path)));
     file.set_source(text);
+}
+
+fn is_in_id(c: char) -> bool {
+    c.is_alphanumeric() || "-_".contains(c)
 }
 
 /// Returns the directive that a text starts with.

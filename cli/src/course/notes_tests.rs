@@ -326,6 +326,35 @@ fn escaped_brackets_around_words_are_text() {
 }
 
 #[test]
+fn asides_indices_and_products_keep_their_text() {
+    let note = "# Notes\n\nA quorum \\(> 50% of nodes\\), \\(f + 1 nodes\\), \\(no-op\\), \\(2PC\\), \\(10ms\\), \\(gRPC\\), \
+        \\(Q&A\\), \\(可选\\) and \\(the leader \\(first\\) only\\).\n\n\
+        <pre><code>2<sup>n</sup> v<sub>i+1</sub></code></pre>\n\n<table><tr><td>2*f*n</td></tr></table>\n\n\
+        [One](#p1), [two](#p2).\n\n## First\n{: #p1}\n\nText.\n\n<a name=p2 />\n\n## Second\n";
+    let (course, found) = publish(&[("note.md", note)]);
+    assert_starts(&found, &[]);
+    let asides = "(&gt; 50% of nodes), (f + 1 nodes), (no-op), (2PC), (10ms), (gRPC), (Q&amp;A), (可选) and (the leader (first) only).";
+    assert_article(&course, "note", &[asides, "2^n v_(i+1)", ">2*f*n<", "at=first\">One", "at=second\">two"]);
+}
+
+#[test]
+fn gitbook_publishes_its_pictures_but_not_its_includes() {
+    let files = [
+        ("note.md", "# Roles\n\n![Roles](.gitbook/assets/a.svg)"),
+        (".gitbook/assets/a.svg", SVG),
+        (".gitbook/assets/draft.md", "# Draft"),
+        (".gitbook/includes/answers.md", "# Answers"),
+    ];
+    let (course, found) = publish(&files);
+    assert_starts(
+        &found,
+        &[".gitbook/assets/draft.md: note: Not", ".gitbook/includes/answers.md: note: Not"],
+    );
+    assert_article(&course, "note", &["<img"]);
+    assert_eq!(course.sources.len(), 1);
+}
+
+#[test]
 fn picture_is_found_relative_to_a_permalink() {
     for (permalink, path) in
         [("/roles/", "../static/a.svg"), ("/a/b/", "../../static/a.svg"), ("/a/b.html", "../static/a.svg")]

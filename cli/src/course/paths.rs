@@ -14,7 +14,8 @@ pub fn list(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Vec<Stri
     ensure!(folder.is_dir(), "{} is not a folder", folder.display());
     let is_ours = |entry: &DirEntry| {
         let name = entry.file_name().to_string_lossy();
-        entry.depth() == 0 || !(name.starts_with('.') || ["node_modules", "_site"].contains(&&*name))
+        let is_hidden = name.starts_with('.') && name != ".gitbook";
+        entry.depth() == 0 || !(is_hidden || ["node_modules", "_site"].contains(&&*name))
     };
     let mut paths = Vec::new();
     let mut built = BTreeSet::new();

@@ -39,7 +39,10 @@ pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
     let mut question = Draft::default();
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
-    for line in block.lines().map(Span::trim).filter(|line| !line.text.is_empty()) {
+    let lines: Vec<Span<'_>> = block.lines().map(Span::trim).collect();
+    let (premises, lines) = lines.split_at(premises_end(&lines));
+    question.lines.extend(premises.iter().filter(|line| !line.text.is_empty()));
+    for &line in lines.iter().filter(|line| !line.text.is_empty()) {
         let (mark, rest) = split_mark(line);
         match mark.text {
             text if is_bullet(text) && explanation.is_none() => {
@@ -59,6 +62,17 @@ pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
     Sections { question, choices, explanation }
 }
 
+/// A list with `*` is part of the question if another paragraph follows it. Returns the index of that paragraph's first line.
+fn premises_end(lines: &[Span<'_>]) -> usize {
+    let mark = |index: usize| split_mark(lines[index]).0.text;
+    let is_before_answers = |&index: &usize| !["-", "+", "="].contains(&mark(index));
+    let starts_paragraph = |&index: &usize| {
+        let is_text = !lines[index].text.is_empty() && !is_bullet(mark(index)) && mark(index) != ">";
+        is_text && index > 0 && lines[index - 1].text.is_empty()
+    };
+    (0..lines.len()).take_while(is_before_answers).filter(starts_paragraph).last().unwrap_or(0)
+}
+
 /// The marks of an answer. Word processors turn a hyphen into a dash or a bullet.
 fn is_bullet(word: &str) -> bool {
     word.parse().is_ok_and(|mark: char| "+-*‑–—−•◦▪●·➢".contains(mark))
@@ -68,8 +82,8 @@ fn is_bullet(word: &str) -> bool {
 fn split_mark(line: Span<'_>) -> (Span<'_>, Span<'_>) {
     let line = line.part(line.text.trim_start_matches('\u{200b}'));
     let (mark, rest) = line.text.split_at(line.text.chars().next().map_or(0, char::len_utf8));
-    // A star before a letter starts emphasis.
-    if is_bullet(mark) && mark != "*" && rest.starts_with(char::is_alphabetic) {
+    let is_emphasis = mark == "*" && rest.contains('*');
+    if (is_bullet(mark) || mark == ">") && !is_emphasis && rest.starts_with(char::is_alphabetic) {
         (line.part(mark), line.part(rest))
     } else {
         line.word()

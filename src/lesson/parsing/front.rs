@@ -70,14 +70,16 @@ const BESIDE: [(&str, Option<Beside>); 8] = [
 /// Removes a byte order mark, converts line endings to `\n`, and repairs the marks at the start of a line.
 pub(in crate::lesson) fn normalize(source: &str) -> String {
     let source = source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-    if !source.contains(['\u{a0}', '\u{2007}', '\u{202f}', '\t']) {
+    if !source.contains(['\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{feff}', '\t']) {
         return source;
     }
     let regex = |pattern| regex_lite::Regex::new(pattern).expect("the pattern is valid");
+    // Pasted and concatenated text may have invisible characters before a heading.
+    let source = regex("(?m)^[\u{200b}\u{feff}]+#").replace_all(&source, "#");
     // A list that is pasted from Word has a bullet and a tab.
     let source = regex("(?m)^([ \t]*)[•◦▪●·o\u{f0a7}\u{f0b7}]\t").replace_all(&source, "$1- ");
     // Many keyboards type a no-break space while Alt is still down from the mark.
-    let mark = regex("(?m)^([ \t\u{a0}]*(?:#+|[-*+>]|[0-9]+[.)]|[a-z-]+:))[ \u{a0}\u{2007}\u{202f}]");
+    let mark = regex("(?m)^([ \t\u{a0}]*(?:#+|[-*+>]|[0-9]+[.)]|[a-z-]+:))[ \u{a0}\u{2007}\u{202f}\u{3000}]");
     mark.replace_all(&source, |found: &regex_lite::Captures<'_>| found[1].replace('\u{a0}', " ") + " ")
         .into_owned()
 }

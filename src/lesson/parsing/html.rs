@@ -1,8 +1,10 @@
 //! Recognizes the few HTML tags that notes use for folds, pictures, tables, code, links and layout. No tag is ever passed on to the page.
 
 use html5gum::{DefaultEmitter, Token, Tokenizer};
+use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::sync::LazyLock;
 
 /// Tags that only arrange their content.
 const LAYOUT: [&str; 7] = ["p", "div", "center", "figure", "figcaption", "picture", "source"];
@@ -51,7 +53,7 @@ pub(super) fn elements(tags: &[Tag]) -> Vec<(Element, Range<usize>)> {
             elements.push((element, opening.range.start..tag.range.end));
         }
     }
-    let targets = open.remove("a").into_iter().flatten().filter(|tag| tag.id().is_some() && tag.has_quotes);
+    let targets = open.remove("a").into_iter().flatten().filter(|tag| tag.id().is_some());
     elements.extend(targets.map(|tag| (Element::Anchor, tag.range.clone())));
     elements
 }
@@ -65,6 +67,7 @@ pub(super) fn content<'a>(element: &'a str, opening: &Tag) -> &'a str {
 /// Returns code as it is shown: without markup, and with its character references decoded.
 pub(super) fn code_text(html: &str) -> String {
     let lines = ["<br>", "<br/>", "<br />"].iter().fold(html.to_owned(), |html, tag| html.replace(tag, "\n"));
+    let lines = with_plain_indices(&lines);
     let is_closed =
         |tag: &Tag| tag.name.parse::<Element>().is_ok() && html.contains(&format!("</{}>", tag.name));
     let text = without_tags(&lines, &lines, is_closed).replace('<', "&lt;");
@@ -73,6 +76,21 @@ pub(super) fn code_text(html: &str) -> String {
         _ => None,
     });
     strings.collect()
+}
+
+/// Writes `2<sup>n</sup>` as `2^n`, and `v<sub>i+1</sub>` as `v_(i+1)`.
+fn with_plain_indices(html: &str) -> String {
+    static INDEX: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new("<(sup|sub)>([^<]+)</su[pb]>").expect("the pattern is valid"));
+    let plain = |found: &Captures<'_>| {
+        let (mark, index) = (if &found[1] == "sup" { '^' } else { '_' }, &found[2]);
+        if index.chars().all(char::is_alphanumeric) {
+            format!("{mark}{index}")
+        } else {
+            format!("{mark}({index})")
+        }
+    };
+    INDEX.replace_all(html, plain).into_owned()
 }
 
 pub(super) struct Tag {

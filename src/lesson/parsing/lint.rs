@@ -106,6 +106,13 @@ fn value(value: Span<'_>) -> Option<LessonError> {
     is_suspect.then(|| value.quoting_error("lesson-suspect-value"))
 }
 
+/// Whether a line such as `##Two` starts at an offset. With one `#`, it may be a tag or a number.
+pub(super) fn is_heading_without_space(body: &str, at: usize) -> bool {
+    let (before, rest) = body.split_at(at);
+    let starts_line = before.is_empty() || before.ends_with('\n');
+    starts_line && rest.starts_with("##") && rest.trim_start_matches('#').starts_with(char::is_alphanumeric)
+}
+
 /// Finds a link or picture that Markdown reads as text, and that starts within `length` bytes. Returns the file's path.
 pub(super) fn path_with_spaces(text: &str, length: usize) -> Option<&str> {
     const PATH_MAX: usize = 200;

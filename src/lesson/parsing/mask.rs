@@ -111,19 +111,41 @@ fn formula_length(source: &str, at: usize) -> Option<usize> {
     let unescaped =
         [r"\[", r"\]", r"\_", r"\*"].iter().fold(tex.to_owned(), |tex, escape| tex.replace(escape, ""));
     let has_operator = unescaped.contains(['\\', '^', '_', '=', '<', '>', '+', '|']);
-    let is_math = has_operator
+    let is_aside = open == r"\(" && is_aside(&unescaped);
+    let is_math = has_operator && !is_aside
         || open.len() == 3
         || tex.starts_with([' ', '\n'])
-        || open.ends_with('(') && !is_prose(tex) && !source[..at].ends_with(char::is_alphabetic);
+        || open.ends_with('(') && !is_aside && !is_prose(tex) && !source[..at].ends_with(char::is_alphabetic);
     let is_one_block = !["\n\n", "\n#", "`", "~~~"].iter().any(|boundary| tex.contains(boundary));
     (is_math && is_one_block && !tex.trim().is_empty()).then(|| open.len() + tex.len() + close.len())
 }
 
+/// Words that formulas use without a backslash.
+const FUNCTIONS: [&str; 4] = ["log", "ln", "max", "min"];
+
+/// Whether TeX would lose some of a text: what follows `%`, or the spaces around a word, as in `f + 1 nodes`.
+fn is_aside(text: &str) -> bool {
+    let tokens: Vec<&str> = text.split_whitespace().collect();
+    let is_operand = |token: &str| token.chars().all(char::is_alphanumeric);
+    let is_word = |token: &str| {
+        token.chars().all(char::is_alphabetic) && is_prose(token) && !FUNCTIONS.contains(&token)
+    };
+    let has_words = tokens
+        .windows(2)
+        .any(|pair| pair.iter().all(|it| is_operand(it)) && pair.iter().any(|it| is_word(it)));
+    let is_tex = text.contains(['\\', '^', '_', '{']);
+    text.contains(r"\(") || !is_tex && (has_words || text.contains(['%', '&']))
+}
+
 /// Whether a text without operators has a word, an abbreviation, a year or a unit. A name such as `maxBal` is a variable.
 fn is_prose(text: &str) -> bool {
-    let is_variable = |word: &str| word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase);
-    let is_function = |word: &str| ["log", "ln", "max", "min"].contains(&word) && !text.ends_with(word);
-    let shortest = if text.contains(' ') { 2 } else { 3 };
+    let is_variable = |word: &str| {
+        let has_hump = (1..=2).contains(&word.chars().filter(|c| c.is_uppercase()).count());
+        word.starts_with(char::is_lowercase) && has_hump
+    };
+    let is_function = |word: &str| FUNCTIONS.contains(&word) && !text.ends_with(word);
+    // Two letters on their own are a product. Beside other text they are a word, as in `10ms` or `no-op`.
+    let shortest = if text.chars().all(|c| c.is_ascii_alphabetic()) { 3 } else { 2 };
     let is_word = |word: &str| word.chars().count() >= shortest && !is_variable(word) && !is_function(word);
     let has_year = text.split(|c: char| !c.is_ascii_digit()).any(|number| number.len() == 4);
     text.split(|c: char| !c.is_alphabetic()).any(is_word) || text.ends_with(['.', '!', '?', '%']) || has_year

@@ -173,7 +173,7 @@ impl Command {
             Command::MoveAll(verb, written) => verb.events(world, |packet| {
                 written.as_ref().is_none_or(|(kind, text)| is_described(notation, packet, *kind, text))
             }),
-            Command::DeliverUntilQuiet => deliveries_until_quiet(world)?,
+            Command::DeliverUntilQuiet => return deliveries_until_quiet(world),
             Command::Act(node, about, text) => return addressed_step(notation, world, *node, *about, text),
             Command::FireEvery(timer) => {
                 let mut nodes: Vec<NodeId> =
@@ -305,8 +305,16 @@ fn addressed_step(
     let whole = step(text.as_str());
     match split_receivers(notation, text.as_str()).filter(|_| whole.is_err()) {
         Some((request, to)) => multicast(notation, world, step(request)?, to),
-        None => Ok(vec![whole?]),
+        None => Ok(vec![whole.map_err(|why| unknown_receiver(notation, text.as_str()).unwrap_or(why))?]),
     }
+}
+
+/// Returns the error for a text such as `x to S9` or `x to all`, which seems to end in a receiver.
+pub(super) fn unknown_receiver(notation: &Notation<'_>, text: &str) -> Option<String> {
+    let (_, to) = synonyms::arrow(Span::within(text, 0..text.len()))?;
+    let seems_node =
+        to.is("all") || to.text.starts_with(char::is_alphabetic) && to.text.ends_with(char::is_numeric);
+    pattern::nodes(notation, to).err().filter(|_| seems_node).map(|error| error.message)
 }
 
 /// Splits `x to S2` into a request and its receivers.

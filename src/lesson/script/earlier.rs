@@ -54,7 +54,7 @@ impl Lesson {
     }
 }
 
-/// Whether a lesson is timed, and has no `at` line, which the first clock lacked.
+/// Whether a lesson is timed, and has no `at` or `until quiet`, which the first clock lacked.
 fn fits_first_clock(lesson: &Lesson) -> bool {
     let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
     let mut commands =
@@ -63,7 +63,7 @@ fn fits_first_clock(lesson: &Lesson) -> bool {
         Command::Given(events) => events.iter().any(|event| event.as_clock().is_some()),
         other => matches!(other, Command::Clock(_)),
     });
-    is_timed && !commands.any(|command| matches!(command, Command::At(_)))
+    is_timed && !commands.any(|command| matches!(command, Command::At(_) | Command::DeliverUntilQuiet))
 }
 
 impl Command {

@@ -1,7 +1,7 @@
 //! Finds the step that a line such as `S1 proposes x` means, or the condition that keeps the node from taking it.
 
 use super::pattern;
-use crate::protocol::{Act, NodeId, Role};
+use crate::protocol::{Act, NodeId, Role, Timer};
 use crate::sim::{Event, World};
 use crate::text::{Notation, say};
 
@@ -77,6 +77,7 @@ pub(super) fn find(
 
 /// Returns the key of the error message for a node that has no enabled step of a kind.
 fn failed_condition(world: &World, node: NodeId, about: About, request: &str) -> &'static str {
+    let setup = world.setup();
     let state = world.node(node);
     let is_pending = state.server().is_some_and(|server| {
         let mut pending = server.pending.iter().map(|pending| &pending.value);
@@ -85,7 +86,16 @@ fn failed_condition(world: &World, node: NodeId, about: About, request: &str) ->
         })
     });
     match about {
-        About::Propose if !state.leads() && world.setup().role(node) != Role::Replica => "unmet-leader",
+        _ if !setup.has_act(node, about.act()) => "unmet-protocol",
+        About::Propose if !state.leads() && setup.role(node) != Role::Replica => {
+            if setup.has_act(node, Act::Prepare { round: 0 }) {
+                "unmet-leader"
+            } else if setup.has_timer(node, Timer::Detector) {
+                "unmet-detector"
+            } else {
+                "unmet-fixed-leader"
+            }
+        }
         About::Propose if world.acts(node).into_iter().any(|act| About::Resend.matches_act(act)) => {
             "unmet-recovery"
         }

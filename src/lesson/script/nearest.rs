@@ -1,6 +1,6 @@
 //! Finds the lines that would make an impossible line possible, or else the possible line that is nearest to it.
 
-use super::command::{Command, Verb, split_receivers};
+use super::command::{Command, Verb, split_receivers, unknown_receiver};
 use super::local_step::About;
 use super::pattern::{self, Pattern};
 use super::record::script_line;
@@ -22,6 +22,7 @@ pub(in crate::lesson) fn missing_lines(
 ) -> Option<Vec<String>> {
     let (node, request) = match command {
         Command::Multicast(command, _) => return missing_lines(notation, world, command),
+        Command::Act(_, _, request) if unknown_receiver(notation, request.as_str()).is_some() => return None,
         // If the node could propose something else, the request is more probably misspelt than missing.
         Command::Act(node, About::Propose, request) if world.acts(*node).is_empty() => (*node, Some(request)),
         Command::Act(node, ..) | Command::Happen(Event::Act(node, _)) | Command::PrepareNext(node) => {

@@ -110,3 +110,7 @@ backup-not-stored = Die Sicherung ist in diesem Tab geöffnet, aber nicht vollst
 lesson-search-budget = Keine Antwort: Die Suchen dieser Lektion überschreiten zusammen ihre Grenze von { $max } Zwischentabellen. Verwende weniger oder kleinere Tabellen
 problem-file-too-dense = Die Datei enthält weit mehr JSON-Werte als jeder Lauf und jeder Trace dieser Größe und wurde deshalb nicht gelesen.
 lesson-path-with-spaces = Das wird als Text gezeigt, weil der Pfad ein Leerzeichen enthält. Setze ihn in spitze Klammern: (<{ $text }>)
+lesson-heading-space = Diese Zeile erscheint als Text. Eine Überschrift braucht ein Leerzeichen nach "##"
+reconfig-no-new-servers = Eine Rekonfiguration braucht Server, die hinzukommen. Setze „new-servers“ auf ihre Anzahl.
+reconfig-again = Der Cluster kann sich nur einmal ändern, und eine Rekonfiguration ist schon gewählt.
+reconfig-no-configuration = Nur PMMC hat die Operation „Reconfigure“. In Multi-Paxos heißt der Befehl „reconfig“.

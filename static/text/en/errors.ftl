@@ -110,3 +110,7 @@ backup-not-stored = The backup is open in this tab, but not all of it is saved: 
 lesson-search-budget = No answer: together, this lesson’s searches exceed their limit of { $max } intermediate tables. Use fewer or smaller tables
 problem-file-too-dense = The file has far more JSON values than any run or trace of its size, so it was not read.
 lesson-path-with-spaces = This is shown as text, because its path has a space. Put the path in angle brackets: (<{ $text }>)
+lesson-heading-space = This line is shown as text. A heading needs a space after "##"
+reconfig-no-new-servers = A reconfiguration needs servers that join. Set "new-servers" to their number.
+reconfig-again = The cluster can change only once, and a reconfiguration is already chosen.
+reconfig-no-configuration = Only PMMC has the operation "Reconfigure". In Multi-Paxos, the command is "reconfig".

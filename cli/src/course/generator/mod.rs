@@ -11,7 +11,7 @@ mod pattern;
 use super::boundary::Boundary;
 use super::front_matter::FrontMatter;
 use super::lesson_files::LessonFile;
-use super::paths::{composed, join};
+use super::paths::{composed, is_markdown, join};
 use anyhow::{Context, Result};
 use jekyll::Jekyll;
 use mdbook::Book;
@@ -105,7 +105,9 @@ impl Generator {
         path.split_inclusive('/').find_map(|name| {
             end += name.len();
             let is_revealed = || self.has_subfolders && self.sites.iter().any(|site| site.reveals(path, end));
-            let is_hidden = name.starts_with(['_', '#', '.']) && !is_revealed();
+            // GitBook keeps the pictures of its pages here.
+            let is_upload = name == ".gitbook/" && path[end..].starts_with("assets/") && !is_markdown(path);
+            let is_hidden = name.starts_with(['_', '#', '.']) && !is_revealed() && !is_upload;
             is_hidden
                 .then(|| format!("the name {} starts with \"{}\"", name.trim_end_matches('/'), &name[..1]))
         })

@@ -125,8 +125,8 @@ impl Reader<'_, '_> {
                 |name| tag.attribute(name).and_then(|span| span.parse().ok()).unwrap_or(1).clamp(1, SPAN_MAX);
             let end = column + span("colspan");
             row.resize(end, empty_cell());
-            row[column] =
-                Cell { alignment: alignment(&tag), content: self.html_inlines(content, range, depth) };
+            let content = self.html_inlines(&without_markdown_emphasis(content), range, depth);
+            row[column] = Cell { alignment: alignment(&tag), content };
             filled.resize(filled.len().max(end), 0);
             filled[column..end].fill(row_count - 1 + span("rowspan"));
             // Short rows are padded, so a few kilobytes can make more cells than a page can draw.
@@ -141,6 +141,14 @@ impl Reader<'_, '_> {
         blocks.push(if rows.is_empty() { Block::Code(inner.to_owned()) } else { Block::Table(rows) });
         blocks
     }
+}
+
+/// In HTML, `2*f*n` is a product. Markdown resumes only after a blank line, and formulas and addresses need their own text.
+fn without_markdown_emphasis(cell: &str) -> String {
+    if cell.trim().contains("\n\n") || cell.contains(['$', '\\', '`', '<', '[']) {
+        return cell.to_owned();
+    }
+    cell.replace('*', "&#42;").replace('_', "&#95;")
 }
 
 /// Keeps the lines and the indentation of preformatted text, when other white space is collapsed.

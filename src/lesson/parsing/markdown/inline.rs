@@ -43,6 +43,9 @@ impl Reader<'_, '_> {
                         .warnings
                         .push(self.at(range).error("lesson-path-with-spaces", &[("text", path.into())]));
                 }
+                if lint::is_heading_without_space(self.body, range.start) {
+                    self.found.warnings.push(self.at(range).error("lesson-heading-space", &[]));
+                }
                 text(&plain)
             }
             Event::Html(markup) | Event::InlineHtml(markup) => {
