@@ -1,4 +1,4 @@
-//! Data stored in format version 1 still opens with the same meaning. Never regenerate these fixtures.
+//! Data that earlier releases stored still opens with the same meaning. Never regenerate these fixtures.
 
 mod deprecated;
 mod runs;

@@ -13,7 +13,7 @@ use std::rc::Rc;
 #[test]
 fn released_runs_replay_unchanged() {
     let cases: Vec<&str> = include_str!("runs.jsonl").lines().collect();
-    assert_eq!(cases.len(), 183);
+    assert_eq!(cases.len(), 303);
     for case in cases {
         let (arguments, expected): (Vec<String>, (usize, usize, u32)) =
             serde_json::from_str(case).expect(case);

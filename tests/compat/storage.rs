@@ -1,6 +1,7 @@
-//! The `paxoscope.*.1` keys of local storage.
+//! Local storage and backups.
 
-use paxoscope::app::{Action, AppState, Page, Progress, first_sandbox};
+use crate::common::student::{backup, hear};
+use paxoscope::app::{Action, AppState, Page, Progress, Transfer, Work, first_sandbox};
 use serde_json::Value;
 
 fn stored(key: &str) -> String {
@@ -47,4 +48,47 @@ fn lesson_drafts_open_whole() {
     assert_eq!(lesson.intro[0].plain(), "An introduction with emphasis, code, n < m, <n,v> and a link.");
     assert_eq!((lesson.parts[0].items.len(), &*lesson.parts[0].notes), (3, "Two minutes.\n"));
     assert_eq!((&*state.author.source, &*state.author.kept), (draft, &*drafts));
+}
+
+/// A tab that has read the storage of release daa2f8f0, and that storage.
+fn tab_with_storage() -> (AppState, Value) {
+    let storage: Value = serde_json::from_str(include_str!("local-storage-daa2f8f0.json")).expect("JSON");
+    let mut state = AppState::new(Progress::default());
+    for kind in Work::all() {
+        hear(&mut state, kind, storage[format!("{}@/", kind.key())].as_str().unwrap_or_default());
+    }
+    (state, storage)
+}
+
+#[test]
+fn scores_places_and_runs_stay_unchanged() {
+    let (state, storage) = tab_with_storage();
+    for kind in [Work::Progress, Work::Scores, Work::Constructions, Work::Runs] {
+        assert_eq!(state.work(kind), storage[format!("{}@/", kind.key())], "{kind:?}");
+    }
+}
+
+#[test]
+fn stored_runs_open_with_all_their_steps() {
+    let (mut state, _) = tab_with_storage();
+    let mut steps_at = |address: &str| {
+        state.reduce(Action::Arrive(address.to_owned()));
+        let history = &state.session().expect("a run").history;
+        let steps = history.line().iter().filter_map(|&id| history.moment(id).step.as_ref());
+        (history.len() - 1, steps.filter(|step| step.is_unsent()).count())
+    };
+    assert_eq!(steps_at("#/sandbox?protocol=textbook-multi-paxos&reads=lease"), (20, 0));
+    assert_eq!(steps_at("#/explore/paxos-cases/12"), (24, 7));
+}
+
+#[test]
+fn backup_opens_whole() {
+    let file = include_str!("backup-daa2f8f0.json");
+    let mut state = AppState::new(Progress::default());
+    state.handle(Transfer::Import(file.into()));
+    let [released, written] =
+        [file, &backup(&state)].map(|text| serde_json::from_str::<Value>(text).unwrap());
+    for field in ["progress", "scores", "constructions"] {
+        assert_eq!(written[field], released[field], "{field}");
+    }
 }

@@ -197,6 +197,14 @@ fn released_file_keeps_its_marks() {
 }
 
 #[test]
+fn released_file_for_the_built_in_course_keeps_its_marks() {
+    let file = include_bytes!("../../../tests/compat/hand-in-daa2f8f0.json");
+    let (code, table, _) = grade(&[("a.json", file.to_vec())], &[]);
+    let cells: Vec<&str> = row(&table, "0000001").split_whitespace().collect();
+    assert_eq!((code, &cells[3..5]), (0, &["4/107", "4/107"][..]), "{table}");
+}
+
+#[test]
 fn test_for_another_number_is_a_problem() {
     let course = tempfile::tempdir().unwrap();
     std::fs::write(course.path().join("course.toml"), "title = 'A'\nbuilt-in = 'none'\npersonal-test = true")
