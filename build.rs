@@ -33,10 +33,6 @@ fn main() -> io::Result<()> {
     Ok(())
 }
 
-fn has_feature(name: &str) -> bool {
-    env::var_os(format!("CARGO_FEATURE_{name}")).is_some()
-}
-
 fn write_fonts(folder: &Path, out: &Path) -> io::Result<()> {
     rerun_if_changed(folder);
     fs::write(out.join("regular_advances.rs"), fonts::advances(&folder.join("inter-regular.ttf"))?)?;
@@ -93,11 +89,8 @@ fn write_lessons(files: &Path, translations: &[(String, lessons::Lesson)], out: 
     let write =
         |name: &str, text: &str| fs::write(out.join(name), text).map_err(|error| format!("{name}: {error}"));
     let list = read_file(files, "lessons.txt")?;
-    let (names, gated) = lessons::names_and_gated(&list);
-    let mut lessons = read_lessons(files, "lessons", &names)?;
-    if !has_feature("ADDITIONS") {
-        lessons.retain(|lesson| !gated.contains(&&*lesson.slug));
-    }
+    let names: Vec<&str> = lessons::names(&list).collect();
+    let lessons = read_lessons(files, "lessons", &names)?;
     let mut pack = texts::Pack::default();
     write("library.rs", &pack.add(&lessons, translations))?;
     let list = read_file(files, "starts.txt")?;

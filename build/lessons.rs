@@ -11,14 +11,8 @@ pub struct Lesson {
 }
 
 /// Returns the slugs in a list of lessons, in order.
-fn names(list: &str) -> impl Iterator<Item = &str> {
+pub fn names(list: &str) -> impl Iterator<Item = &str> {
     list.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-/// Returns the slugs of all lessons in their list, and of those that need the feature `full`.
-pub fn names_and_gated(list: &str) -> (Vec<&str>, Vec<&str>) {
-    let gated = |line| str::strip_suffix(line, " (full)");
-    (names(list).map(|line| gated(line).unwrap_or(line)).collect(), names(list).filter_map(gated).collect())
 }
 
 /// Returns the group and slug of each scenario. A line `[key]` starts a group.

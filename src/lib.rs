@@ -69,43 +69,10 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! # The `full` feature
+//! # Features
 //!
-//! Adding a variant or field to a released type can break a program that matches it exhaustively, so such
-//! additions are behind the Cargo feature `full`. The page, the command and the tests enable it. A program
-//! without it still gets the corrected protocols, but lacks:
-//!
-//! - the protocols `textbook-multi-paxos`, `raft` and `script` with their properties and searches, and so the
-//!   lab and its dependency on Rhai;
-//! - `Event::Wipe`, and `Event::Clock`, which timed runs need;
-//! - the settings `termination: stale-reports` and `reads: local`;
-//! - the expectations `chosen slot`, `ballot`, `messages`, `possible` and `impossible`, and a script's
-//!   `retries`.
-//!
-//! Runs and lessons that need these do not open. `static/lessons.txt` marks the built-in ones, which are left
-//! out. There are also these differences without `full`:
-//!
-//! - The rules `PollAfresh`, `DoubtPreCommit`, `RepeatPreCommit` and `OverwriteExecuted`, and the ladder's
-//!   rules for no-ops, are reported as the closest released rules.
-//! - A file with too many JSON values is refused as `FileError::NotOurs` instead of `TooDense`.
-//! - The linearizability search has no work limit, because `Verdict::Unchecked` does not exist.
-//! - A lesson's task is only a paragraph with its instruction, `together` lines are ignored, and `wants`
-//!   identifies a request by its text.
-//! - A single-decree `Server` reports a value that another server announces, and then forgets it.
-//! - A PMMC `Replica` does not count the requests that it is given directly, so it may reuse a command's
-//!   number after a crash.
-
-// Only what adds to a released type is gated. The code that serves those additions is then unused without `full`.
-#![cfg_attr(
-    not(feature = "additions"),
-    allow(
-        dead_code,
-        unused_imports,
-        unused_variables,
-        clippy::unused_self,
-        clippy::match_wildcard_for_single_variants
-    )
-)]
+//! `ui`, the default, builds the page. `full` adds the interpreter for the lab, [Rhai](https://rhai.rs); without it,
+//! the protocol `script` reports that its code cannot run.
 
 pub mod protocol;
 pub mod sim;

@@ -31,8 +31,6 @@ jobs:
             task: >-
               ci --keep-going --only format --only licenses --only lint-js --only lint --only lint-wasm
               --only lint-default --only lint-core --only docs
-          - name: released
-            task: ci --only released
           # Type checks for macOS and Windows, and the command's tests under Wine.
           - name: systems
             task: ci --only systems --only wine

@@ -138,7 +138,7 @@ fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
         // The run's own stage is ignored, or a student could choose to have handlers supplied.
         run.setup.script().context("the run contains no code")?.program().source().clone_into(&mut source);
     }
-    Setup::of_script(Config::new(&source, stage.unwrap_or_default())).context("this build runs no scripts")
+    Ok(Setup::Script(Config::new(&source, stage.unwrap_or_default())))
 }
 
 fn check(file: &Path, options: &Check) -> Result<Checked> {

@@ -49,7 +49,7 @@ fn load(source: &str) -> Result<Measurement> {
     if let Some(example) = Measurement::named(source) {
         return Ok(example);
     }
-    let is_protocol = Setup::keys().any(|key| key == source);
+    let is_protocol = Setup::KEYS.into_iter().any(|key| key == source);
     let is_run = source.contains([':', '#']) || Path::new(source).exists();
     let examples = Measurement::names().collect::<Vec<_>>().join(", ");
     ensure!(is_protocol || is_run, "`{source}` is not an example ({examples}), a protocol, a file or a link");

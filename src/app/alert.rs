@@ -9,8 +9,6 @@ use crate::tools::words_of_bounds;
 
 /// An error or a warning for the user. `compat` converts it to a `Problem`.
 pub(crate) enum Alert {
-    /// This build has no interpreter.
-    LabUnavailable,
     /// The student's code exceeds the size limit.
     CodeTooLong,
     /// A task or a challenge forbids these moves.
@@ -33,7 +31,6 @@ impl Alert {
     /// Returns the localized message.
     pub(crate) fn words(self) -> String {
         match self {
-            Alert::LabUnavailable => say("lab-unavailable", &[]),
             Alert::CodeTooLong => say("script-too-long", &[("limit", saturating_u32(limits::SOURCE).into())]),
             Alert::Forbidden { moves } => say("move-refused", &[("moves", moves.into())]),
             Alert::Bounds(error) => words_of_bounds(&error),

@@ -90,7 +90,6 @@ impl Article<'_> {
                     answer,
                 )),
                 Item::Run(_) => (item.stop_count() > 0).then(|| self.steps(stop, stop + item.stop_count())),
-                #[cfg(feature = "additions")]
                 Item::Task(task) => Some(questions::task(prose, task, &self.route(stop), answer)),
             };
             content.extend(rendered.map(|markup| {

@@ -80,7 +80,7 @@ impl Stage {
         opening.seek(shared);
         let mut opening = opening.until_cursor();
         // The search chooses the order of the steps itself, and has no way to mend a link.
-        let stop = Event::clock(ClockEvent::Stop).filter(|_| opening.world().timing().is_some());
+        let stop = opening.world().timing().map(|_| Event::Clock(ClockEvent::Stop));
         let heal = Some(Event::Heal).filter(|heal| opening.world().check(heal).is_ok());
         for event in stop.into_iter().chain(heal) {
             opening.act(&event).expect("this event is enabled");

@@ -22,7 +22,7 @@ impl Experiment {
         let of = |key: &'static str| {
             Experiments::of(key).list.iter().filter(move |experiment| experiment.construction == key)
         };
-        Setup::keys().flat_map(of)
+        Setup::KEYS.into_iter().flat_map(of)
     }
 
     /// The catalogue key of the name.

@@ -57,10 +57,8 @@ pub(crate) use properties::{first_violation, judged_properties};
 pub use properties::{judge, properties};
 pub(crate) use protocols::checks;
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
-#[cfg(feature = "additions")]
 pub(crate) use protocols::raft::outlook as raft_outlook;
 #[doc(hidden)]
-#[cfg(feature = "additions")]
 pub(crate) use protocols::raft::reach as raft_reach;
 pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
 pub(crate) use protocols::synod::experiments::LIST as SYNOD_EXPERIMENTS;

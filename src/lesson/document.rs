@@ -86,7 +86,6 @@ pub struct Part {
 
 /// An element of a part.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Item {
     /// A block of prose.
     Prose(Block),
@@ -97,7 +96,6 @@ pub enum Item {
     /// An illustration.
     Figure(Figure),
     /// A goal for the reader to reach by hand.
-    #[cfg(feature = "additions")]
     Task(super::Task),
 }
 

@@ -56,7 +56,6 @@ pub use playing::verdict::Verdict;
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use references::{Reference, ReferenceSyntax, references};
 pub use script::command::{Command, Verb};
-#[cfg(feature = "additions")]
 pub use script::expect::Claim;
 pub use script::expect::{Expectation, FieldWish, Wish};
 pub use script::given::AcceptorStates;

@@ -66,14 +66,7 @@ impl Task {
     /// Whether it can be proved that no allowed moves reach the goal from a state. This is advice, and decides no mark.
     pub(crate) fn is_hopeless(&self, restrictions: &Restrictions, terms: Terms, world: &World) -> bool {
         let start = Evidence { world, steps: &[], notation: Notation { setup: world.setup(), terms } };
-        #[cfg(feature = "additions")]
-        return super::script::expect::claim::refutation::is_impossible_under(
-            restrictions,
-            &start,
-            &self.goal,
-        );
-        #[cfg(not(feature = "additions"))]
-        false
+        super::script::expect::claim::refutation::is_impossible_under(restrictions, &start, &self.goal)
     }
 
     /// Returns the ending that a step brings about, if any. `world` is the state after it.
@@ -94,28 +87,14 @@ impl Task {
 }
 
 impl Item {
-    /// The item as a task, if it is one. Tasks exist only with the feature `full`.
+    /// The item as a task, if it is one.
     pub fn task(&self) -> Option<&Task> {
-        match self {
-            #[cfg(feature = "additions")]
-            Item::Task(task) => Some(task),
-            _ => None,
-        }
+        if let Item::Task(task) = self { Some(task) } else { None }
     }
 
     /// Whether the item is a question or a task.
     pub fn is_graded(&self) -> bool {
-        matches!(self, Item::Ask(_)) || self.task().is_some()
-    }
-}
-
-impl From<Task> for Item {
-    /// Without the feature `full`, a task is only its instruction.
-    fn from(task: Task) -> Self {
-        #[cfg(feature = "additions")]
-        return Item::Task(task);
-        #[cfg(not(feature = "additions"))]
-        Item::Prose(super::Block::Paragraph(task.text))
+        matches!(self, Item::Ask(_) | Item::Task(_))
     }
 }
 

@@ -1,7 +1,6 @@
 //! The trait that every protocol's nodes implement, and the effects that a handler can produce.
 
 use super::log_entry::Entry;
-use super::rules::Breakable;
 use super::{Act, Ballot, Bug, Field, NodeId, NodeSet, Outcome, Phase, Proposal, Sequence, Timer, Value};
 
 /// A node's immutable context.
@@ -196,6 +195,8 @@ pub struct Out<M, R> {
     pub timers: Vec<TimerChange>,
     /// The rules applied, in order.
     pub rules: Vec<R>,
+    /// The deliberate bugs that took effect.
+    pub bugs: Vec<Bug>,
     /// Observations for the property checker.
     pub observations: Vec<Observation>,
     /// The number of synchronous writes to stable storage.
@@ -204,7 +205,14 @@ pub struct Out<M, R> {
 
 impl<M, R> Default for Out<M, R> {
     fn default() -> Self {
-        Out { sends: Vec::new(), timers: Vec::new(), rules: Vec::new(), observations: Vec::new(), writes: 0 }
+        Out {
+            sends: Vec::new(),
+            timers: Vec::new(),
+            rules: Vec::new(),
+            bugs: Vec::new(),
+            observations: Vec::new(),
+            writes: 0,
+        }
     }
 }
 
@@ -243,6 +251,7 @@ impl<M, R> Out<M, R> {
         self.sends.extend(other.sends.into_iter().map(|(to, message)| (to, message.into())));
         self.timers.extend(other.timers);
         self.rules.extend(other.rules.into_iter().map(Into::into));
+        self.bugs.extend(other.bugs);
         self.observations.extend(other.observations);
         self.writes += other.writes;
     }
@@ -258,11 +267,8 @@ impl<M, R> Out<M, R> {
     }
 
     /// Records that a deliberate bug has taken effect.
-    pub(crate) fn bug(&mut self, bug: Bug)
-    where
-        R: Breakable,
-    {
-        self.rules.extend(R::broken_by(bug));
+    pub(crate) fn bug(&mut self, bug: Bug) {
+        self.bugs.push(bug);
     }
 
     /// Records a synchronous write to stable storage.

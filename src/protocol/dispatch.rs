@@ -4,42 +4,35 @@
 /// that ends in `if "additions"` exists only with that feature. `+ Variant(Message, State)` adds a second kind of message, and a
 /// kind of node with further state, for a protocol whose released types cannot grow; it needs `full` too.
 macro_rules! protocols {
-    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(if $feature:literal)? $(+ $extra:ident($message:ty, $state:ty))?,)*) => {
+    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(+ $extra:ident($message:ty, $state:ty))?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "additions", non_exhaustive)]
-        pub enum Setup { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Config),)* }
+        pub enum Setup { $($(#[$doc])* $variant($module::Config),)* }
 
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "additions", non_exhaustive)]
-        pub enum Node { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::$node),)*
-            $($(#[doc(hidden)] #[cfg(feature = "additions")] $extra($module::$node, $state),)?)* }
+        pub enum Node { $($(#[$doc])* $variant($module::$node),)*
+            $($(#[doc(hidden)] $extra($module::$node, $state),)?)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        #[cfg_attr(feature = "additions", non_exhaustive)]
-        pub enum Message { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Message),)*
-            $($(#[doc(hidden)] #[cfg(feature = "additions")] $extra($message),)?)* }
+        pub enum Message { $($(#[$doc])* $variant($module::Message),)*
+            $($(#[doc(hidden)] $extra($message),)?)* }
 
         /// A rule that a handler applied.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[cfg_attr(feature = "additions", non_exhaustive)]
-        pub enum Rule { $($(#[$doc])* $(#[cfg(feature = $feature)])? $variant($module::Rule),)* }
+        pub enum Rule { $($(#[$doc])* $variant($module::Rule),)* }
 
         $(
-            $(#[cfg(feature = $feature)])?
             conversions!(Message::$variant($module::Message));
-            $(#[cfg(feature = $feature)])?
             conversions!(Rule::$variant($module::Rule));
-            $(#[cfg(feature = "additions")] conversions!(Message::$extra($message));)?
+            $(conversions!(Message::$extra($message));)?
         )*
 
         impl Setup {
-            /// The default cluster for one of [`Setup::keys`].
+            /// The default cluster for one of [`Setup::KEYS`].
             pub fn usual(key: &str) -> Option<Setup> {
                 $(
-                    $(#[cfg(feature = $feature)])?
                     if let Some(config) = $module::Config::usual(key) {
                         return Some(Setup::$variant(config));
                     }
@@ -49,18 +42,18 @@ macro_rules! protocols {
 
             /// The cluster's nodes, quorums and settings.
             pub fn cluster(&self) -> &dyn Cluster {
-                match self { $($(#[cfg(feature = $feature)])? Setup::$variant(config) => config,)* }
+                match self { $(Setup::$variant(config) => config,)* }
             }
 
             /// The cluster, for changing its settings.
             pub fn cluster_mut(&mut self) -> &mut dyn Cluster {
-                match self { $($(#[cfg(feature = $feature)])? Setup::$variant(config) => config,)* }
+                match self { $(Setup::$variant(config) => config,)* }
             }
 
             /// The initial state of each node, by id.
             pub fn start(&self) -> Vec<Node> {
                 let nodes: Vec<Node> = match self {
-                    $($(#[cfg(feature = $feature)])? Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
+                    $(Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
                 };
                 nodes.into_iter().map(|node| node.with_read_state(self)).collect()
             }
@@ -69,20 +62,20 @@ macro_rules! protocols {
         impl Message {
             pub(super) fn inner(&self) -> &dyn ProtocolMessage {
                 match self {
-                    $($(#[cfg(feature = $feature)])? Message::$variant(message) => message,)*
-                    $($(#[cfg(feature = "additions")] Message::$extra(message) => message,)?)*
+                    $(Message::$variant(message) => message,)*
+                    $($(Message::$extra(message) => message,)?)*
                 }
             }
         }
 
         impl Rule {
             pub(super) fn inner(&self) -> &dyn Cited {
-                match self { $($(#[cfg(feature = $feature)])? Rule::$variant(rule) => rule,)* }
+                match self { $(Rule::$variant(rule) => rule,)* }
             }
 
             /// The keys of every protocol's rules.
             pub fn keys() -> impl Iterator<Item = &'static str> {
-                [$($(#[cfg(feature = $feature)])? $module::Rule::KEYS),*].into_iter().flatten().copied()
+                [$($module::Rule::KEYS),*].into_iter().flatten().copied()
             }
         }
 
@@ -90,8 +83,8 @@ macro_rules! protocols {
         macro_rules! with_node {
             ($any:expr, |$inner:ident| $body:expr) => {
                 match $any {
-                    $($(#[cfg(feature = $feature)])? Node::$variant($inner) => $body,)*
-                    $($(#[cfg(feature = "additions")] Node::$extra($inner, _) => $body,)?)*
+                    $(Node::$variant($inner) => $body,)*
+                    $($(Node::$extra($inner, _) => $body,)?)*
                 }
             };
         }
@@ -100,11 +93,11 @@ macro_rules! protocols {
         macro_rules! with_context {
             ($any:expr, $setup:expr, $me:expr, |$inner:ident, $context:ident| $body:expr) => {
                 match ($any, $setup) {
-                    $($(#[cfg(feature = $feature)])? (Node::$variant($inner), Setup::$variant(config)) => {
+                    $((Node::$variant($inner), Setup::$variant(config)) => {
                         let $context = Context { config, me: $me };
                         $body
                     })*
-                    $($(#[cfg(feature = "additions")] (Node::$extra($inner, _), Setup::$variant(config)) => {
+                    $($((Node::$extra($inner, _), Setup::$variant(config)) => {
                         let $context = Context { config, me: $me };
                         $body
                     })?)*

@@ -199,7 +199,6 @@ impl Rule {
 
     /// The rule as the record of a student's code, if it is one.
     pub fn script(&self) -> Option<&super::script::Rule> {
-        #[cfg(feature = "additions")]
         if let Rule::Script(rule) = self {
             return Some(rule);
         }

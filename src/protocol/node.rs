@@ -1,7 +1,7 @@
 //! Protocol-independent queries and input handling for a node.
 
 use super::{
-    Act, Actor, Ballot, Bug, Cited, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase,
+    Act, Actor, Ballot, Bug, Context, Field, Message, Node, NodeId, NodeSet, Observation, Out, Phase,
     Proposal, Rule, Sequence, Setup, Standing, Timer, TimerChange, Value, ladder,
 };
 
@@ -162,11 +162,7 @@ impl Node {
 
     /// The node as one that runs a student's code, if it is one.
     pub fn script(&self) -> Option<&super::script::Node> {
-        #[cfg(feature = "additions")]
-        if let Node::Script(node) = self {
-            return Some(node);
-        }
-        None
+        if let Node::Script(node) = self { Some(node) } else { None }
     }
 
     /// The node as a server on the ladder, if it is one.
@@ -212,7 +208,6 @@ impl Node {
         input: Input<'_>,
         trace: Trace<'_>,
     ) -> Effects {
-        #[cfg(feature = "additions")]
         if let Setup::Ladder(config) = setup
             && config.has_extended_messages()
         {
@@ -230,7 +225,6 @@ fn drive<R: Actor>(
     mut trace: Trace<'_>,
 ) -> Effects
 where
-    R::Rule: Cited,
     for<'a> &'a R::Message: TryFrom<&'a Message>,
     Message: From<R::Message>,
     Rule: From<R::Rule>,
@@ -256,12 +250,11 @@ where
     effects(context.me, out, trace)
 }
 
-fn effects(me: NodeId, out: Out<impl Into<Message>, impl Into<Rule> + Cited>, trace: Trace<'_>) -> Effects {
+fn effects(me: NodeId, out: Out<impl Into<Message>, impl Into<Rule>>, trace: Trace<'_>) -> Effects {
     if let Some(bugs) = trace.bugs {
-        bugs.extend(out.rules.iter().filter_map(Cited::bug));
+        bugs.extend(out.bugs);
     }
-    let applied = out.rules.into_iter().filter(|rule| rule.bug().is_none());
-    trace.rules.extend(applied.map(|rule| (me, rule.into())));
+    trace.rules.extend(out.rules.into_iter().map(|rule| (me, rule.into())));
     Effects {
         sends: out.sends.into_iter().map(|(to, message)| (to, message.into())).collect(),
         timers: out.timers,

@@ -23,18 +23,12 @@ protocols! {
     /// Paxos Made Moderately Complex.
     Pmmc: pmmc::Node,
     /// Single-decree Paxos with handlers that a student has written.
-    Script: script::Node if "additions",
+    Script: script::Node,
     /// Raft.
-    Raft: raft::Node if "additions",
+    Raft: raft::Node,
 }
 
 impl Setup {
-    /// The names of the built-in protocols and their variants, as lessons and links write them.
-    pub fn keys() -> impl Iterator<Item = &'static str> + Clone {
-        let later = [ladder::textbook::KEY, raft::KEY];
-        Setup::KEYS.into_iter().chain(later.into_iter().filter(|_| cfg!(feature = "additions")))
-    }
-
     /// The protocols that the sandbox's menu lists first.
     #[cfg(feature = "ui")]
     pub(crate) const MAIN_KEYS: [&'static str; 5] =
@@ -43,8 +37,8 @@ impl Setup {
     /// The two protocols that are shown side by side.
     pub(crate) const COMPARED_KEYS: [&'static str; 2] = [raft::KEY, ladder::textbook::KEY];
 
-    /// The first thirty of [`Setup::keys`].
-    pub const KEYS: [&'static str; 30] = [
+    /// The names of the built-in protocols and their variants, as lessons and links write them.
+    pub const KEYS: [&'static str; 32] = [
         "synod",
         "attempt-1",
         "attempt-2",
@@ -75,5 +69,7 @@ impl Setup {
         "multi-paxos",
         "paxos",
         "pmmc",
+        ladder::textbook::KEY,
+        raft::KEY,
     ];
 }

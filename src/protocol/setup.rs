@@ -15,20 +15,7 @@ impl Setup {
 
     /// The configuration, if the nodes run a student's code.
     pub fn script(&self) -> Option<&script::Config> {
-        #[cfg(feature = "additions")]
-        if let Setup::Script(config) = self {
-            return Some(config);
-        }
-        None
-    }
-
-    /// Returns the cluster that runs a student's code. It exists only with the feature `full`.
-    #[allow(unused_variables, clippy::needless_pass_by_value, reason = "depends on the feature")]
-    pub fn of_script(config: script::Config) -> Option<Setup> {
-        #[cfg(feature = "additions")]
-        return Some(Setup::Script(config));
-        #[cfg(not(feature = "additions"))]
-        None
+        if let Setup::Script(config) = self { Some(config) } else { None }
     }
 
     /// The rung, if this is one of the protocols that Meling and Jehl's deck constructs.
@@ -65,9 +52,9 @@ impl Setup {
         matches!(self, Setup::Ladder(config) if config.promise_carries)
     }
 
-    /// Whether this cluster's runs can be timed. That needs the feature `full`.
+    /// Whether this cluster's runs can be timed.
     pub(crate) fn can_be_timed(&self) -> bool {
-        cfg!(feature = "additions") && self.cluster().can_be_timed()
+        self.cluster().can_be_timed()
     }
 
     /// This protocol's key.

@@ -73,9 +73,9 @@ pub fn lines_run(before: &World, step: &Step) -> Vec<u32> {
 /// Returns the states of one ballot with one proposer and one acceptor.
 pub(crate) fn sample_ballot(config: &Config) -> Vec<World> {
     const STEPS: usize = 5;
-    let start = Setup::of_script(config.resized(1, 1)).map(|setup| World::new(setup.into()));
+    let start = World::new(Setup::Script(config.resized(1, 1)).into());
     let next = |world: &World| Some(world.step(&Schedule::InOrder.next(world)?).ok()?.0);
-    std::iter::successors(start, next).take(STEPS + 1).collect()
+    std::iter::successors(Some(start), next).take(STEPS + 1).collect()
 }
 
 fn acceptor_count(notation: &Notation<'_>) -> u32 {

@@ -75,7 +75,6 @@ pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neigh
 pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
 pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, election_chart};
 pub(crate) use protocols::raft::comparison;
-#[cfg(feature = "additions")]
 #[doc(hidden)]
 pub use protocols::raft::reach::raft_reach_view;
 #[doc(hidden)]

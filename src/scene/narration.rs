@@ -64,9 +64,7 @@ pub fn event_words(world: &World, terms: Terms, event: &Event) -> String {
         }
         Event::Crash(id) => say("event-crash", &[("node", node(*id))]),
         Event::Restart(id) => say("event-restart", &[("node", node(*id))]),
-        #[cfg(feature = "additions")]
         Event::Wipe(id) => say("event-wipe", &[("node", node(*id))]),
-        #[cfg(feature = "additions")]
         Event::Clock(event) => match event {
             ClockEvent::Set(_) => say("event-clock-set", &[]),
             ClockEvent::Stop => say("event-clock-stop", &[]),
@@ -274,11 +272,8 @@ pub(super) fn notice_key(notice: Notice) -> &'static str {
         Notice::Mended => "notice-mended",
         Notice::Partitioned => "notice-partitioned",
         Notice::Healed => "notice-healed",
-        #[cfg(feature = "additions")]
         Notice::Wiped => "notice-wiped",
-        #[cfg(feature = "additions")]
         Notice::Clock => "notice-clock",
-        #[cfg(feature = "additions")]
         Notice::Unsent => "notice-unsent",
     }
 }

@@ -62,7 +62,6 @@ impl FileError {
                 let args = [("line", Arg::from(line.to_string())), ("column", column.to_string().into())];
                 say("problem-file-json", &args)
             }
-            #[cfg(feature = "additions")]
             FileError::TooDense => say("problem-file-too-dense", &[]),
             FileError::NotOurs => say("problem-file-not-ours", &[]),
             FileError::Newer(version) => {

@@ -13,7 +13,6 @@ pub struct MsgId(pub u32);
 
 /// A state transition. Only events change a [`World`](super::World).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Event {
     /// The user or a client asks a node to propose a value.
     Request(NodeId, Value),
@@ -45,49 +44,20 @@ pub enum Event {
     /// All links are healed.
     Heal,
     /// A crashed node loses its stable storage. This is outside the fault model of Paxos, so no scheduler or search does it.
-    #[cfg(feature = "additions")]
     Wipe(NodeId),
     /// Time is turned on or off, its settings change, or it passes.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Clock(ClockEvent),
 }
 
 impl Event {
-    /// Returns the event that wipes a node's disk. It exists only with the feature `full`.
-    #[allow(clippy::unnecessary_wraps, unused_variables, reason = "depends on the feature")]
-    pub(crate) fn wipe(node: NodeId) -> Option<Event> {
-        #[cfg(feature = "additions")]
-        return Some(Event::Wipe(node));
-        #[cfg(not(feature = "additions"))]
-        None
-    }
-
     /// Returns the node whose disk this event wipes.
     pub(crate) fn wiped_node(&self) -> Option<NodeId> {
-        self.node().filter(|&node| Event::wipe(node).as_ref() == Some(self.bare()))
-    }
-
-    /// Returns an event for the clock. It exists only with the feature `full`.
-    #[allow(
-        clippy::unnecessary_wraps,
-        clippy::needless_pass_by_value,
-        unused_variables,
-        reason = "depends on the feature"
-    )]
-    pub(crate) fn clock(event: ClockEvent) -> Option<Event> {
-        #[cfg(feature = "additions")]
-        return Some(Event::Clock(event));
-        #[cfg(not(feature = "additions"))]
-        None
+        if let Event::Wipe(node) = self.bare() { Some(*node) } else { None }
     }
 
     pub(crate) fn as_clock(&self) -> Option<&ClockEvent> {
-        match self {
-            #[cfg(feature = "additions")]
-            Event::Clock(event) => Some(event),
-            _ => None,
-        }
+        if let Event::Clock(event) = self { Some(event) } else { None }
     }
 
     pub(crate) fn timestamp(&self) -> Option<Time> {
@@ -99,9 +69,9 @@ impl Event {
         if let Some(ClockEvent::At(_, event)) = self.as_clock() { event } else { self }
     }
 
-    /// Without the feature `full`, no run is timed, and the event stays as it is.
+    /// Returns the event with a timestamp.
     pub(crate) fn stamped(self, time: Time) -> Event {
-        Event::clock(ClockEvent::At(time, self.clone().into())).unwrap_or(self)
+        Event::Clock(ClockEvent::At(time, self.into()))
     }
 
     /// Returns the message that the event applies to, if any.
@@ -135,9 +105,8 @@ impl Event {
             | Event::Act(node, _)
             | Event::Fire(node, _)
             | Event::Crash(node)
-            | Event::Restart(node) => Some(*node),
-            #[cfg(feature = "additions")]
-            Event::Wipe(node) => Some(*node),
+            | Event::Restart(node)
+            | Event::Wipe(node) => Some(*node),
             _ => None,
         }
     }

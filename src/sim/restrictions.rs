@@ -36,7 +36,7 @@ impl MoveKind {
         match self {
             MoveKind::Crash => matches!(event, Event::Crash(_)),
             MoveKind::Restart => matches!(event, Event::Restart(_)),
-            MoveKind::Wipe => event.node().and_then(Event::wipe).as_ref() == Some(event),
+            MoveKind::Wipe => matches!(event, Event::Wipe(_)),
             MoveKind::Drop => matches!(event, Event::Drop(_)),
             MoveKind::Duplicate => matches!(event, Event::Duplicate(_)),
             MoveKind::Fire => matches!(event, Event::Fire(..)),

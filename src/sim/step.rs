@@ -38,7 +38,7 @@ impl Step {
     /// Whether the step drops a copy that a script has left out of a broadcast.
     #[doc(hidden)]
     pub fn is_unsent(&self) -> bool {
-        self.notice.is_some_and(Notice::is_unsent)
+        self.notice == Some(Notice::Unsent)
     }
 
     /// Creates a step with no effects yet.
@@ -57,7 +57,6 @@ impl Step {
 
 /// An effect of the network or of a crash, rather than of a protocol rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Notice {
     /// The message reached a crashed node and was lost.
     LostAtCrashedNode,
@@ -82,26 +81,11 @@ pub enum Notice {
     /// All links were healed.
     Healed,
     /// A node lost its stable storage.
-    #[cfg(feature = "additions")]
     Wiped,
     /// The clock changed.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Clock,
     /// A script has left this copy out of a broadcast. The event is a drop, but the message counts as never sent.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Unsent,
-}
-
-impl Notice {
-    /// The notice for a copy that is left out of a broadcast. The released type can only call it a drop.
-    #[cfg(feature = "additions")]
-    pub(super) const UNSENT: Notice = Notice::Unsent;
-    #[cfg(not(feature = "additions"))]
-    pub(super) const UNSENT: Notice = Notice::Dropped;
-
-    pub(crate) fn is_unsent(self) -> bool {
-        self == Notice::UNSENT && self != Notice::Dropped
-    }
 }

@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn every_protocol_and_plural_role_has_a_label() {
-        let protocols = Setup::keys().filter_map(Setup::usual).map(|setup| setup.label());
+        let protocols = Setup::KEYS.into_iter().filter_map(Setup::usual).map(|setup| setup.label());
         for label in protocols.chain(Role::ALL.map(plural_role)) {
             assert!(!label.starts_with('['), "{label}");
         }

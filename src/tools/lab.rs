@@ -2,7 +2,7 @@
 
 use super::message::{Reply, write_reply};
 use crate::check::lab::{CodeCheck, LabReport};
-use crate::protocol::script::IS_STARTER;
+use crate::protocol::script::HAS_INTERPRETER;
 use crate::protocol::script::remote::Missing;
 use crate::share::{LinkError, Run, parse_link, parse_packed, write_packed};
 use crate::text::{Terms, say};
@@ -28,7 +28,7 @@ impl LabJob {
 
     pub fn advance(&mut self, states: u32) -> bool {
         // The starter page checks no code, and so need not compile these searches.
-        !IS_STARTER && !self.check.advance(states)
+        HAS_INTERPRETER && !self.check.advance(states)
     }
 
     pub fn report(&self) -> String {

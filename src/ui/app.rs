@@ -44,7 +44,7 @@ use crate::app::{
     AppState, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange, Progress, Request,
     Screen, Transfer, Work, merge_fields,
 };
-use crate::protocol::script::IS_STARTER;
+use crate::protocol::script::HAS_INTERPRETER;
 use crate::scene::causes::Why;
 use crate::sim::Restrictions;
 use crate::text::spoken;
@@ -210,14 +210,14 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         Screen::Ladder => deck::ladder(&state.progress, state.construction_places()),
         Screen::Glossary(term) => html! { <GlossaryPage at={term.to_owned()} /> },
         // `static/reload.js` looks for this class.
-        Screen::Lab(_) if IS_STARTER => {
+        Screen::Lab(_) if !HAS_INTERPRETER => {
             leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
         }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Screen::Article(_) => html! { <NotePage state={state.clone()} /> },
-        Screen::Lab(_) if !IS_STARTER => {
+        Screen::Lab(_) if HAS_INTERPRETER => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Screen::Lesson(_) | Screen::Sandbox(_) | Screen::Lab(_) => {

@@ -10,12 +10,6 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-/// Equivalent to [`start`].
-#[deprecated(note = "use `start`")]
-pub fn start_search() {
-    start();
-}
-
 /// Starts answering the page. Call this in a worker.
 pub fn start() {
     console_error_panic_hook::set_once();

@@ -172,7 +172,9 @@ fn no_key_is_ignored_in_silence() {
 #[test]
 fn captions_lead_with_a_choice_and_the_inspector_has_no_brackets() {
     let mut choices = 0;
-    for (protocol, seed) in Setup::keys().flat_map(|key| seeds::of(0..10).map(move |seed| (key, seed))) {
+    for (protocol, seed) in
+        Setup::KEYS.into_iter().flat_map(|key| seeds::of(0..10).map(move |seed| (key, seed)))
+    {
         let mut state = at(&format!("#/sandbox?protocol={protocol}"));
         state.handle(Playback::SetSchedule(Schedule::Random(RandomSchedule::stormy(seed))));
         for turn in 0..40 {

@@ -133,7 +133,7 @@ fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
 
 #[test]
 fn every_delivery_has_a_reason_in_every_protocol() {
-    for setup in Setup::keys().filter_map(Setup::usual) {
+    for setup in Setup::KEYS.into_iter().filter_map(Setup::usual) {
         let history = tree(&setup.into(), 1, 400);
         for step in (0..).take(history.len()).filter_map(|id| history.moment(MomentId(id)).step.as_ref()) {
             assert!(step.consumed.is_none() || step.notice.is_some() || !step.rules.is_empty(), "{step:?}");

@@ -350,7 +350,7 @@ fn seed_plays_the_same_run_regardless_of_existing_branches() {
 /// Covers ⏭ and its menu: the decision and phase goals that they offer must be reachable in each default cluster.
 #[test]
 fn every_protocol_reaches_its_next_decision_and_phase() {
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let open = || {
             let mut state = opened(&format!("#/sandbox?protocol={key}"));
             if key == "bank" {

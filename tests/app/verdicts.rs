@@ -64,7 +64,7 @@ fn every_harmful_change_of_rules_is_named() {
 
 #[test]
 fn standard_clusters_have_no_caveat_and_only_applicable_properties() {
-    for setup in Setup::keys().filter_map(Setup::usual) {
+    for setup in Setup::KEYS.into_iter().filter_map(Setup::usual) {
         assert_eq!(changed_rules(&setup), "");
         assert!(properties(&setup).iter().all(|property| property.applies_to(&setup)), "{}", setup.key());
     }

@@ -267,7 +267,7 @@ fn changing_the_setup_keeps_the_run_its_names_and_the_lesson() {
 }
 
 fn random_runs() -> impl Iterator<Item = History> {
-    let clusters = Setup::keys().filter_map(Setup::usual).map(Rc::new);
+    let clusters = Setup::KEYS.into_iter().filter_map(Setup::usual).map(Rc::new);
     clusters.flat_map(|setup| seeds::of(0..10).map(move |seed| tree(&setup, seed, 60)))
 }
 

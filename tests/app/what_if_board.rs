@@ -184,7 +184,7 @@ fn picked_change_has_a_link_undo_and_escape() {
 }
 
 fn random_runs(seed: u64) -> Vec<History> {
-    let untimed = Setup::keys().filter_map(Setup::usual).map(|setup| tree(&setup.into(), seed, 60));
+    let untimed = Setup::KEYS.into_iter().filter_map(Setup::usual).map(|setup| tree(&setup.into(), seed, 60));
     let timed = ["time-backoff", "time-election-timeout"].map(|lesson| {
         let mut state = at(&format!("#/explore/{lesson}/3"));
         (0..seed).for_each(|_| state.handle(Playback::Step));

@@ -22,7 +22,7 @@ fn explore(world: World, bounds_text: &str, goal: &str) -> Outcome {
 
 #[test]
 fn every_protocol_can_be_searched() {
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let world = start(key, &[]);
         let goals: Vec<Goal> = properties(world.setup()).iter().copied().map(Goal::Breaks).collect();
         assert!(!goals.is_empty(), "{key}");

@@ -172,7 +172,7 @@ fn livelock_goal_needs_competing_proposers_without_clocks() {
         assert_eq!(Goal::parse(text).map(|goal| goal.write()).as_deref(), Some(text));
     }
     let mut without = Vec::new();
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let start = cluster(key, "");
         let fits = Goal::Livelock(None).fits(start.setup());
         assert_eq!(canonical_fingerprint(&start).is_some(), fits, "{key}");

@@ -46,7 +46,7 @@ fn with(protocol: &str, settings: &[&str]) -> Option<Setup> {
 /// Pairs every protocol with its defaults, and with each single setting that changes it.
 fn matrix() -> Vec<(String, String)> {
     let mut pairs = Vec::new();
-    for protocol in Setup::keys() {
+    for protocol in Setup::KEYS {
         let usual = setup(protocol);
         let cluster = usual.cluster();
         let keys: BTreeSet<&str> =

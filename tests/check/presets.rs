@@ -56,7 +56,7 @@ fn flawed_protocols_yield_their_flaw_in_ci() {
 
 #[test]
 fn correct_protocols_complete_with_a_result_and_a_leader_change_in_ci() {
-    for key in Setup::keys().filter(|key| FLAWS.iter().all(|(flawed, ..)| flawed != key)) {
+    for key in Setup::KEYS.into_iter().filter(|key| FLAWS.iter().all(|(flawed, ..)| flawed != key)) {
         let preset = preset(key);
         let (outcome, coverage) = search(&preset);
         assert_eq!(
@@ -90,7 +90,7 @@ fn vacuous_pass_gets_a_warning() {
 
 #[test]
 fn every_option_of_every_protocol_has_a_valid_preset() {
-    for usual in Setup::keys().filter_map(Setup::usual) {
+    for usual in Setup::KEYS.into_iter().filter_map(Setup::usual) {
         for (key, _) in usual.cluster().settings().into_iter().chain(usual.cluster().rules()) {
             for option in usual.cluster().options(key) {
                 let mut setup = usual.clone();

@@ -220,7 +220,11 @@ fn faults(trace: &Trace, shown: &Shown, correct: Option<&Rc<Setup>>) -> Vec<Stri
 
 /// Each protocol's usual cluster, and that cluster with each of its rules changed. Both come with the usual cluster.
 fn clusters() -> Vec<(String, Rc<Setup>)> {
-    let usual = Setup::keys().filter_map(Setup::usual).filter(|setup| setup.script().is_none()).map(Rc::new);
+    let usual = Setup::KEYS
+        .into_iter()
+        .filter_map(Setup::usual)
+        .filter(|setup| setup.script().is_none())
+        .map(Rc::new);
     let variants = |usual: Rc<Setup>| {
         let rows =
             Topic::Rule.options(&History::new(Rc::clone(&usual)), Terms::Standard, &Changes::default());

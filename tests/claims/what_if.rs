@@ -87,7 +87,7 @@ fn assert_true_of(runs: impl Iterator<Item = (String, u64, History)>) {
 
 #[test]
 fn answers_about_untimed_runs_are_true_in_ci() {
-    let protocols = Setup::keys().filter_map(Setup::usual).filter(|setup| setup.script().is_none());
+    let protocols = Setup::KEYS.into_iter().filter_map(Setup::usual).filter(|setup| setup.script().is_none());
     assert_true_of(protocols.flat_map(|setup| {
         seeds::of(0..100)
             .map(move |seed| (setup.key().to_owned(), seed, tree(&setup.clone().into(), seed, 60)))
@@ -96,8 +96,9 @@ fn answers_about_untimed_runs_are_true_in_ci() {
 
 #[test]
 fn answers_about_orderly_runs_are_true_in_ci() {
-    let protocols =
-        Setup::keys().filter(|&key| Setup::usual(key).is_some_and(|setup| setup.script().is_none()));
+    let protocols = Setup::KEYS
+        .into_iter()
+        .filter(|&key| Setup::usual(key).is_some_and(|setup| setup.script().is_none()));
     assert_true_of(protocols.flat_map(|key| {
         let run = crate::app::what_if::finished(&format!("protocol={key}"))
             .session()

@@ -326,7 +326,7 @@ fn refused_event_must_be_one_that_the_cluster_has() {
 fn every_keyword_ignores_letter_case() {
     use paxoscope::protocol::Setup;
     use paxoscope::share::parse_cluster;
-    for setup in Setup::keys().filter_map(Setup::usual) {
+    for setup in Setup::KEYS.into_iter().filter_map(Setup::usual) {
         let cluster = setup.cluster();
         for (key, _) in cluster.settings().into_iter().chain(cluster.rules()) {
             for option in cluster.options(key).iter().chain(key.ends_with("quorum").then_some(&"majority")) {

@@ -72,7 +72,7 @@ fn run_can_be_recorded_from_any_moment() {
 #[test]
 fn random_runs_can_be_recorded() {
     let mut recorded = 0;
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let setup = Rc::new(Setup::usual(key).expect(key));
         for seed in 0..12 {
             let schedule = Schedule::Random(RandomSchedule::stormy(seed));
@@ -86,7 +86,7 @@ fn random_runs_can_be_recorded() {
             );
         }
     }
-    let all = Setup::keys().count() * 12;
+    let all = Setup::KEYS.into_iter().count() * 12;
     assert_eq!(recorded, all);
 }
 

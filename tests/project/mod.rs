@@ -4,7 +4,6 @@ mod architecture;
 mod cycles;
 mod deploy;
 mod settings;
-mod surface;
 mod syntax;
 mod tidy;
 mod writing;

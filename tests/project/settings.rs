@@ -125,7 +125,7 @@ impl<'a> Setting<'a> {
 #[test]
 fn reference_lists_every_setting() {
     let mut body = INTRODUCTION.to_owned();
-    let keys: Vec<_> = Setup::keys().map(|key| format!("`{key}`")).collect();
+    let keys: Vec<_> = Setup::KEYS.into_iter().map(|key| format!("`{key}`")).collect();
     let _ = writeln!(body, "\n`protocol` is one of {}.", keys.join(", "));
     for (heading, protocol) in SECTIONS {
         let setup = Setup::usual(protocol).expect("a protocol");

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// Returns every protocol's default cluster, and two variants.
 fn setups() -> Vec<Setup> {
     let usual = |key: &str| Setup::usual(key).expect("a known protocol");
-    let mut setups: Vec<Setup> = Setup::keys().map(usual).collect();
+    let mut setups: Vec<Setup> = Setup::KEYS.into_iter().map(usual).collect();
     for (key, name, value) in [("election", "drives", "paxos"), ("bank", "order", "arrival")] {
         let mut setup = usual(key);
         setup.cluster_mut().set(name, value).expect("a setting");

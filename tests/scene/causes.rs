@@ -43,7 +43,7 @@ const ADOPTION: &str = "B prepares 2 to Y, Z; deliver every prepare; deliver eve
 
 fn clusters() -> Vec<Setup> {
     let changed = CLUSTERS.map(|query| parse_cluster(query).expect(query));
-    Setup::keys().filter_map(Setup::usual).chain(changed).collect()
+    Setup::KEYS.into_iter().filter_map(Setup::usual).chain(changed).collect()
 }
 
 /// Visits every step of a run with faults, and of one without.

@@ -12,7 +12,7 @@ const SIZES: [(f32, f32); 4] = [(808.0, 432.0), (1920.0, 700.0), (960.0, 800.0),
 
 #[test]
 fn cards_fit_the_stage_without_overlapping() {
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let history = History::new(Rc::new(Setup::usual(key).expect("a known protocol")));
         for (width, height) in SIZES {
             let cards = last(&history, Size { width, height }).nodes;

@@ -150,7 +150,7 @@ fn nearly_each_of_a_few_rounds_has_a_label() {
     const FEW: usize = 4;
     let mut faults = Vec::new();
     let mut seen = 0;
-    for setup in paxoscope::protocol::Setup::keys().filter_map(paxoscope::protocol::Setup::usual) {
+    for setup in paxoscope::protocol::Setup::KEYS.into_iter().filter_map(paxoscope::protocol::Setup::usual) {
         for seed in seeds::of(0..10) {
             let mut earlier: Option<StageLayout> = None;
             for_each_step(&setup, seed, 40, |history, view| {

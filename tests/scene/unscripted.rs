@@ -41,7 +41,7 @@ pub(super) fn clusters() -> Vec<Setup> {
         .filter(|setup| setup.key() == "synod")
         .flat_map(|setup| NAMES.map(|names| renamed(setup, names)));
     let logs = large.iter().filter(|setup| setup.key() != "synod").cloned();
-    Setup::keys().filter_map(Setup::usual).chain(renamed).chain(logs).collect()
+    Setup::KEYS.into_iter().filter_map(Setup::usual).chain(renamed).chain(logs).collect()
 }
 
 fn renamed(setup: &Setup, names: [&str; 5]) -> Setup {

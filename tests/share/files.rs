@@ -121,7 +121,7 @@ fn documentation_names_every_key_and_option() {
     let words = members(&written)
         .chain(plays)
         .chain(switches)
-        .chain(Setup::keys().collect::<Vec<&str>>())
+        .chain(Setup::KEYS.into_iter().collect::<Vec<&str>>())
         .chain(Terms::ALL.map(|(key, _)| key))
         .chain(Latency::ALL.map(Latency::key))
         .chain(Timer::ALL.map(Timer::key));

@@ -39,7 +39,7 @@ fn every_rule_property_and_setting_has_a_message() {
     for rule in Rule::keys() {
         assert!(has(&format!("rule-{rule}")) && has(&format!("source-{rule}")), "{rule}");
     }
-    for setup in Setup::keys().filter_map(Setup::usual) {
+    for setup in Setup::KEYS.into_iter().filter_map(Setup::usual) {
         for property in properties(&setup) {
             assert!(has(&format!("property-{}", property.key())), "{property:?}");
         }

@@ -132,7 +132,7 @@ fn fields_of_every_node() -> Vec<Vec<FieldKey>> {
             .map(move |(id, node)| node.fields(&setup, id).iter().map(|field| field.key).collect())
             .collect::<Vec<_>>()
     };
-    Setup::keys().flat_map(|key| of(Setup::usual(key).unwrap_or_else(default_cluster))).collect()
+    Setup::KEYS.into_iter().flat_map(|key| of(Setup::usual(key).unwrap_or_else(default_cluster))).collect()
 }
 
 #[test]

@@ -82,7 +82,7 @@ fn every_name_has_a_message() {
     let states = ["holds", "broken"];
     assert_exactly("property-", Property::all().map(Property::key).chain(states));
     assert_exactly("broken-", Property::all().map(Property::key));
-    assert_exactly("protocol-", Setup::keys().chain(["script"]));
+    assert_exactly("protocol-", Setup::KEYS.into_iter().chain(["script"]));
     assert_exactly("state-", NodeState::ALL.map(NodeState::key));
     assert_exactly("role-", Role::ALL.into_iter().flat_map(|role| [role.key(), role.plural()]));
 }
@@ -201,7 +201,7 @@ fn every_key_of_the_catalogue_is_used() {
     let mut literals: BTreeSet<&str> =
         sources.iter().flat_map(|file| crate::common::source::literals(&file.text)).collect();
     literals.extend(derived.iter().map(String::as_str));
-    for setup in paxoscope::protocol::Setup::keys().filter_map(paxoscope::protocol::Setup::usual) {
+    for setup in paxoscope::protocol::Setup::KEYS.into_iter().filter_map(paxoscope::protocol::Setup::usual) {
         literals.extend(
             setup.cluster().settings().into_iter().chain(setup.cluster().rules()).map(|(key, _)| key),
         );

@@ -99,7 +99,7 @@ fn every_run_round_trips_through_its_packed_form() {
         let run = Run::of(&history, lesson.terms, None);
         assert_eq!(parse_packed(&write_packed(&run)), Ok(run), "{}", lesson.slug);
     }
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let setup = Rc::new(Setup::usual(key).expect("a default cluster"));
         let run = Run::of(&tree(&setup, 5, 30), Terms::Standard, Some(Schedule::InOrder));
         assert_eq!(parse_packed(&write_packed(&run)), Ok(run), "{key}");

@@ -55,7 +55,7 @@ impl Compilation {
         // Compiled as a program, the library exports nothing, so the compiler skips whatever the page does not call.
         cargo
             .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin"])
-            .arg(if profile == Profile::Starter { "--features=starter" } else { "--features=full" })
+            .args((profile != Profile::Starter).then_some("--features=full"))
             .args(["--target", TARGET, "--profile", profile_name, "--target-dir"])
             .arg(target);
         cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));

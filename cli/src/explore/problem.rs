@@ -94,7 +94,7 @@ impl Problem {
 }
 
 fn names_protocol(options: &ExploreProtocol) -> bool {
-    Setup::keys().any(|key| key.eq_ignore_ascii_case(&options.protocol))
+    Setup::KEYS.into_iter().any(|key| key.eq_ignore_ascii_case(&options.protocol))
 }
 
 /// Whether the user only asks whether a protocol is correct, and leaves the search to us.
@@ -127,7 +127,7 @@ fn load(options: &ExploreProtocol) -> Result<(History, Terms)> {
         let kind = if source.contains(['.', '/']) { "no such file" } else { "unknown protocol" };
         bail!(
             "{kind} `{source}`; give a run file, a lesson file, a link or one of: {}",
-            Setup::keys().collect::<Vec<_>>().join(", ")
+            Setup::KEYS.into_iter().collect::<Vec<_>>().join(", ")
         );
     }
     ensure!(!options.preset, "`--preset` has its own cluster, so it needs a protocol and not a run");

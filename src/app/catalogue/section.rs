@@ -3,7 +3,6 @@
 use crate::app::lecture::LectureRoute;
 use crate::app::{Jump, MeasurementPage, Playback, Request};
 use crate::lesson::{Deck, PracticeRole, decks};
-use crate::protocol::Setup;
 use crate::share::{escaped, repaired, unescaped};
 use crate::text::say;
 
@@ -115,7 +114,6 @@ impl Section {
                     .collect(),
             ),
             ["logs", ref rows @ ..] => Section::Logs(parse_rows(rows)?),
-            ["raft-logs" | "raft-problems" | "compare", ..] if Setup::usual("raft").is_none() => return None,
             ["raft-logs", ref rows @ ..] => Section::RaftLogs(parse_rows(rows)?),
             ["raft-problems", ref seed @ ..] => {
                 Section::RaftProblems(seed.first().unwrap_or(&"1").parse().ok()?)

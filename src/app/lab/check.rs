@@ -95,11 +95,10 @@ impl Lab {
     }
 
     pub(super) fn begin_check(&mut self, config: Config, page: &mut Page) -> Vec<Effect> {
-        let Some(setup) =
-            Setup::of_script(config.clone()).filter(|_| config.program().source().len() <= limits::SOURCE)
-        else {
+        if config.program().source().len() > limits::SOURCE {
             return vec![Effect::alert(Alert::CodeTooLong)];
-        };
+        }
+        let setup = Setup::Script(config.clone());
         let run = write_packed(&Run::of_line(&History::new(Rc::new(setup)), Terms::Standard, None));
 
         page.with_session(|session| session.selection = None);

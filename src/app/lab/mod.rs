@@ -137,8 +137,8 @@ impl Page {
     }
 }
 
-fn empty_run(config: &Config) -> Option<Sandbox> {
-    Some(Sandbox::new(Session::new(Rc::new(Setup::of_script(config.clone())?), Terms::Standard), None))
+fn empty_run(config: &Config) -> Sandbox {
+    Sandbox::new(Session::new(Rc::new(Setup::Script(config.clone())), Terms::Standard), None)
 }
 
 impl Lab {
@@ -204,9 +204,7 @@ impl Lab {
         let config = Config::new(self.record.code_in(context.catalogue, stage), stage);
         let is_same = |left: &Page| left.script().is_some_and(|script| script.program() == config.program());
         let left = self.left.as_deref().cloned().map(Page::Sandbox).filter(is_same);
-        let Some(page) = left.or_else(|| empty_run(&config).map(Page::Sandbox)) else {
-            return vec![Effect::alert(Alert::LabUnavailable)];
-        };
+        let page = left.unwrap_or_else(|| Page::Sandbox(empty_run(&config)));
         self.begin_editing(config, true, &page);
         vec![Effect::OpenPage(Box::new(page)), Effect::ClosePanels]
     }
@@ -338,8 +336,8 @@ impl Lab {
         let config = page.script().filter(|_| !is_checks_run).unwrap_or(typed).clone();
         let config = if is_checks_run { config.resized(2, 3) } else { config };
         let has_steps = is_checks_run || page.session().is_some_and(|session| !session.history.is_empty());
-        if let Some(sandbox) = empty_run(&config).filter(|_| has_steps) {
-            effects.push(Effect::OpenRun(Box::new(sandbox)));
+        if has_steps {
+            effects.push(Effect::OpenRun(Box::new(empty_run(&config))));
         }
 
         self.tab = LabTab::Run;
@@ -352,9 +350,9 @@ impl Lab {
 /// Opens a source file. A name such as `accept.rhai` selects the stage, which is otherwise the open one.
 pub(super) fn import_code(name: &str, source: &str, open: Option<Stage>) -> Vec<Effect> {
     let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
-    match empty_run(&Config::new(source, named.or(open).unwrap_or_default())) {
-        _ if source.len() > limits::SOURCE => vec![Effect::alert(Alert::CodeTooLong)],
-        Some(sandbox) => Effect::show_run(Sandbox::imported(sandbox.session)),
-        None => vec![Effect::alert(Alert::LabUnavailable)],
+    if source.len() > limits::SOURCE {
+        return vec![Effect::alert(Alert::CodeTooLong)];
     }
+    let config = Config::new(source, named.or(open).unwrap_or_default());
+    Effect::show_run(Sandbox::imported(empty_run(&config).session))
 }

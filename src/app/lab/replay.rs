@@ -59,9 +59,7 @@ impl Lab {
         let Some(editor) = self.editor.as_mut() else { return Vec::new() };
         let config = schedule.world().setup().script().map(|config| config.with_program_of(&editor.typed));
         let fits = editor.typed.program().source().len() <= limits::SOURCE;
-        let (Some(setup), Page::Sandbox(sandbox)) =
-            (config.and_then(Setup::of_script).filter(|_| fits), page)
-        else {
+        let (Some(setup), Page::Sandbox(sandbox)) = (config.map(Setup::Script).filter(|_| fits), page) else {
             return Vec::new();
         };
         let setup = Rc::new(setup);

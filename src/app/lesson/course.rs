@@ -54,12 +54,9 @@ impl PlayedLesson {
 
     /// Plays a timed lesson again as the first clock did. Returns `None` unless that is another run.
     pub(crate) fn under_first_clock(&self) -> Option<Self> {
-        #[cfg(feature = "additions")]
-        let earlier = self.lesson.under_first_clock();
-        #[cfg(not(feature = "additions"))]
-        let earlier: Option<Lesson> = None;
-        let (run, _) = lesson::run_stored(earlier.as_ref()?).ok()?;
-        let played = PlayedLesson::new(Rc::new(earlier?), run).ok()?;
+        let earlier = self.lesson.under_first_clock()?;
+        let (run, _) = lesson::run_stored(&earlier).ok()?;
+        let played = PlayedLesson::new(Rc::new(earlier), run).ok()?;
         (played.run.events != self.run.events).then_some(played)
     }
 

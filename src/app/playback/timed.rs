@@ -93,8 +93,8 @@ impl AppState {
     pub(in crate::app) fn catch_up_with_playhead(&mut self) {
         let (Some(shown), Some(session)) = (self.shown_time(), self.session_mut()) else { return };
         let behind = shown.rounded_down() - session.history.world().time().unwrap_or_default();
-        if let Some(wait) = Event::clock(ClockEvent::Wait(behind)).filter(|_| behind > Time::ZERO) {
-            session.act(&wait).ok();
+        if behind > Time::ZERO {
+            session.act(&Event::Clock(ClockEvent::Wait(behind))).ok();
         }
         self.extension_mut().playhead = None;
     }
@@ -129,9 +129,7 @@ impl AppState {
 
     fn apply_clock_event(&mut self, event: ClockEvent) {
         self.catch_up_with_playhead();
-        if let Some(event) = Event::clock(event) {
-            self.act(&event);
-        }
+        self.act(&Event::Clock(event));
     }
 
     fn wait(&mut self, duration: Time) {

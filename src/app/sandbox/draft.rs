@@ -226,7 +226,7 @@ mod tests {
 
     #[test]
     fn unchanged_draft_builds_the_same_cluster() {
-        for key in Setup::keys() {
+        for key in Setup::KEYS {
             let setup = Setup::usual(key).expect("every protocol has a default cluster");
             assert_eq!(Draft::of(&setup).build(), Ok(setup), "{key}");
             assert_eq!(Draft::usual(key).protocol(), key);

@@ -77,7 +77,8 @@ impl AppState {
         let timing = world.timing().cloned();
         self.rebuild(Setup::clone(world.setup()));
         self.extension_mut().layout.is_duel_guided = false;
-        if let Some(event) = timing.and_then(|timing| Event::clock(ClockEvent::Set(timing))) {
+        if let Some(timing) = timing {
+            let event = Event::Clock(ClockEvent::Set(timing));
             self.page.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
         }
     }

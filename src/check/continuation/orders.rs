@@ -21,7 +21,7 @@ pub enum Orders {
 /// timeouts may come between the deliveries.
 pub(super) fn violating_order(world: &World, timers: u8) -> Result<Vec<Event>, Orders> {
     // With the clock running, the messages would have only one order.
-    let stop = Event::clock(ClockEvent::Stop).filter(|_| world.timing().is_some());
+    let stop = world.timing().map(|_| Event::Clock(ClockEvent::Stop));
     let held = world.in_flight().iter().filter(|packet| packet.is_held);
     let mut root = world.clone();
     for event in stop.iter().cloned().chain(held.map(|packet| Event::Drop(packet.id))) {

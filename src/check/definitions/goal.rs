@@ -55,7 +55,6 @@ impl Goal {
     pub(in crate::check) fn is_ledger_only(&self) -> bool {
         match self {
             Goal::Chosen(_) => true,
-            #[cfg(feature = "additions")]
             Goal::Breaks(
                 Property::ElectionSafety | Property::LeaderCompleteness | Property::StateMachineSafety,
             ) => true,

@@ -7,7 +7,6 @@ use crate::sim::{Choice, Decision, NumberBreach, SlotBreach};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::VariantArray)]
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Property {
     /// Only a single value is chosen.
     Agreement,
@@ -54,26 +53,19 @@ pub enum Property {
     /// A server executes only the command chosen for each slot.
     ExecutedIsChosen,
     /// No node has stopped with an error in a student's code. Evaluated on the current state only.
-    #[cfg(feature = "additions")]
     CodeRuns,
     /// No server has executed a request twice. Evaluated on the current state only.
-    #[cfg(feature = "additions")]
     ExecutedOnce,
     /// Raft: at most one leader is elected in a term.
-    #[cfg(feature = "additions")]
     ElectionSafety,
     /// Raft: a leader never overwrites or deletes entries in its log. Evaluated on the current leaders only.
-    #[cfg(feature = "additions")]
     LeaderAppendOnly,
     /// Raft: two logs that have an entry with the same index and term are identical up to it. Evaluated on the current
     /// state only.
-    #[cfg(feature = "additions")]
     LogMatching,
     /// Raft: an entry that is committed in a term is in the logs of the leaders of all higher terms.
-    #[cfg(feature = "additions")]
     LeaderCompleteness,
     /// Raft: no two servers apply different entries at the same index.
-    #[cfg(feature = "additions")]
     StateMachineSafety,
 }
 
@@ -104,7 +96,6 @@ impl Property {
 
     /// Whether a violation lasts for the rest of the run. The other properties describe only the current state.
     pub(crate) fn is_permanent(self) -> bool {
-        #[cfg(feature = "additions")]
         if matches!(
             self,
             Property::CodeRuns | Property::ExecutedOnce | Property::LeaderAppendOnly | Property::LogMatching
@@ -137,7 +128,6 @@ impl Property {
 
 /// Whether a property holds so far, with a witness if it is violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Verdict {
     /// The property holds.
     Holds,
@@ -178,16 +168,12 @@ pub enum Verdict {
     /// No linearization explains the response to the call at this index.
     NoOrder(usize),
     /// This node has stopped with an error in a student's code.
-    #[cfg(feature = "additions")]
     CodeFailed(NodeId),
     /// The run is too large to decide. The property neither holds nor is violated.
-    #[cfg(feature = "additions")]
     Unchecked,
     /// This server has executed this request twice.
-    #[cfg(feature = "additions")]
     ExecutedTwice(NodeId, Value),
     /// The property is violated. These are the arguments of its description in the text catalogue, `broken-<key>`.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Violated(Vec<(&'static str, crate::protocol::Fact)>),
 }
@@ -201,7 +187,6 @@ impl Verdict {
     /// Whether the property is known to be violated.
     #[doc(hidden)]
     pub fn is_violated(&self) -> bool {
-        #[cfg(feature = "additions")]
         if *self == Verdict::Unchecked {
             return false;
         }

@@ -315,7 +315,7 @@ impl CodeCheck {
 
     /// Replays a run on the student's own code.
     fn replay(&self, root: &World, events: &[Event]) -> Option<History> {
-        let setup = Setup::of_script(root.setup().script()?.with_program_of(&self.config))?;
+        let setup = Setup::Script(root.setup().script()?.with_program_of(&self.config));
         let mut history = History::new(Rc::new(setup));
         events.iter().try_for_each(|event| history.act(event).map(drop)).ok().map(|()| history)
     }
@@ -329,5 +329,5 @@ impl CodeCheck {
 }
 
 fn cluster(config: &Config, proposers: u8, acceptors: u8) -> Setup {
-    Setup::of_script(config.resized(proposers, acceptors)).expect("the code came from such a cluster")
+    Setup::Script(config.resized(proposers, acceptors))
 }

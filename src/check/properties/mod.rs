@@ -81,7 +81,6 @@ pub fn judge(property: Property, world: &World) -> Verdict {
             world.running_conflict().map_or(Verdict::Holds, |[a, b]| Verdict::NoPrefix(a, b))
         }
         Property::SlotAgreement => ledger.slots.breach.clone().map_or(Verdict::Holds, Verdict::SlotBroken),
-        #[cfg(feature = "additions")]
         Property::CodeRuns => {
             first_error(world).map_or(Verdict::Holds, |(node, _)| Verdict::CodeFailed(node))
         }

@@ -6,9 +6,7 @@ pub(crate) mod commit;
 pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
-#[cfg(feature = "additions")]
 pub(crate) mod raft;
-#[cfg(feature = "additions")]
 mod script;
 pub(crate) mod synod;
 
@@ -26,9 +24,7 @@ pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
         Setup::Bank(config) => bank::checks(config),
         Setup::Ladder(config) => ladder::checks(config),
         Setup::Pmmc(config) => pmmc::checks(config),
-        #[cfg(feature = "additions")]
         Setup::Script(config) => script::checks(config),
-        #[cfg(feature = "additions")]
         Setup::Raft(config) => raft::checks(config),
     }
 }
@@ -40,9 +36,7 @@ pub(super) fn judge(property: Property, world: &World) -> Verdict {
         Property::UnanimousCommit => commit::properties::unanimous_commit(world),
         Property::NonBlocking => commit::properties::non_blocking(world),
         Property::Linearizable => pmmc::linearizability::judge(world),
-        #[cfg(feature = "additions")]
         Property::ExecutedOnce => ladder::textbook::executed_once(world),
-        #[cfg(feature = "additions")]
         _ if raft::properties::ALL.contains(&property) => raft::properties::judge(property, world),
         _ => unreachable!("no protocol evaluates {property:?}"),
     }
@@ -50,7 +44,6 @@ pub(super) fn judge(property: Property, world: &World) -> Verdict {
 
 /// Returns a fingerprint of the node state that such a property reads, if it reads only a part.
 pub(super) fn view(property: Property, node: &Node) -> Option<u64> {
-    #[cfg(feature = "additions")]
     match property {
         Property::CodeRuns => return Some(node.script().is_some_and(|node| node.error().is_some()).into()),
         Property::ExecutedOnce => return Some(crate::sim::fingerprint_of(&node.executed())),

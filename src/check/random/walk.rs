@@ -166,9 +166,7 @@ impl<'a> Walk<'a> {
                 events = vec![Event::Crash(node), Event::Restart(node)];
             }
         } else if self.scope.unreliable_disks.contains(node) && rng.up_to(999) < DISK_LOSS_RATE {
-            events.push(Event::Crash(node));
-            events.extend(Event::wipe(node));
-            events.push(Event::Restart(node));
+            events.extend([Event::Crash(node), Event::Wipe(node), Event::Restart(node)]);
         }
         self.planned.extend(events.into_iter().rev().map(|event| Move::Event(event, None)));
     }

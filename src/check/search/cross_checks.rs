@@ -39,7 +39,7 @@ pub fn interned_search_matches_plain_state_counts_in_ci() {
     let no_faults = "proposals=2 timers=2 depth=5 memory=2000";
     let all_faults =
         "proposals=2 timers=1 crashes=1 restarts=1 drops=1 duplicates=1 partitions=1 depth=3 memory=2000";
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let root = World::new(Rc::new(Setup::usual(key).expect("the protocol exists")));
         for bounds in [no_faults, all_faults] {
             let bounds = Bounds::parse(bounds).expect("the bounds are valid");

@@ -7,7 +7,6 @@ use crate::lesson::math::typeset;
 use crate::lesson::playing::run;
 use crate::lesson::prose::MathStyle;
 use crate::lesson::references::survey;
-#[cfg(feature = "additions")]
 use crate::lesson::script::earlier::{is_election_claim, readings as earlier_readings};
 use crate::lesson::script::given::with_search_budget;
 use crate::lesson::script::line;
@@ -77,11 +76,6 @@ pub(crate) fn could_be_repaired(text: &str) -> bool {
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
 }
 
-#[cfg(not(feature = "additions"))]
-fn earlier_readings(_: &Lesson) -> Vec<(Lesson, Vec<LessonError>)> {
-    Vec::new()
-}
-
 /// Parses a lesson. If it holds only as an earlier release played it, it is read that way, with a warning.
 fn read_stored(
     slug: &str,
@@ -102,7 +96,6 @@ fn read_stored(
     }
     match current.as_ref().map(|lesson| (lesson, run_stored(lesson))) {
         Ok((_, Ok(_))) => return current,
-        #[cfg(feature = "additions")]
         Ok((lesson, Err(failure))) if is_election_claim(lesson, &failure) => return current,
         _ => {}
     }
@@ -196,7 +189,7 @@ fn read_parts(
                         warnings.extend(lint::script(&setup, content));
                     }
                     Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content, catalogue)?)),
-                    Fence::Task => part.items.push(task::parse(&notation, content, catalogue)?.into()),
+                    Fence::Task => part.items.push(Item::Task(task::parse(&notation, content, catalogue)?)),
                     Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
                     Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
                 }
@@ -207,7 +200,6 @@ fn read_parts(
     if parts.is_empty() {
         parts.push(untitled());
     }
-    #[cfg(feature = "additions")]
     super::timing::start_clock(&mut parts, &setup, &front.timing)?;
     let front::Front { deck, chapter, summary, terms, beside, .. } = front;
     let beside = beside.map(|view| view.to_string());

@@ -239,7 +239,7 @@ impl<'a> Entries<'a> {
 
     /// Returns the protocol's default cluster, or `None` for `synod`, whose nodes are listed by role.
     fn protocol(&self) -> Result<Option<Setup>, LessonError> {
-        let key = self.choose("protocol", Setup::keys().map(|key| (key, key)))?;
+        let key = self.choose("protocol", Setup::KEYS.into_iter().map(|key| (key, key)))?;
         Ok(Setup::usual(key).filter(|setup| setup.apart().is_none()))
     }
 
@@ -291,7 +291,7 @@ impl<'a> Entries<'a> {
         let keys: Vec<TimingKey> = TimingKey::all().filter(is_listed).filter(|_| !is_note).collect();
         let is_on = keys.contains(&TimingKey::Delays) || keys.contains(&TimingKey::Timeouts);
         let untimed = setup.filter(|setup| !setup.can_be_timed());
-        if is_on && untimed.is_none() && cfg!(feature = "additions") {
+        if is_on && untimed.is_none() {
             return keys;
         }
         for (key, _) in keys.iter().filter_map(|key| self.values.remove(&key.name())) {

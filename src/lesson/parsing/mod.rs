@@ -15,5 +15,4 @@ pub(super) mod structure;
 mod task;
 pub(super) mod yaml;
 mod yaml_tree;
-#[cfg(feature = "additions")]
 mod timing;

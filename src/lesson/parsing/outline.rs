@@ -56,7 +56,7 @@ pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outli
                 }
                 match fence {
                     Fence::Run => holds.extend(content.lines().filter_map(|line| verdict(&notation, line))),
-                    Fence::Task if !cfg!(feature = "additions") || !task::has_goal(content) => {}
+                    Fence::Task if !task::has_goal(content) => {}
                     Fence::Ask | Fence::Task => {
                         outline.graded_ids.push(fence_id(&source, content).map(str::to_owned));
                     }

@@ -58,8 +58,6 @@ pub(super) fn parse(
             Entry::Text => task.text = text.read(block, catalogue)?,
             Entry::Hint => task.hints.push(text.read(block, catalogue)?),
             Entry::Explanation => task.explanation.extend(text.read(block, catalogue)?),
-            // Only the text is kept then, and the facts may need that feature.
-            Entry::Goal | Entry::Fail if cfg!(not(feature = "additions")) => {}
             Entry::Goal => {
                 for line in text.lines {
                     task.goal.extend(draft::facts(notation, line)?);

@@ -60,7 +60,6 @@ fn expectations(item: &Item) -> Vec<&Expectation> {
 /// Returns the facts after `possible` or `impossible`, or else the expectation itself.
 fn facts(expectation: &Expectation) -> &[Expectation] {
     match &expectation.wish {
-        #[cfg(feature = "additions")]
         Wish::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
         _ => std::slice::from_ref(expectation),
     }
@@ -71,7 +70,6 @@ fn exists(start: &World, command: &Command) -> bool {
     let setup = start.setup();
     match command {
         Command::Multicast(command, _) => exists(start, command),
-        #[cfg(feature = "additions")]
         Command::Sending(command, ..) => exists(start, command),
         Command::PrepareNext(node) => setup.has_act(*node, Act::Prepare { round: 1 }),
         Command::Act(node, about, value) => setup.has_act(*node, about.act()) && value.is_sound(),

@@ -14,7 +14,6 @@ const QUIET_MAX: u32 = 5_000;
 
 /// A script command. It resolves to one event or to a sequence, such as one event for each message of a kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Command {
     /// Applies this event.
     Happen(Event),
@@ -36,46 +35,35 @@ pub enum Command {
     /// The events that lead to the state in which the lesson opens: that of its `given` lines, with its timing set.
     Given(Vec<Event>),
     /// Restarts a node, after crashing it if it is running.
-    #[cfg(feature = "additions")]
     Reboot(NodeId),
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
-    #[cfg(feature = "additions")]
     Wipe(NodeId),
     /// Repeats the latest request with this text. A request in [`Command::Happen`] is a new one.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Retry(NodeId, Value),
     /// Gives a node a request without a sequence number, so that only its text identifies it.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Submit(NodeId, Value),
     /// Like [`Command::MoveEvery`], for the messages of a kind with these arguments, or else for all messages.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     MoveAll(Verb, Option<(MessageKind, Value)>),
     /// A node's step, which must send a message of this kind with these arguments.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Sending(Box<Command>, MessageKind, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
-    #[cfg(feature = "additions")]
     Together,
     /// Lets time pass, or changes the timing.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     Clock(super::clock::ClockCommand),
     /// Runs the clock to a time, and then another command.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     At(Box<Appointment>),
     /// A command with the meaning that it had in the first release with a clock.
-    #[cfg(feature = "additions")]
     #[doc(hidden)]
     UnderFirstClock(Box<Command>),
 }
 
 /// A command with its time. See `timeline.rs`.
-#[cfg(feature = "additions")]
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Appointment {
@@ -146,7 +134,6 @@ impl Command {
     ) -> Result<Vec<Event>, String> {
         let events = self.bare_events(notation, world)?;
         Ok(match (self, world.time()) {
-            #[cfg(feature = "additions")]
             (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) => events,
             (_, Some(now)) => world.all_at(now, events),
             (_, None) => events,
@@ -157,7 +144,6 @@ impl Command {
     #[allow(unused_variables, reason = "depends on the feature")]
     pub(in crate::lesson) fn unmatched_retry(&self, world: &World) -> Option<&str> {
         match self {
-            #[cfg(feature = "additions")]
             Command::Retry(node, value) => {
                 Some(value.as_str()).filter(|text| world.retried_request(*node, text).is_none())
             }
@@ -169,7 +155,6 @@ impl Command {
     pub(super) fn bare_events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events: Vec<Event> = match self {
             Command::MoveEvery(verb, kind) => verb.events(world, |packet| packet.message.kind() == *kind),
-            #[cfg(feature = "additions")]
             Command::MoveAll(verb, written) => verb.events(world, |packet| {
                 written.as_ref().is_none_or(|(kind, text)| is_described(notation, packet, *kind, text))
             }),
@@ -181,24 +166,18 @@ impl Command {
                 nodes.sort_unstable();
                 nodes.into_iter().map(|node| Event::Fire(node, *timer)).collect()
             }
-            #[cfg(feature = "additions")]
             Command::Together => return Ok(Vec::new()),
-            #[cfg(feature = "additions")]
             Command::Clock(command) => return command.events(notation, world),
-            #[cfg(feature = "additions")]
             Command::At(appointment) => return appointment.events(notation, world),
-            #[cfg(feature = "additions")]
             Command::UnderFirstClock(command) => return command.events_under_first_clock(notation, world),
             Command::Given(events) if world.steps() == 0 => return Ok(events.clone()),
             Command::Given(_) => return Err(say("lesson-given-late", &[])),
             Command::Multicast(command, to) => {
                 return multicast(notation, world, command.event(notation, world)?, *to);
             }
-            #[cfg(feature = "additions")]
             Command::Reboot(node) if !world.is_down(*node) => {
                 vec![Event::Crash(*node), Event::Restart(*node)]
             }
-            #[cfg(feature = "additions")]
             Command::Wipe(node) if !world.is_down(*node) => {
                 vec![Event::Crash(*node), Event::Wipe(*node), Event::Restart(*node)]
             }
@@ -224,28 +203,20 @@ impl Command {
     /// Resolves a command that has exactly one event.
     fn event(&self, notation: &Notation<'_>, world: &World) -> Result<Event, String> {
         match self {
-            #[cfg(feature = "additions")]
             Command::Happen(Event::Request(node, value)) => Ok(world.new_request(*node, value.as_str())),
-            #[cfg(feature = "additions")]
             Command::Retry(node, value) if let Some(retry) = world.retried_request(*node, value.as_str()) => {
                 Ok(retry)
             }
-            #[cfg(feature = "additions")]
             Command::Retry(node, _) if world.retries_only_by_timer() => Ok(Event::Fire(*node, Timer::Retry)),
-            #[cfg(feature = "additions")]
             Command::Retry(node, value) | Command::Submit(node, value) => {
                 Ok(world.submission(*node, value.clone()))
             }
             Command::Happen(event) => Ok(event.clone()),
-            #[cfg(feature = "additions")]
             Command::Reboot(node) => Ok(Event::Restart(*node)),
-            #[cfg(feature = "additions")]
             Command::Wipe(node) => Ok(Event::Wipe(*node)),
-            #[cfg(feature = "additions")]
             Command::Sending(command, kind, text) => {
                 sending_only(notation, world, command.event(notation, world)?, *kind, text)
             }
-            #[cfg(feature = "additions")]
             Command::Together
             | Command::Clock(_)
             | Command::At(_)
@@ -324,7 +295,6 @@ pub(super) fn split_receivers<'a>(notation: &Notation<'_>, text: &'a str) -> Opt
 }
 
 /// Returns the event, unless it would send a message of this kind with other arguments.
-#[cfg(feature = "additions")]
 fn sending_only(
     notation: &Notation<'_>,
     world: &World,
@@ -343,7 +313,6 @@ fn sending_only(
     }
 }
 
-#[cfg(feature = "additions")]
 fn is_described(notation: &Notation<'_>, packet: &Packet, kind: MessageKind, text: &Value) -> bool {
     let arguments = super::arguments::Arguments::parse(notation, kind, text.as_str());
     packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, packet))

@@ -1,9 +1,7 @@
 //! Parses a lesson's expectations and checks them against the run.
 
-#[cfg(feature = "additions")]
 pub(in crate::lesson) mod claim;
 
-#[cfg(feature = "additions")]
 pub use claim::Claim;
 
 use super::command::{Command, in_flight as list_in_flight};
@@ -33,7 +31,6 @@ pub struct Expectation {
 
 /// A condition that a lesson can expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Wish {
     /// The node's fields have these values.
     Fields(NodeId, Vec<FieldWish>),
@@ -58,7 +55,6 @@ pub enum Wish {
     /// These acceptor states are reachable from the initial state (`true`) or unreachable (`false`).
     Reachable(AcceptorStates, bool),
     /// A claim about a slot, a ballot or the possible continuations holds.
-    #[cfg(feature = "additions")]
     Claim(Claim),
 }
 
@@ -88,7 +84,6 @@ impl Expectation {
         match &self.wish {
             Wish::Property(property, _) => property.applies_to(setup),
             Wish::Chosen(_) => setup.quorums().is_some(),
-            #[cfg(feature = "additions")]
             Wish::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
             Wish::Leaders(_) => Property::OneLeader.applies_to(setup),
             _ => true,
@@ -118,7 +113,6 @@ impl Expectation {
                 let verdict = judge(*property, evidence.world);
                 !verdict.holds() && !verdict.is_violated()
             }
-            #[cfg(feature = "additions")]
             Wish::Claim(claim) => claim.is_undecided(evidence),
             _ => false,
         }
@@ -133,15 +127,12 @@ impl Expectation {
         };
         match &self.wish {
             Wish::Chosen(values) => world.ledger().all_chosen().any(|proposal| is_unlisted(values, proposal)),
-            #[cfg(feature = "additions")]
             Wish::Claim(Claim::ChosenIn(slot, values)) => world
                 .ledger()
                 .slots
                 .page(*slot)
                 .is_some_and(|page| page.chosen.iter().any(|proposal| is_unlisted(values, proposal))),
-            #[cfg(feature = "additions")]
             Wish::Claim(Claim::Messages(count)) => world.costs().messages > *count,
-            #[cfg(feature = "additions")]
             Wish::Claim(Claim::Clock(claim)) => claim.is_past(world),
             Wish::Property(property, true) => {
                 property.is_permanent() && judge(*property, world).is_violated()
@@ -153,7 +144,6 @@ impl Expectation {
     /// Returns a warning if `impossible` names a value that does not occur in the run, as a misspelt one would.
     pub(in crate::lesson) fn unknown_value(&self, world: &World) -> Option<LessonError> {
         match &self.wish {
-            #[cfg(feature = "additions")]
             Wish::Claim(claim) => {
                 let value = claim.unknown_value(world)?;
                 Some(self.place.error("lesson-unknown-value", &[("text", value.into())]))
@@ -223,7 +213,6 @@ impl Evidence<'_> {
             }
             Wish::Reachable(states, expected) => states.contradiction(*expected),
             Wish::Refused(commands) => self.allows(commands),
-            #[cfg(feature = "additions")]
             Wish::Claim(claim) => claim.contradiction(self),
         };
         found.map(|found| (expectation.place, found))
@@ -315,7 +304,6 @@ impl Evidence<'_> {
         commands.iter().find_map(|command| match command.events(&self.notation, self.world) {
             // The node cannot act on this request, so the command is refused as expected.
             Err(_) if matches!(command, Command::Act(..)) => None,
-            #[cfg(feature = "additions")]
             Err(_) if matches!(command, Command::Sending(..)) => None,
             Err(why) => Some(why),
             Ok(events) => {
@@ -342,7 +330,6 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     }
     let is_node = notation.setup.node_named(first.text.trim_end_matches(':')).is_some();
     let keyword = if is_node { first.text.to_owned() } else { first.text.to_lowercase() };
-    #[cfg(feature = "additions")]
     if let Some(claim) = claim::parse(notation, text).filter(|_| !is_node) {
         return Ok(Expectation { text: text.text.to_owned(), place: text.place, wish: Wish::Claim(claim?) });
     }

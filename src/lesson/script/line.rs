@@ -40,10 +40,7 @@ pub enum Order {
 
 impl Order {
     pub(in crate::lesson) fn starts_group(&self) -> bool {
-        #[cfg(feature = "additions")]
-        return matches!(self, Order::Do(commands) if commands[..] == [Command::Together]);
-        #[cfg(not(feature = "additions"))]
-        false
+        matches!(self, Order::Do(commands) if commands[..] == [Command::Together])
     }
 
     /// Whether the reader steps through this line.
@@ -78,8 +75,7 @@ fn is_given(notation: Option<&Notation<'_>>, line: Span<'_>) -> bool {
 
 /// Parses the content of a `run` block.
 pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
-    let lines: Vec<_> =
-        instructions(block).filter(|line| cfg!(feature = "additions") || !line.is("together")).collect();
+    let lines: Vec<_> = instructions(block).collect();
     let is_given = |line: &Span<'_>| is_given(Some(notation), *line);
     lines
         .chunk_by(|a, b| is_given(a) && is_given(b))
@@ -103,9 +99,7 @@ fn parse_line(notation: &Notation<'_>, text: Span<'_>) -> Result<Line, LessonErr
             Order::Expect(expect::parse(notation, rest)?)
         }
         _ if text.is("answer") => Order::Answer,
-        #[cfg(feature = "additions")]
         _ if text.is("together") => Order::Do(vec![Command::Together]),
-        #[cfg(feature = "additions")]
         (word, rest) if first_word(notation, word) == "wait" && rest.word().0.is("until") => {
             Order::Do(vec![Command::Clock(expect::claim::time::wait_until(notation, rest.word().1)?)])
         }

@@ -1,7 +1,6 @@
 //! The language of `run` blocks: commands, message patterns, expectations and predicates.
 
 pub(super) mod arguments;
-#[cfg(feature = "additions")]
 pub(super) mod clock;
 pub(super) mod command;
 pub(super) mod expect;
@@ -15,7 +14,5 @@ pub(super) mod predicate;
 pub(super) mod record;
 pub(super) mod synonyms;
 pub(super) mod syntax;
-#[cfg(feature = "additions")]
 pub(super) mod earlier;
-#[cfg(feature = "additions")]
 pub(super) mod timeline;

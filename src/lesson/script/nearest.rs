@@ -96,9 +96,7 @@ impl Search<'_> {
             Command::Happen(Event::Crash(node)) => vec![Event::Restart(*node)],
             Command::Happen(Event::Restart(node)) => vec![Event::Crash(*node)],
             Command::Multicast(command, _) => self.candidates(command),
-            #[cfg(feature = "additions")]
             Command::Sending(command, ..) => self.candidates(command),
-            #[cfg(feature = "additions")]
             Command::MoveAll(verb, Some((kind, _))) => self.near_kind(*verb, *kind),
             _ => Vec::new(),
         }

@@ -377,7 +377,8 @@ mod tests {
 
     #[test]
     fn every_printed_message_parses_as_a_pattern() {
-        let usual = Setup::keys().filter_map(Setup::usual).map(|setup| (Rc::new(setup), Terms::Standard));
+        let usual =
+            Setup::KEYS.into_iter().filter_map(Setup::usual).map(|setup| (Rc::new(setup), Terms::Standard));
         let mut failures = Vec::new();
         for (seed, (setup, terms)) in
             (0..).zip(usual.chain(library().iter().map(|lesson| (Rc::clone(&lesson.setup), lesson.terms))))

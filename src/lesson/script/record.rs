@@ -1,6 +1,5 @@
 //! Writes a lesson that replays a recorded run. Every generated line is checked with the parser.
 
-#[cfg(feature = "additions")]
 use super::clock::wait_line;
 use super::command::Verb;
 use super::expect::{self, Evidence};
@@ -62,11 +61,6 @@ pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, us
     script_lines.extend(recorder.outcomes(world(0), world(end)));
     write_part(&mut text, &part, &script_lines);
     Ok(text)
-}
-
-#[cfg(not(feature = "additions"))]
-fn wait_line(_: &World, _: &[&Event]) -> Option<(String, usize)> {
-    None
 }
 
 /// Prefixes a move's line with its time, if the move advances the clock.
@@ -150,7 +144,6 @@ impl Recorder<'_> {
     fn script_line(&self, world: &World, event: &Event) -> Option<String> {
         let name = |node: NodeId| self.notation.setup.name(node);
         let line = match event.bare() {
-            #[cfg(feature = "additions")]
             request @ Event::Request(node, value) if *request != world.new_request(*node, value.as_str()) => {
                 let is_retry = world.retried_request(*node, value.as_str()).as_ref() == Some(request);
                 format!("{} {} {value}", name(*node), if is_retry { "retries" } else { "submits" })
@@ -164,9 +157,7 @@ impl Recorder<'_> {
             }
             Event::Crash(node) => format!("crash {}", name(*node)),
             Event::Restart(node) => format!("restart {}", name(*node)),
-            #[cfg(feature = "additions")]
             Event::Wipe(node) => format!("wipe {}", name(*node)),
-            #[cfg(feature = "additions")]
             Event::Clock(event) => super::clock::script_line(world, event)?,
             Event::Cut(link) => format!("cut {} - {}", name(link.low), name(link.high)),
             Event::Mend(link) => format!("mend {} - {}", name(link.low), name(link.high)),

@@ -28,13 +28,11 @@ pub(in crate::lesson) fn commands(
         let patterns = pattern::parse(notation, rest)?;
         return Ok(patterns.into_iter().map(|pattern| Command::Move(verb, pattern)).collect());
     }
-    #[cfg(feature = "additions")]
     if let Some(command) = super::clock::ClockCommand::parse(notation, &first, rest)
         && notation.setup.node_named(&first).is_none()
     {
         return Ok(vec![Command::Clock(command?)]);
     }
-    #[cfg(feature = "additions")]
     if first == "at" && notation.setup.node_named(&first).is_none() {
         return appointments(notation, rest);
     }
@@ -69,7 +67,6 @@ fn move_every(notation: &Notation<'_>, verb: Verb, text: Span<'_>) -> Result<Com
         let singular = text.text.strip_suffix(" messages").or(text.text.strip_suffix('s'));
         singular.and_then(|name| synonyms::kind(notation, name)).ok_or(error)
     });
-    #[cfg(feature = "additions")]
     if of_kind.is_err() && synonyms::arrow(text).is_none() {
         if ["", "message", "messages"].iter().any(|word| text.is(word)) {
             return Ok(Command::MoveAll(verb, None));
@@ -82,7 +79,6 @@ fn move_every(notation: &Notation<'_>, verb: Verb, text: Span<'_>) -> Result<Com
 }
 
 /// Parses the text after `at`, such as `7 ms deliver prepare P -> A`.
-#[cfg(feature = "additions")]
 fn appointments(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
     const PUNCTUATION: [char; 2] = [':', ','];
     let (number, rest) = text.word();
@@ -110,11 +106,7 @@ fn fault(keyword: &str) -> Option<fn(NodeId) -> Command> {
     Some(match keyword {
         "crash" => |node| Command::Happen(Event::Crash(node)),
         "restart" => |node| Command::Happen(Event::Restart(node)),
-        #[cfg(not(feature = "additions"))]
-        "reboot" => |node| Command::Happen(Event::Restart(node)),
-        #[cfg(feature = "additions")]
         "reboot" => Command::Reboot,
-        #[cfg(feature = "additions")]
         "wipe" => Command::Wipe,
         _ => return None,
     })
@@ -129,7 +121,6 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
     if let Some(command) = fault(verb).filter(|_| object.text.is_empty()) {
         return pattern::node(notation, name).map(command);
     }
-    #[cfg(feature = "additions")]
     if ["retries", "submits"].contains(&verb)
         && notation.setup.cluster().numbers_requests()
         && !object.text.is_empty()
@@ -156,7 +147,6 @@ fn node_action(notation: &Notation<'_>, text: Span<'_>) -> Result<Command, Lesso
         ("asks", _) if is_addressed(notation, object) => return Err(object.quoting_error("lesson-asks-whom")),
         ("prepares", "") => return Ok(Command::PrepareNext(node)),
         ("prepares", _) => Event::Act(node, Act::Prepare { round: own_round(notation, node, object)? }),
-        #[cfg(feature = "additions")]
         ("sends", _) if let Some(kind) = kind.filter(|_| !arguments.trim().is_empty()) => {
             let step = Command::Happen(Event::Act(node, sending(notation, node, object.part(kind_name))?));
             return Ok(Command::Sending(step.into(), kind, Value::new(object.text)));

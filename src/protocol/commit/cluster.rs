@@ -12,12 +12,7 @@ const PROTOCOLS: [(&str, Phases); 2] =
     [("two-phase-commit", Phases::Two), ("three-phase-commit", Phases::Three)];
 
 /// The variants of three-phase commit, and their options for the setting `termination`.
-const VARIANTS: &[Phases] = &[
-    Phases::Three,
-    Phases::ThreeWithTermination,
-    #[cfg(feature = "additions")]
-    Phases::ThreeWithStaleReports,
-];
+const VARIANTS: &[Phases] = &[Phases::Three, Phases::ThreeWithTermination, Phases::ThreeWithStaleReports];
 const TERMINATION: &[&str] = ["no", "yes", "stale-reports"].split_at(VARIANTS.len()).0;
 
 impl Config {

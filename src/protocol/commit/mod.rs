@@ -43,7 +43,6 @@ pub struct Config {
 
 /// The variant of the commit protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Phases {
     /// Two-phase commit (Gray): vote, then decision.
     Two,
@@ -53,7 +52,6 @@ pub enum Phases {
     ThreeWithTermination,
     /// Deliberate bug: like [`Phases::ThreeWithTermination`], but the backup coordinator decides on reports that may be
     /// stale.
-    #[cfg(feature = "additions")]
     ThreeWithStaleReports,
 }
 

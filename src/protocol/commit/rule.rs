@@ -90,40 +90,9 @@ rules! {
     /// Every node has restarted without a decision, so the transaction commits.
     CommitAfterTotalFailure {} = "commit-after-total-failure";
     /// The newly elected backup coordinator asks for the current states.
-    PollAfresh {} = "poll-afresh" if "additions";
+    PollAfresh {} = "poll-afresh";
     /// A node that has reported READY asks an earlier coordinator to repeat its pre-commit.
-    DoubtPreCommit { from: Node(NodeId) } = "doubt-pre-commit" if "additions";
+    DoubtPreCommit { from: Node(NodeId) } = "doubt-pre-commit";
     /// A coordinator repeats its pre-commit.
-    RepeatPreCommit { from: Node(NodeId) } = "repeat-pre-commit" if "additions";
-}
-
-#[cfg(feature = "additions")]
-impl Rule {
-    pub(super) fn poll_afresh() -> Self {
-        Rule::PollAfresh {}
-    }
-
-    pub(super) fn doubt_pre_commit(from: NodeId) -> Self {
-        Rule::DoubtPreCommit { from }
-    }
-
-    pub(super) fn repeat_pre_commit(from: NodeId) -> Self {
-        Rule::RepeatPreCommit { from }
-    }
-}
-
-/// The closest released rules.
-#[cfg(not(feature = "additions"))]
-impl Rule {
-    pub(super) fn poll_afresh() -> Self {
-        Rule::PollStates {}
-    }
-
-    pub(super) fn doubt_pre_commit(from: NodeId) -> Self {
-        Rule::TellDoubt { state: NodeState::Ready, from }
-    }
-
-    pub(super) fn repeat_pre_commit(_: NodeId) -> Self {
-        Rule::BackupPreCommits {}
-    }
+    RepeatPreCommit { from: Node(NodeId) } = "repeat-pre-commit";
 }

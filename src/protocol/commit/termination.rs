@@ -114,7 +114,7 @@ impl Terminating {
             }
             // Our addition: repeating a doubted pre-commit shows that its sender was still up.
             (Message::State(NodeState::Ready), _) if is_careful && self.awaits_ack(ctx, from) => {
-                out.rule(Rule::repeat_pre_commit(from));
+                out.rule(Rule::RepeatPreCommit { from });
                 out.send(from, Message::PreCommit);
             }
             (Message::Ack, Stage::PreCommitting(mut waiting)) => {
@@ -151,7 +151,7 @@ impl Terminating {
             // A backup may have aborted because of this node's report. It did so only if the sender had crashed.
             NodeState::Ready if self.doubted.contains(from) => {
                 self.doubted.remove(from);
-                out.rule(Rule::doubt_pre_commit(from));
+                out.rule(Rule::DoubtPreCommit { from });
                 out.send(from, Message::State(NodeState::Ready));
             }
             // If this node's report was stale, the backup still needs an acknowledgement, or it would presume a crash.
@@ -204,7 +204,7 @@ impl Terminating {
             out.set_timer(Timer::Timeout);
             self.stage = Stage::Idle;
         } else if needs_reports && !ctx.config.trusts_stale_reports() {
-            out.rule(Rule::poll_afresh());
+            out.rule(Rule::PollAfresh {});
             site.ask_only(poll.operational.iter(), out);
             self.stage = Stage::Collecting(Poll::of(poll.operational));
         } else {

@@ -1,6 +1,6 @@
 //! The rules of the election; a leader that drives Paxos also applies those of single-decree Paxos.
 
-use crate::protocol::{Bug, Cited, Fact, synod};
+use crate::protocol::{Cited, Fact, synod};
 
 /// A rule that a handler applied.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -41,10 +41,6 @@ impl Cited for Rule {
             Rule::Election(rule) => rule.facts(),
             Rule::Paxos(rule) => rule.facts(),
         }
-    }
-
-    fn bug(&self) -> Option<Bug> {
-        if let Rule::Paxos(rule) = self { rule.bug() } else { None }
     }
 }
 

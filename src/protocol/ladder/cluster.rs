@@ -129,7 +129,6 @@ impl Config {
 }
 
 impl Cluster for Config {
-    #[cfg(feature = "additions")]
     fn written_operation(&self, command: &Value) -> Option<&str> {
         Config::written_operation(self, command)
     }

@@ -140,7 +140,7 @@ impl Server {
         self.resend.remove(&slot);
         let value = request.value.clone();
         out.rule(if ctx.config.is_no_op(&value) {
-            Rule::fill_gap(slot)
+            Rule::FillGap { slot }
         } else {
             Rule::ResendReported { value, slot }
         });

@@ -44,7 +44,7 @@ impl Server {
         ctx.config.observe(Observation::LearnedIn(self.done, value.clone()), out);
         self.pending.retain(|other| other.value != value);
         if ctx.config.is_no_op(&value) {
-            return out.rule(Rule::skip_no_op(self.done));
+            return out.rule(Rule::SkipNoOp { slot: self.done });
         }
         if self.executed.contains(&value) {
             if !ctx.config.textbook().executes_duplicates {

@@ -95,149 +95,116 @@ rules! {
     /// The new leader resends a reported entry.
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
     /// The deliberate bug: a server replaces the command of an executed slot.
-    OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed" if "additions";
+    OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed";
     /// A new leader fills a gap with a no-op.
-    FillGap { slot: Count(u32) } = "fill-gap" if "additions";
+    FillGap { slot: Count(u32) } = "fill-gap";
     /// A server passes a slot that holds a no-op.
-    SkipNoOp { slot: Count(u32) } = "pass-no-op" if "additions";
+    SkipNoOp { slot: Count(u32) } = "pass-no-op";
     /// The leader has a quorum of votes for its proposal.
-    KnowChosen { value: Value(Value), slot: Count(u32), commit: Count(u32) } = "leader-knows-chosen" if "additions";
+    KnowChosen { value: Value(Value), slot: Count(u32), commit: Count(u32) } = "leader-knows-chosen";
     /// The leader sends its commit index.
-    SendHeartbeat { commit: Count(u32) } = "send-commit-index" if "additions";
+    SendHeartbeat { commit: Count(u32) } = "send-commit-index";
     /// A server receives a heartbeat from the current leader.
-    FollowLeader { leader: Node(NodeId), round: Ballot(Ballot) } = "follow-leader" if "additions";
+    FollowLeader { leader: Node(NodeId), round: Ballot(Ballot) } = "follow-leader";
     /// A server ignores a heartbeat from an old leader.
-    IgnoreHeartbeat { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-heartbeat" if "additions";
+    IgnoreHeartbeat { round: Ballot(Ballot), promised: Ballot(Ballot) } = "ignore-old-heartbeat";
     /// A follower marks its vote in the leader's ballot as chosen.
-    MarkChosen { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-chosen" if "additions";
+    MarkChosen { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-chosen";
     /// The deliberate bug: a follower marks its vote in another ballot as chosen.
-    MarkUnchecked { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-unchecked" if "additions";
+    MarkUnchecked { value: Value(Value), slot: Count(u32), round: Ballot(Ballot) } = "mark-unchecked";
     /// A follower asks for a chosen slot in which its vote has another ballot.
-    DoubtVote { value: Value(Value), slot: Count(u32), round: Ballot(Ballot), leader: Node(NodeId) } = "doubt-vote" if "additions";
+    DoubtVote { value: Value(Value), slot: Count(u32), round: Ballot(Ballot), leader: Node(NodeId) } = "doubt-vote";
     /// A follower asks for a chosen slot in which it has no vote.
-    AskForSlot { slot: Count(u32), leader: Node(NodeId) } = "ask-for-slot" if "additions";
+    AskForSlot { slot: Count(u32), leader: Node(NodeId) } = "ask-for-slot";
     /// A server outside the configuration asks every server for a slot.
-    AskEveryone { slot: Count(u32) } = "ask-everyone" if "additions";
+    AskEveryone { slot: Count(u32) } = "ask-everyone";
     /// A server answers with a chosen command.
-    SendChosen { value: Value(Value), slot: Count(u32), to: Node(NodeId) } = "send-chosen" if "additions";
+    SendChosen { value: Value(Value), slot: Count(u32), to: Node(NodeId) } = "send-chosen";
     /// A server does not know the command that it is asked for.
-    CannotAnswer { slot: Count(u32), to: Node(NodeId) } = "cannot-answer" if "additions";
+    CannotAnswer { slot: Count(u32), to: Node(NodeId) } = "cannot-answer";
     /// A server learns a chosen command that it has asked for.
-    LearnSlot { value: Value(Value), slot: Count(u32) } = "learn-slot" if "additions";
+    LearnSlot { value: Value(Value), slot: Count(u32) } = "learn-slot";
     /// A server ignores a message about a slot whose command it knows.
-    KnowSlot { slot: Count(u32) } = "know-slot" if "additions";
+    KnowSlot { slot: Count(u32) } = "know-slot";
     /// A server executes the chosen command of its next slot.
-    ExecuteChosen { value: Value(Value) } = "execute-chosen" if "additions";
+    ExecuteChosen { value: Value(Value) } = "execute-chosen";
     /// A server learns where the new configuration starts.
-    ScheduleMembers { slot: Count(u32) } = "schedule-members" if "additions";
+    ScheduleMembers { slot: Count(u32) } = "schedule-members";
     /// A server has executed the last slot of the old configuration.
-    ChangeMembers { slot: Count(u32) } = "change-members" if "additions";
+    ChangeMembers { slot: Count(u32) } = "change-members";
     /// The old configuration's leader steps down.
-    StepDown {} = "leave-leadership" if "additions";
+    StepDown {} = "leave-leadership";
     /// The deliberate bug: an old server switches itself off.
-    Retire {} = "retire-early" if "additions";
+    Retire {} = "retire-early";
     /// A retired server ignores a message.
-    IgnoreRetired {} = "ignore-retired" if "additions";
+    IgnoreRetired {} = "ignore-retired";
     /// The deliberate bug: a server answers a read from its own state.
-    ReadOwnState { value: Value(Value), result: Value(Value) } = "read-own-state" if "additions";
+    ReadOwnState { value: Value(Value), result: Value(Value) } = "read-own-state";
     /// A client sends a request to the server that it takes for the leader.
-    SendRequest { value: Value(Value), to: Node(NodeId) } = "send-request" if "additions";
+    SendRequest { value: Value(Value), to: Node(NodeId) } = "send-request";
     /// A client sends its request again, to every server.
-    RetryRequest { value: Value(Value) } = "retry-request" if "additions";
+    RetryRequest { value: Value(Value) } = "retry-request";
     /// A server sends a request's result.
-    SendResult { value: Value(Value), to: Node(NodeId) } = "send-result" if "additions";
+    SendResult { value: Value(Value), to: Node(NodeId) } = "send-result";
     /// A client receives the result of its request.
-    TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply" if "additions";
+    TakeReply { value: Value(Value), result: Value(Value), from: Node(NodeId) } = "take-reply";
     /// A client ignores a reply to a request that is no longer pending.
-    IgnoreReply { from: Node(NodeId) } = "ignore-reply" if "additions";
+    IgnoreReply { from: Node(NodeId) } = "ignore-reply";
     /// A server that does not lead ignores a read.
-    IgnoreRead { value: Value(Value) } = "ignore-read" if "additions";
+    IgnoreRead { value: Value(Value) } = "ignore-read";
     /// The leader notes its commit index for a read.
-    NoteRead { value: Value(Value), commit: Count(u32) } = "note-read" if "additions";
+    NoteRead { value: Value(Value), commit: Count(u32) } = "note-read";
     /// A read must wait until the new leader has executed the slots that it recovered.
-    AwaitRecovery { value: Value(Value), slot: Count(u32) } = "await-recovery" if "additions";
+    AwaitRecovery { value: Value(Value), slot: Count(u32) } = "await-recovery";
     /// The leader asks the others to confirm its ballot.
-    AskToConfirm { ballot: Ballot(Ballot) } = "ask-to-confirm" if "additions";
+    AskToConfirm { ballot: Ballot(Ballot) } = "ask-to-confirm";
     /// A server confirms that it has promised no higher ballot.
-    Confirm { ballot: Ballot(Ballot) } = "confirm-ballot" if "additions";
+    Confirm { ballot: Ballot(Ballot) } = "confirm-ballot";
     /// A server that has promised a higher ballot neither confirms nor grants.
-    RefuseToConfirm { ballot: Ballot(Ballot), promised: Ballot(Ballot) } = "refuse-to-confirm" if "additions";
+    RefuseToConfirm { ballot: Ballot(Ballot), promised: Ballot(Ballot) } = "refuse-to-confirm";
     /// The leader counts a confirmation.
-    CountConfirmation { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-confirmation" if "additions";
+    CountConfirmation { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-confirmation";
     /// The leader ignores a reply to an earlier round.
-    IgnoreOldRound { from: Node(NodeId), round: Count(u32), latest: Count(u32) } = "ignore-old-round" if "additions";
+    IgnoreOldRound { from: Node(NodeId), round: Count(u32), latest: Count(u32) } = "ignore-old-round";
     /// A server ignores a confirmation or a grant that it no longer needs.
-    IgnoreUnneeded { from: Node(NodeId) } = "ignore-unneeded" if "additions";
+    IgnoreUnneeded { from: Node(NodeId) } = "ignore-unneeded";
     /// The leader answers a read after a quorum has confirmed its ballot.
-    AnswerConfirmed { value: Value(Value), result: Value(Value) } = "answer-confirmed" if "additions";
+    AnswerConfirmed { value: Value(Value), result: Value(Value) } = "answer-confirmed";
     /// The leader answers a read while it holds a lease.
-    AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease" if "additions";
+    AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease";
     /// The leader starts its lease timer, and asks for grants.
-    AskForLease {} = "ask-for-lease" if "additions";
+    AskForLease {} = "ask-for-lease";
     /// A server grants the leader a lease.
-    GrantLease { leader: Node(NodeId) } = "grant-lease" if "additions";
+    GrantLease { leader: Node(NodeId) } = "grant-lease";
     /// The leader counts a grant.
-    CountGrant { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-grant" if "additions";
+    CountGrant { from: Node(NodeId), have: Count(u32), need: Count(u32) } = "count-grant";
     /// The leader has a quorum's grants.
-    HoldLease {} = "hold-lease" if "additions";
+    HoldLease {} = "hold-lease";
     /// The deliberate bug: the leader has a quorum's grants, and only now starts to count.
-    RestartLease {} = "restart-lease" if "additions";
+    RestartLease {} = "restart-lease";
     /// A server refuses a rival's prepare during its grant.
-    KeepGrant { ballot: Ballot(Ballot), leader: Node(NodeId) } = "keep-grant" if "additions";
+    KeepGrant { ballot: Ballot(Ballot), leader: Node(NodeId) } = "keep-grant";
     /// A server refuses a rival's prepare during its own lease.
-    KeepLease { ballot: Ballot(Ballot) } = "keep-lease" if "additions";
+    KeepLease { ballot: Ballot(Ballot) } = "keep-lease";
     /// A server refuses a prepare during the period after a restart.
-    KeepForgottenGrant { ballot: Ballot(Ballot) } = "keep-forgotten-grant" if "additions";
+    KeepForgottenGrant { ballot: Ballot(Ballot) } = "keep-forgotten-grant";
     /// A server does not stand while its lease timer runs.
-    WaitForGrant {} = "wait-for-grant" if "additions";
+    WaitForGrant {} = "wait-for-grant";
     /// A restarted server starts its lease timer.
-    WaitAfterRestart {} = "wait-after-restart" if "additions";
+    WaitAfterRestart {} = "wait-after-restart";
     /// A server's grant ends.
-    EndGrant {} = "end-grant" if "additions";
+    EndGrant {} = "end-grant";
     /// A server's own lease ends.
-    EndLease {} = "end-lease" if "additions";
+    EndLease {} = "end-lease";
     /// The leader steps down at the end of its lease, because it has seen a higher ballot.
-    YieldToRival { ballot: Ballot(Ballot) } = "yield-to-rival" if "additions";
+    YieldToRival { ballot: Ballot(Ballot) } = "yield-to-rival";
 }
 
-#[cfg(feature = "additions")]
 impl Rule {
-    pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
-        Rule::OverwriteExecuted { value, slot, holds }
-    }
-
-    pub(super) fn fill_gap(slot: u32) -> Self {
-        Rule::FillGap { slot }
-    }
-
-    pub(super) fn skip_no_op(slot: u32) -> Self {
-        Rule::SkipNoOp { slot }
-    }
-
     pub(super) fn reply(ctx: Context<'_>, to: NodeId, state: &Sequence) -> Self {
         match state.latest_first().next().filter(|_| ctx.config.replies_with_results()) {
             Some(value) => Rule::SendResult { value: value.clone(), to },
             None => Rule::Reply { to, state: (state.clone(), ctx.me) },
         }
-    }
-}
-
-/// The closest released rules.
-#[cfg(not(feature = "additions"))]
-impl Rule {
-    pub(super) fn overwrite_executed(value: Value, slot: u32, holds: Value) -> Self {
-        Rule::ReplaceOrder { value, slot, holds }
-    }
-
-    pub(super) fn fill_gap(slot: u32) -> Self {
-        Rule::OrderNumbered { value: Value::new(super::NO_OP), slot }
-    }
-
-    pub(super) fn skip_no_op(_: u32) -> Self {
-        Rule::SkipExecuted { value: Value::new(super::NO_OP) }
-    }
-
-    pub(super) fn reply(ctx: Context<'_>, to: NodeId, state: &Sequence) -> Self {
-        Rule::Reply { to, state: (state.clone(), ctx.me) }
     }
 }

@@ -26,12 +26,12 @@ impl Replica {
         {
             return command;
         }
-        let mut number = self.numbered();
+        let mut number = self.numbered;
         loop {
             number += 1;
             command.asked_by = Some((ctx.me, number));
             if !self.knows(ctx.config, &command) {
-                self.set_numbered(number);
+                self.numbered = number;
                 return command;
             }
         }
@@ -74,27 +74,7 @@ impl Replica {
     }
 }
 
-#[cfg(feature = "additions")]
-impl Replica {
-    pub(super) fn numbered(&self) -> u32 {
-        self.numbered
-    }
-
-    pub(super) fn set_numbered(&mut self, number: u32) {
-        self.numbered = number;
-    }
-}
-
 /// The released `Replica` has no counter, so a command number may be reused after a crash.
-#[cfg(not(feature = "additions"))]
-#[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
-impl Replica {
-    pub(super) fn numbered(&self) -> u32 {
-        0
-    }
-
-    pub(super) fn set_numbered(&mut self, _: u32) {}
-}
 
 #[cfg(test)]
 mod tests {

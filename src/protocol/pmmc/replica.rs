@@ -32,7 +32,6 @@ pub struct Replica {
     /// Whether the retransmission timer is set.
     pub retransmits: bool,
     /// The number of direct requests that the replica has numbered, kept on stable storage.
-    #[cfg(feature = "additions")]
     pub(super) numbered: u32,
 }
 
@@ -49,7 +48,6 @@ impl Replica {
             answers: Map::default(),
             configurations: vec![(config.first_slot, 0)],
             retransmits: false,
-            #[cfg(feature = "additions")]
             numbered: 0,
         }
     }
@@ -132,7 +130,7 @@ impl Replica {
     fn read_locally(&mut self, ctx: Context<'_>, command: &Command, out: &mut Out) {
         let result = self.store.apply(&ctx.config.operation(&command.value));
         out.bug(Bug::ReadsLocally);
-        out.rule(Rule::read_locally(ctx.config.in_full(&command.value), result.clone()));
+        out.rule(Rule::ReadLocally { command: ctx.config.in_full(&command.value), result: result.clone() });
         Self::respond(ctx, command, result, out);
     }
 
@@ -357,7 +355,7 @@ impl Replica {
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         let keeps = ctx.config.keeps;
         let kept = std::mem::replace(self, Replica::start(ctx.config));
-        self.set_numbered(kept.numbered());
+        self.numbered = kept.numbered;
         if keeps.decisions {
             *self = Replica {
                 slot_out: kept.slot_out,

@@ -126,18 +126,5 @@ rules! {
     /// An acceptor has not adopted the commander's ballot yet, so its answer does not count.
     LowerP2b { from: Node(NodeId), slot: Count(u32), ballot: Ballot(Ballot) } = "lower-p2b";
     /// Deliberate bug: a replica answers a read from its own state.
-    ReadLocally { command: Value(Value), result: Value(Value) } = "read-locally" if "additions";
-}
-
-impl Rule {
-    #[cfg(feature = "additions")]
-    pub(super) fn read_locally(command: Value, result: Value) -> Self {
-        Rule::ReadLocally { command, result }
-    }
-
-    /// The closest released rule.
-    #[cfg(not(feature = "additions"))]
-    pub(super) fn read_locally(command: Value, result: Value) -> Self {
-        Rule::RespondAgain { command, result }
-    }
+    ReadLocally { command: Value(Value), result: Value(Value) } = "read-locally";
 }

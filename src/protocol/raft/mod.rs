@@ -38,7 +38,6 @@ impl Server {
     /// Returns a node as a Raft server, if it is one.
     pub(crate) fn of(node: &super::Node) -> Option<&Server> {
         match node {
-            #[cfg(feature = "additions")]
             super::Node::Raft(node) => node.server(),
             _ => None,
         }
@@ -49,7 +48,6 @@ impl Rule {
     /// Returns a rule as one of Raft's, if it is one.
     pub(crate) fn of(rule: &super::Rule) -> Option<&Rule> {
         match rule {
-            #[cfg(feature = "additions")]
             super::Rule::Raft(rule) => Some(rule),
             _ => None,
         }

@@ -2,11 +2,8 @@
 //! interface.
 //!
 //! The host assigns ballots, routes messages and keeps `this.disk` across a crash. It judges the code only by what it
-//! sends and decides. The protocol is in the registry only with the feature `full`.
-#![cfg_attr(
-    all(feature = "additions", not(feature = "full")),
-    expect(dead_code, reason = "the interpreter is missing")
-)]
+//! sends and decides.
+#![cfg_attr(not(feature = "full"), expect(dead_code, reason = "the interpreter is missing"))]
 
 mod call;
 mod cluster;
@@ -60,5 +57,5 @@ pub mod limits {
     pub const PRINTS: usize = 4;
 }
 
-/// Whether this is the first page of `cargo xtask serve`, which lacks only the lab's interpreter.
-pub(crate) const IS_STARTER: bool = cfg!(all(feature = "starter", not(feature = "full")));
+/// The first page of `cargo xtask serve` has none.
+pub(crate) const HAS_INTERPRETER: bool = cfg!(feature = "full");

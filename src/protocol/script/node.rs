@@ -103,7 +103,6 @@ impl Node {
             protocol::Input::Act(Act::Prepare { round }) => {
                 Input::Propose(round, context.config.value_of(context.me).clone())
             }
-            #[cfg(feature = "additions")]
             protocol::Input::Message(from, protocol::Message::Script(message)) => {
                 Input::Message(from, message.clone())
             }
@@ -214,12 +213,8 @@ impl Node {
                 out.observe(Observation::Accepted(proposal.clone()));
                 out.rule(Rule::Accepted { proposal });
             }
-            #[cfg(feature = "additions")]
             synod::Message::Accepted(proposal) => out.rule(Rule::Abstain { n: proposal.ballot }),
-            #[cfg(feature = "additions")]
             synod::Message::Reject(n, promised) => out.rule(Rule::Reject { n, promised }),
-            #[cfg(not(feature = "additions"))]
-            synod::Message::Accepted(_) | synod::Message::Reject(..) => unreachable!("no script runs"),
             synod::Message::Success(_) => unreachable!("scripts cannot build this message"),
         }
     }

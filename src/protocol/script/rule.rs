@@ -16,9 +16,9 @@ rules! {
     /// An acceptor sends an accepted.
     Accepted { proposal: Proposal(Proposal) } = "script-accepted";
     /// An acceptor sends an accepted that is not a vote.
-    Abstain { n: Ballot(Ballot) } = "script-abstain" if "additions";
+    Abstain { n: Ballot(Ballot) } = "script-abstain";
     /// An acceptor sends a reject.
-    Reject { n: Ballot(Ballot), promised: Ballot(Ballot) } = "script-reject" if "additions";
+    Reject { n: Ballot(Ballot), promised: Ballot(Ballot) } = "script-reject";
     /// A node calls `decide`.
     Decide { value: Value(Value) } = "script-decide";
     /// A node calls `print`.

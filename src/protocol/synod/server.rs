@@ -5,26 +5,19 @@ use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Phase, Value};
 
 /// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub struct Server {
     /// The proposer state.
     pub proposer: Proposer,
     /// The acceptor state.
     pub acceptor: Acceptor,
     /// The value that another server has announced.
-    #[cfg(feature = "additions")]
     announced: Option<Value>,
 }
 
 impl Server {
     /// An idle server with an optional value to propose.
     pub fn new(wants: Option<Value>) -> Self {
-        Server {
-            proposer: Proposer::new(wants),
-            acceptor: Acceptor::default(),
-            #[cfg(feature = "additions")]
-            announced: None,
-        }
+        Server { proposer: Proposer::new(wants), acceptor: Acceptor::default(), announced: None }
     }
 
     pub(super) fn on_message(&mut self, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
@@ -36,7 +29,7 @@ impl Server {
             Message::Success(_) => {
                 let mut learner = Learner { learned: self.learned(), ..Learner::default() };
                 learner.on_message(ctx.config, from, message, out);
-                self.set_announced(learner.learned);
+                self.announced = learner.learned;
             }
             _ => variants::proposer::on_message(&mut self.proposer, ctx, from, message, out),
         }
@@ -46,7 +39,7 @@ impl Server {
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         variants::proposer::on_crash(&mut self.proposer, ctx);
         variants::acceptor::on_crash(&mut self.acceptor, ctx.config);
-        self.set_announced(None);
+        self.announced = None;
         self.share_promised_round();
     }
 
@@ -70,28 +63,6 @@ impl Server {
     /// The value that the server knows to be chosen, from an announcement or from the votes for its own proposal.
     fn learned(&self) -> Option<Value> {
         let own = self.proposer.proposal.as_ref().filter(|_| self.proposer.phase == Phase::Chosen);
-        self.announced().or(own.map(|proposal| &proposal.value)).cloned()
+        self.announced.as_ref().or(own.map(|proposal| &proposal.value)).cloned()
     }
-}
-
-#[cfg(feature = "additions")]
-impl Server {
-    fn announced(&self) -> Option<&Value> {
-        self.announced.as_ref()
-    }
-
-    fn set_announced(&mut self, value: Option<Value>) {
-        self.announced = value;
-    }
-}
-
-/// The released `Server` has no field for an announcement, so it reports the value and then forgets it.
-#[cfg(not(feature = "additions"))]
-#[expect(clippy::unused_self, reason = "the signatures must match those with the `full` feature")]
-impl Server {
-    fn announced(&self) -> Option<&Value> {
-        None
-    }
-
-    fn set_announced(&mut self, _: Option<Value>) {}
 }

@@ -75,7 +75,7 @@ impl<'a> Turn<'a> {
         match self.step.event {
             Event::Crash(_) => vec![Deed::Crashed],
             Event::Restart(_) => vec![Deed::Restarted],
-            _ if Event::wipe(self.node).as_ref() == Some(&self.step.event) => vec![Deed::Wiped],
+            Event::Wipe(_) => vec![Deed::Wiped],
             _ => [
                 self.refusal(),
                 self.step.consumed.iter().find_map(|packet| self.acceptance(packet)),

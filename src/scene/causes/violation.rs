@@ -69,9 +69,7 @@ impl Tracer<'_> {
                 }
             }
             Verdict::NoOrder(index) => self.impossible_result(*index),
-            #[cfg(feature = "additions")]
             Verdict::ExecutedTwice(node, value) => self.executions(*node, value, 2),
-            #[cfg(feature = "additions")]
             Verdict::Violated(facts) => self.named_by(facts),
             _ => {}
         }
@@ -201,10 +199,6 @@ impl Tracer<'_> {
     }
 
     /// Adds the elections, entries and executions that the description of a violation names.
-    #[cfg_attr(
-        not(feature = "additions"),
-        expect(dead_code, reason = "only Raft describes its violations by facts")
-    )]
     fn named_by(&mut self, facts: &[(&str, Fact)]) {
         let record = self.record;
         let now = record.history.position();

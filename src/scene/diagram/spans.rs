@@ -160,7 +160,6 @@ impl Scope<'_> {
             let Some(before) = at.checked_sub(1).map(|before| self.world(before)) else { continue };
             let own = match &step.event {
                 Event::Crash(node) => Some((*node, Sign::Crash)),
-                #[cfg(feature = "additions")]
                 Event::Wipe(node) => Some((*node, Sign::Crash)),
                 Event::Restart(node) => Some((*node, Sign::Restart)),
                 Event::Fire(node, _) => Some((*node, Sign::Timer)),

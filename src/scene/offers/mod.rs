@@ -65,7 +65,6 @@ pub struct Offer {
 
 /// The kind of action that a user can apply to a target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum Verb {
     /// Deliver a message.
     Deliver,
@@ -84,7 +83,6 @@ pub enum Verb {
     /// Cut or heal a link.
     Cut,
     /// Wipe a crashed node's disk.
-    #[cfg(feature = "additions")]
     Wipe,
 }
 
@@ -100,7 +98,6 @@ impl Verb {
             Verb::Fire => "fire",
             Verb::Crash => "crash",
             Verb::Cut => "cut",
-            #[cfg(feature = "additions")]
             Verb::Wipe => "disk",
         }
     }
@@ -164,7 +161,6 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     } else {
         offer(Verb::Crash, "offer-crash", Event::Crash(node))
     });
-    #[cfg(feature = "additions")]
     if world.is_down(node)
         && crate::scene::fields::field_rows(&view.notation(), world, node).iter().any(|row| row.is_stable)
     {

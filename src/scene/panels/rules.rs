@@ -143,7 +143,7 @@ mod tests {
     #[test]
     fn every_protocol_has_pseudocode_that_cites_known_rules() {
         let known: Vec<&str> = Rule::keys().collect();
-        for key in Setup::keys() {
+        for key in Setup::KEYS {
             let setup = Setup::usual(key).expect("a known protocol");
             let cited = cited_rules(&setup).unwrap_or_else(|| panic!("{key} has no rules"));
             for rule in cited {
@@ -187,7 +187,7 @@ mod tests {
             ("three-phase-commit", [("termination", "yes")]),
         ];
         let variants = variants.iter().map(|(key, settings)| setup(key, settings));
-        for setup in Setup::keys().map(|key| setup(key, &[])).chain(variants) {
+        for setup in Setup::KEYS.into_iter().map(|key| setup(key, &[])).chain(variants) {
             let cited = cited_rules(&setup).expect("the protocol has pseudo-code");
             for seed in 0..60 {
                 let schedule = Schedule::Random(RandomSchedule::stormy(seed));

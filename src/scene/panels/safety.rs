@@ -194,9 +194,7 @@ pub(crate) fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> 
     let notation = view.notation();
     match verdict {
         Verdict::Holds => String::new(),
-        #[cfg(feature = "additions")]
         Verdict::Unchecked => say("unchecked-history", &[]),
-        #[cfg(feature = "additions")]
         Verdict::CodeFailed(node) => {
             let error = view
                 .world
@@ -212,12 +210,10 @@ pub(crate) fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> 
                 ],
             )
         }
-        #[cfg(feature = "additions")]
         Verdict::ExecutedTwice(node, request) => say(
             "broken-executed-once",
             &[("node", notation.node(*node).into()), ("value", request.as_str().into())],
         ),
-        #[cfg(feature = "additions")]
         Verdict::Violated(facts) => notation.with_facts(&format!("broken-{}", property.key()), facts),
         Verdict::TwoChosen(a, b) => {
             let args = [("a", Arg::from(notation.proposal(a))), ("b", notation.proposal(b).into())];

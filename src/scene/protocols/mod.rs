@@ -7,7 +7,6 @@ pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
 pub(crate) mod raft;
-#[cfg(feature = "additions")]
 mod script;
 pub(crate) mod synod;
 
@@ -122,9 +121,7 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
         Setup::Bank(config) => config,
         Setup::Ladder(config) => config,
         Setup::Pmmc(config) => config,
-        #[cfg(feature = "additions")]
         Setup::Script(config) => config,
-        #[cfg(feature = "additions")]
         Setup::Raft(config) => config,
     }
 }

@@ -42,10 +42,6 @@ pub(crate) enum Ground {
     /// The end of its log does not fit.
     Log,
     /// Its lease timer is running.
-    #[cfg_attr(
-        not(feature = "additions"),
-        expect(dead_code, reason = "only textbook Multi-Paxos has leases")
-    )]
     Grant,
     Other,
 }

@@ -109,7 +109,7 @@ fn events(view: &View<'_>, wave: &StepGroup<'_>) -> Vec<Sentence> {
     for (notice, packets) in batches {
         let weight = match notice {
             None => Weight::Implied,
-            Some(notice) if notice.is_unsent() => Weight::Detail,
+            Some(Notice::Unsent) => Weight::Detail,
             Some(_) => Weight::Fault,
         };
         sentences.push(weight.of(batch_text(&view.notation(), notice, &packets)));
@@ -133,7 +133,7 @@ fn batch_text(notation: &Notation<'_>, notice: Option<Notice>, packets: &[&Packe
     ];
     let key = match notice {
         None => "step-deliver-several",
-        Some(notice) if packets.len() == 1 || notice.is_unsent() => notice_key(notice),
+        Some(notice) if packets.len() == 1 || notice == Notice::Unsent => notice_key(notice),
         Some(Notice::LostAtCrashedNode) => "step-miss-several",
         Some(_) => "step-drop-several",
     };

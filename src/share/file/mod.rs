@@ -41,7 +41,6 @@ pub(super) const VERSION_KEY: &str = "paxoscope";
 /// An error from parsing a run file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.words())]
-#[cfg_attr(feature = "additions", non_exhaustive)]
 pub enum FileError {
     /// The size in bytes exceeds [`FILE_MAX`].
     TooLarge(usize),
@@ -69,17 +68,12 @@ pub enum FileError {
     /// The run cannot be replayed.
     Run(RunError),
     /// The file has so many JSON values that parsing it would exhaust the memory.
-    #[cfg(feature = "additions")]
     TooDense,
 }
 
-/// Refuses a file that is too dense to parse. Without the feature `full`, it is reported as not being a run.
+/// Refuses a file that is too dense to parse.
 pub(super) fn check_density(text: &str) -> Result<(), FileError> {
-    #[cfg(feature = "additions")]
-    let error = FileError::TooDense;
-    #[cfg(not(feature = "additions"))]
-    let error = FileError::NotOurs;
-    if json::is_too_dense(text) { Err(error) } else { Ok(()) }
+    if json::is_too_dense(text) { Err(FileError::TooDense) } else { Ok(()) }
 }
 
 impl From<BadMember> for FileError {

@@ -263,9 +263,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
             ("groups", groups.iter().map(|group| group.iter().map(node).collect::<Json>()).collect())
         }
         Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
-        #[cfg(feature = "additions")]
         Event::Wipe(_) => return json,
-        #[cfg(feature = "additions")]
         Event::Clock(event) => match event {
             ClockEvent::Set(timing) => ("timing", json!(timing.changes_from(&Timing::default(), setup))),
             ClockEvent::Wait(duration) => ("duration", json!(format!("{duration} ms"))),
@@ -304,9 +302,7 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
         Event::Mend(_) => "mend",
         Event::Partition(_) => "partition",
         Event::Heal => "heal",
-        #[cfg(feature = "additions")]
         Event::Wipe(_) => "wipe",
-        #[cfg(feature = "additions")]
         Event::Clock(event) => match event {
             ClockEvent::Set(_) => "set-timing",
             ClockEvent::Wait(_) => "wait",
@@ -330,7 +326,6 @@ fn read_bare_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
     let node = || member(json, "node", named);
     let message = || member(json, "message", as_number).map(MsgId);
     let place = || member(json, "place", as_number);
-    let clock = |event| Event::clock(event).ok_or_else(|| BadMember::of(json, "event"));
     let link = || {
         member(json, "link", |value| match as_list(value)? {
             [a, b] => Some(Link::new(named(a)?, named(b)?)),
@@ -368,16 +363,16 @@ fn read_bare_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
         }
         "crash" => Event::Crash(node()?),
         "restart" => Event::Restart(node()?),
-        "wipe" => Event::wipe(node()?).ok_or_else(|| BadMember::of(json, "event"))?,
+        "wipe" => Event::Wipe(node()?),
         "set-timing" => {
             let timing =
                 member(json, "timing", |text| Timing::default().changed(setup, text.as_str()?).ok())?;
-            clock(ClockEvent::Set(timing.into()))?
+            Event::Clock(ClockEvent::Set(timing.into()))
         }
-        "wait" => clock(ClockEvent::Wait(member(json, "duration", |text| {
+        "wait" => Event::Clock(ClockEvent::Wait(member(json, "duration", |text| {
             Time::parse_duration(text.as_str()?).ok()
-        })?))?,
-        "stop-clock" => clock(ClockEvent::Stop)?,
+        })?)),
+        "stop-clock" => Event::Clock(ClockEvent::Stop),
         "cut" => Event::Cut(link()?),
         "mend" => Event::Mend(link()?),
         "partition" => {

@@ -93,9 +93,7 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
         Event::Partition(groups) if has_clients(world.setup(), groups) => kind(kind::PARTITION_WITH_CLIENTS),
         Event::Partition(_) => kind(kind::PARTITION),
         Event::Heal => kind(kind::HEAL),
-        #[cfg(feature = "additions")]
         Event::Wipe(_) => kind(kind::WIPE),
-        #[cfg(feature = "additions")]
         Event::Clock(_) => kind(kind::CLOCK),
     }
     if let Some(id) = event.message() {
@@ -124,15 +122,13 @@ pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
             node(bits, *id);
             bits.number(timer_code(*timer), 0);
         }
-        Event::Crash(id) | Event::Restart(id) => node(bits, *id),
-        #[cfg(feature = "additions")]
-        Event::Wipe(id) => node(bits, *id),
+        Event::Crash(id) | Event::Restart(id) | Event::Wipe(id) => node(bits, *id),
         Event::Cut(link) | Event::Mend(link) => {
             node(bits, link.low);
             node(bits, link.high);
         }
         Event::Partition(groups) => write_partition(bits, world.setup(), groups),
-        _ if let Some(event) = event.as_clock() => write_clock_event(bits, world.setup(), event),
+        Event::Clock(event) => write_clock_event(bits, world.setup(), event),
         _ => {}
     }
 }
@@ -277,8 +273,8 @@ fn read_bare_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, Lin
         kind::MEND => Event::Mend(Link::new(read_node(bits, world)?, read_node(bits, world)?)),
         kind::PARTITION => Event::Partition(read_groups(bits, world)?),
         kind::PARTITION_WITH_CLIENTS => Event::Partition(read_groups_with_clients(bits, world)?),
-        kind::WIPE => Event::wipe(read_node(bits, world)?).ok_or(LinkError::Newer)?,
-        kind::CLOCK => Event::clock(read_clock_event(bits, world.setup())?).ok_or(LinkError::Newer)?,
+        kind::WIPE => Event::Wipe(read_node(bits, world)?),
+        kind::CLOCK => Event::Clock(read_clock_event(bits, world.setup())?),
         kind::HEAL => Event::Heal,
         _ => return Err(LinkError::Newer),
     })

@@ -74,7 +74,7 @@ pub(crate) fn parse_as_listed(query: &str) -> Result<Setup, ClusterError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let protocol = pairs.clone().find(|(setting, _)| *setting == "protocol").map_or("synod", |(_, key)| key);
-    let protocol = Setup::keys().find(|key| key.eq_ignore_ascii_case(protocol)).unwrap_or(protocol);
+    let protocol = Setup::KEYS.into_iter().find(|key| key.eq_ignore_ascii_case(protocol)).unwrap_or(protocol);
     if protocol != "synod" {
         return parse_settings(protocol, pairs);
     }

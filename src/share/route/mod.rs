@@ -242,7 +242,7 @@ mod tests {
     #[test]
     fn other_protocols_are_detected_without_parsing() {
         use crate::protocol::Setup;
-        for key in Setup::keys() {
+        for key in Setup::KEYS {
             let route = Route::Sandbox(Setup::usual(key).expect("a known protocol"));
             let is_other = !matches!(&route, Route::Sandbox(Setup::Synod(_)));
             assert!(is_of_others(&write_route(&route)) || !is_other, "{key}");

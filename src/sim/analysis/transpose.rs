@@ -102,13 +102,10 @@ pub(crate) fn translate_event(
         Event::Fire(id, timer) => Event::Fire(node(*id)?, *timer),
         Event::Crash(id) => Event::Crash(node(*id)?),
         Event::Restart(id) => Event::Restart(node(*id)?),
-        #[cfg(feature = "additions")]
         Event::Wipe(id) => Event::Wipe(node(*id)?),
-        #[cfg(feature = "additions")]
         Event::Clock(crate::sim::ClockEvent::Set(timing)) => Event::Clock(crate::sim::ClockEvent::Set(
             timing.renamed(node).adapted(source.setup(), target.setup()).into(),
         )),
-        #[cfg(feature = "additions")]
         Event::Clock(_) => event.clone(),
         Event::Cut(cut) => Event::Cut(link(cut)?),
         Event::Mend(cut) => Event::Mend(link(cut)?),

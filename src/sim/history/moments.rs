@@ -128,7 +128,7 @@ impl Moments {
     pub(in crate::sim) fn mark_unsent(&mut self, id: MomentId) {
         let step = self.list.get_mut(id.index()).and_then(|moment| moment.step.as_mut());
         if let Some(step) = step.filter(|step| step.notice == Some(Notice::Dropped)) {
-            Rc::make_mut(step).notice = Some(Notice::UNSENT);
+            Rc::make_mut(step).notice = Some(Notice::Unsent);
             self.glances[id.index()].mark = Mark::of(step);
         }
     }

@@ -150,9 +150,8 @@ impl Measurement {
     /// Returns the history up to the moment at which the clock starts with a timing. The timed scheduler continues it.
     pub fn beginning(&self, timing: &Timing) -> History {
         let mut history = self.opening();
-        if let Some(turn_on) = Event::clock(ClockEvent::Set(Rc::new(timing.clone()))) {
-            history.act(&turn_on).expect("the timing fits the cluster");
-        }
+        let turn_on = Event::Clock(ClockEvent::Set(Rc::new(timing.clone())));
+        history.act(&turn_on).expect("the timing fits the cluster");
         history
     }
 
@@ -174,8 +173,8 @@ impl Measurement {
     /// Plays the run that a timing and its seed give.
     pub fn play(&self, timing: &Timing) -> Outcome {
         let mut world = self.start.clone();
-        let turn_on = Event::clock(ClockEvent::Set(Rc::new(timing.clone())));
-        turn_on.and_then(|event| world.apply(&event).ok()).expect("the timing fits the cluster");
+        let turn_on = Event::Clock(ClockEvent::Set(Rc::new(timing.clone())));
+        world.apply(&turn_on).expect("the timing fits the cluster");
         let mut run = Waiting::new(&world).expect("time is on");
         let time = self.time_to_finish(timing, &mut run);
         let ending = match time {

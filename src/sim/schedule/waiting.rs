@@ -75,8 +75,8 @@ impl Waiting {
             self.apply(event)?;
         }
         let rest = (end - self.now()).min(Time::MAX);
-        if let Some(pause) = Event::clock(ClockEvent::Wait(rest)).filter(|_| rest > Time::ZERO) {
-            self.apply(pause)?;
+        if rest > Time::ZERO {
+            self.apply(Event::Clock(ClockEvent::Wait(rest)))?;
         }
         Ok(())
     }

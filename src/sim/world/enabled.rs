@@ -57,9 +57,7 @@ impl World {
             }
             Event::Crash(node) => self.check_up(*node),
             Event::Restart(node) => self.check_down(*node),
-            #[cfg(feature = "additions")]
             Event::Wipe(node) => self.check_down(*node),
-            #[cfg(feature = "additions")]
             Event::Clock(clock) => {
                 refuse_unless(self.allows_clock_event(clock), NotEnabled::TimerNotSet)?;
                 event.timestamp().map_or(Ok(()), |_| self.check(event.bare()))

@@ -322,9 +322,7 @@ impl World {
                 step.notice = Some(Notice::Restarted);
                 self.run(*node, Input::Start, &mut step);
             }
-            #[cfg(feature = "additions")]
             Event::Wipe(node) => self.wipe(*node, &mut step),
-            #[cfg(feature = "additions")]
             Event::Clock(event) => {
                 self.apply_clock_event(event);
                 step.notice = Some(Notice::Clock);
@@ -405,7 +403,6 @@ impl World {
         step.notice = Some(Notice::Crashed);
     }
 
-    #[cfg(feature = "additions")]
     fn wipe(&mut self, node: NodeId, step: &mut Step) {
         self.record_divergence();
         self.wiped.insert(node);

@@ -131,7 +131,7 @@ fn activities() -> Html {
                 <div class="tiles">
                     { tile(write_route(&new_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
                     { tile(Section::Scenarios.address(), say("home-break", &[]), "home-break-lead") }
-                    if cfg!(feature = "additions") { { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") } }
+                    { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") }
                 </div>
                 if site_catalogue().offers(FIRST_LESSON) { <p>{ link("", &first_minute, say("home-first-minute", &[])) }</p> }
             </section>

@@ -28,8 +28,7 @@ pub enum TableKind {
 }
 
 impl TableKind {
-    const ALL: &[Self] =
-        if raft::IS_AVAILABLE { &[Self::Votes, Self::Logs, Self::Terms] } else { &[Self::Votes, Self::Logs] };
+    const ALL: &[Self] = &[Self::Votes, Self::Logs, Self::Terms];
 
     fn answer(self, cells: &[String]) -> Result<ReachView, String> {
         match self {

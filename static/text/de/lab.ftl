@@ -24,7 +24,6 @@ lab-keep = Als meinen Code übernehmen
 lab-open-own = Meinen Code öffnen
 lab-not-a-lesson = Ein Lauf mit eigenem Code lässt sich nicht als Lektion aufzeichnen. Teile ihn als Link oder Datei.
 lab-pending = Das Labor wird noch gebaut. Es öffnet sich hier in zwei bis drei Minuten von selbst.
-lab-unavailable = Diese Ausgabe von Paxoscope enthält das Labor nicht.
 lab-below = Referenz, Lauf und Urteile
 lab-tab-reference = Referenz
 lab-tab-run = Ballots und Diagramm

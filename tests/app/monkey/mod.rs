@@ -94,7 +94,7 @@ impl Monkey {
             0 => self.pick(index()).map(|lesson| format!("#/lesson/{}/{stop}", lesson.slug)),
             1 => self.pick(starts()).map(|scenario| format!("#/start/{}", scenario.slug)),
             2 => self.pick(CHALLENGES.iter()).map(|challenge| Location::Challenge(challenge.key).to_string()),
-            _ => self.pick(Setup::keys()).map(|key| format!("#/sandbox?protocol={key}")),
+            _ => self.pick(Setup::KEYS.into_iter()).map(|key| format!("#/sandbox?protocol={key}")),
         }
     }
 

@@ -42,9 +42,6 @@ pub enum Task {
     Animation(Animation),
     /// Run benchmarks
     Bench(Bench),
-    /// Retired Trunk hooks
-    #[command(hide = true, alias = "pack-lessons")]
-    Shrink,
 }
 
 #[derive(Args)]
@@ -98,9 +95,6 @@ pub struct Test {
     /// The tenth of the random tests' seeds to run, from 0 to 9 [default: 0; in `ci`, derived from the commit]
     #[arg(long, value_name = "N", conflicts_with = "full", value_parser = clap::value_parser!(u32).range(0..i64::from(SAMPLES)))]
     pub sample: Option<u32>,
-    /// Ignored
-    #[arg(long, hide = true)]
-    pub minutes: Option<u64>,
     /// List the stages
     #[arg(long)]
     pub list: bool,

@@ -41,7 +41,6 @@ fn run(task: Option<Task>) -> anyhow::Result<ExitCode> {
         Some(Task::Bench(options)) => bench::run(&workspace, &options)?,
         Some(Task::Lessons(_) | Task::Export(_) | Task::Reach(_)) => return forward(&workspace, "dev"),
         Some(Task::Explore(_)) => return forward(&workspace, "release"),
-        Some(Task::Shrink) => println!("The page needs no post-processing; this hook can be removed."),
         None => Arguments::command().print_help()?,
     }
     Ok(ExitCode::SUCCESS)

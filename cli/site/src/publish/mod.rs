@@ -22,12 +22,6 @@ impl Site {
         let largest = articles.into_iter().max_by_key(|(_, bytes)| bytes.len());
         page.into_iter().chain(largest).map(|(_, bytes)| gzip(bytes).len()).sum()
     }
-
-    /// The gzipped size of all files.
-    #[deprecated(note = "use `gzipped_size`")]
-    pub fn first_visit_size(&self) -> usize {
-        self.gzipped_size()
-    }
 }
 
 pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {

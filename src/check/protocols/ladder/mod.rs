@@ -5,9 +5,7 @@ mod ballots;
 pub(crate) mod canonical;
 pub(crate) mod experiments;
 mod obsolescence;
-#[cfg(feature = "additions")]
 mod reads;
-#[cfg(feature = "additions")]
 pub(crate) mod textbook;
 pub(crate) mod witness;
 mod workload;
@@ -55,7 +53,6 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
     };
-    #[cfg(feature = "additions")]
     if config.is_textbook() {
         return textbook::checks(config, &checks);
     }
@@ -63,13 +60,11 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
 }
 
 impl HasPreset for Config {
-    #[cfg(feature = "additions")]
     fn opening(&self) -> Option<Vec<Event>> {
         reads::Risk::of(self).map(|risk| risk.opening(self))
     }
 
     fn preset(&self) -> Preset {
-        #[cfg(feature = "additions")]
         if self.is_textbook() {
             return textbook::preset(self);
         }

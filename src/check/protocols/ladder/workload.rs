@@ -46,7 +46,6 @@ impl Config {
 
 impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {
-        #[cfg(feature = "additions")]
         if self.is_textbook() {
             return super::textbook::larger_clusters(self);
         }

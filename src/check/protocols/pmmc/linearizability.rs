@@ -14,9 +14,8 @@ use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};
 use todc_utils::specifications::Specification;
 
-/// The work after which a search gives up. Each call that it tries costs the length of the history. Without the feature
-/// `full` there is no verdict for that case, and so no limit.
-const WORK_MAX: u64 = if cfg!(feature = "additions") { 50_000_000 } else { u64::MAX };
+/// The work after which a search gives up. Each call that it tries costs the length of the history.
+const WORK_MAX: u64 = 50_000_000;
 /// The cost of trying a call in a short history.
 const CALL_COST: u64 = 100;
 
@@ -33,7 +32,6 @@ pub(crate) fn judge(world: &World) -> Verdict {
     // A search that gave up on the whole history may still refute a prefix.
     match (result != Some(true)).then(|| first_violation(setup, &calls)).flatten() {
         Some(call) => Verdict::NoOrder(call),
-        #[cfg(feature = "additions")]
         None if result.is_none() => Verdict::Unchecked,
         None => Verdict::Holds,
     }

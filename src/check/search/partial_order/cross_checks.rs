@@ -79,14 +79,14 @@ fn preset(key: &str) -> (Preset, World) {
 }
 
 pub fn reduction_preserves_distances_for_every_preset_in_ci() {
-    for key in Setup::keys() {
+    for key in Setup::KEYS {
         let (preset, root) = preset(key);
         assert_same_distances(key, &root, preset.bounds, 100_000);
     }
 }
 
 pub fn reduction_preserves_distances_with_faults_and_mid_run_in_ci() {
-    for (key, seed) in Setup::keys().zip(0..) {
+    for (key, seed) in Setup::KEYS.into_iter().zip(0..) {
         let mut root = preset(key).1;
         let schedule = Schedule::Random(RandomSchedule::calm(seed));
         for _ in 0..2 {

@@ -1,7 +1,6 @@
 //! `given` lines and `expect unreachable`: acceptor states, decided by the search over tables.
 
 mod logs;
-#[cfg(feature = "additions")]
 mod raft;
 mod votes;
 
@@ -58,7 +57,6 @@ pub struct AcceptorStates(Box<States>);
 enum States {
     Votes(votes::Votes),
     Logs(logs::Logs),
-    #[cfg(feature = "additions")]
     Raft(raft::RaftLogs),
 }
 
@@ -72,7 +70,6 @@ pub(in crate::lesson) fn parse<'a>(
         Setup::Synod(config) if votes::is_standard(config) => {
             States::Votes(votes::parse(notation, config, lists)?)
         }
-        #[cfg(feature = "additions")]
         Setup::Raft(config) => States::Raft(raft::parse(notation, config, place, lists)?),
         setup => {
             logs::check_support(setup, place)?;
@@ -112,7 +109,6 @@ impl AcceptorStates {
         match &*self.0 {
             States::Votes(votes) => votes.search(),
             States::Logs(logs) => logs.search(),
-            #[cfg(feature = "additions")]
             States::Raft(logs) => logs.search(),
         }
     }

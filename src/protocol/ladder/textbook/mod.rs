@@ -20,14 +20,12 @@
 //! for reads is kept beside it.
 
 mod differences;
-#[cfg(feature = "additions")]
 mod handlers;
 mod membership;
 mod node;
 mod options;
 mod reads;
 
-#[cfg(feature = "additions")]
 pub use handlers::Message;
 pub(super) use options::Options;
 pub(crate) use options::Reads;

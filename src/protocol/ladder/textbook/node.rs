@@ -9,7 +9,6 @@ impl Node {
     pub(crate) fn ladder(&self) -> Option<&ladder::Node> {
         match self {
             Node::Ladder(node) => Some(node),
-            #[cfg(feature = "additions")]
             Node::Textbook(node, _) => Some(node),
             _ => None,
         }
@@ -18,7 +17,6 @@ impl Node {
     /// The server's state for reads, if the leader answers them without the log.
     pub(crate) fn read_state(&self) -> Option<&ReadState> {
         match self {
-            #[cfg(feature = "additions")]
             Node::Textbook(_, state) => Some(state),
             _ => None,
         }
@@ -32,7 +30,6 @@ impl Node {
     /// Adds the state for reads to a new server, if its cluster needs that.
     pub(in crate::protocol) fn with_read_state(self, setup: &Setup) -> Node {
         match (self, setup) {
-            #[cfg(feature = "additions")]
             (Node::Ladder(server @ ladder::Node::Server(_)), Setup::Ladder(config))
                 if config.has_leader_reads() =>
             {

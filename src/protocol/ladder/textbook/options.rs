@@ -124,7 +124,7 @@ impl Switch {
 impl Config {
     /// Returns the default cluster of textbook Multi-Paxos, if `key` names it.
     pub(in crate::protocol::ladder) fn usual_textbook(key: &str) -> Option<Config> {
-        (cfg!(feature = "additions") && key == KEY).then(|| Config {
+        (key == KEY).then(|| Config {
             requests: 2,
             executes: Executes::OnCommit,
             stops_and_waits: false,

@@ -85,5 +85,5 @@ fn try_vote(server: &mut Server, ctx: Context<'_>, slot: u32, proposal: &Accepte
 /// Bug: the rule by which a vote for `request` replaces an executed command, if it does.
 pub(super) fn overwrite(server: &Server, ctx: Context<'_>, slot: u32, request: &Request) -> Option<Rule> {
     let executed = server.executed_otherwise(slot, request).filter(|_| ctx.config.overwrites_executed)?;
-    Some(Rule::overwrite_executed(request.value.clone(), slot, executed.value.clone()))
+    Some(Rule::OverwriteExecuted { value: request.value.clone(), slot, holds: executed.value.clone() })
 }

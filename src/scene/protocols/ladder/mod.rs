@@ -13,7 +13,6 @@ use crate::protocol::ladder::{Config, Rule};
 use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
 use crate::scene::View;
 use crate::scene::stage::card::{CardBuilder, Line};
-#[cfg(feature = "additions")]
 use crate::scene::stage::refusals::Ground;
 use crate::sim::World;
 use crate::text::{say, state_word};
@@ -95,7 +94,6 @@ impl Depiction for Config {
                 Some(Achievement::Promised(*round))
             }
             Rule::ResendReported { .. } => Some(Achievement::Recovers),
-            #[cfg(feature = "additions")]
             Rule::FillGap { .. } => Some(Achievement::Recovers),
             Rule::StartLeading {} | Rule::Lead { .. } => Some(Achievement::Elected),
             Rule::ExecuteFirst { .. }
@@ -104,13 +102,10 @@ impl Depiction for Config {
             | Rule::ExecuteAfterLearn { .. }
             | Rule::ExecuteLearned { .. }
             | Rule::ExecuteCommitted { .. } => Some(Achievement::Executed),
-            #[cfg(feature = "additions")]
             Rule::ExecuteChosen { .. } => Some(Achievement::Executed),
-            #[cfg(feature = "additions")]
             Rule::ReadOwnState { .. } | Rule::AnswerUnderLease { .. } => {
                 Some(Achievement::AnswersRead { is_alone: true })
             }
-            #[cfg(feature = "additions")]
             Rule::AnswerConfirmed { .. } => Some(Achievement::AnswersRead { is_alone: false }),
             _ => None,
         }
@@ -124,19 +119,14 @@ impl Depiction for Config {
             Rule::KnowOrder { .. } | Rule::KnowRequest { .. } => Some(Refusal::Duplicate),
             Rule::RefuseOrder { .. } => Some(Refusal::Taken),
             Rule::DiscardOrder { .. } => Some(Refusal::OutOfOrder),
-            #[cfg(feature = "additions")]
             Rule::IgnoreHeartbeat { .. } | Rule::RefuseToConfirm { .. } => Some(Refusal::Outranked),
-            #[cfg(feature = "additions")]
             Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } | Rule::IgnoreUnneeded { .. } => {
                 Some(Refusal::Late)
             }
-            #[cfg(feature = "additions")]
             Rule::IgnoreOldRound { .. } => Some(Refusal::Stale),
-            #[cfg(feature = "additions")]
             Rule::KeepGrant { .. } | Rule::KeepLease { .. } | Rule::KeepForgottenGrant { .. } => {
                 Some(Refusal::Explained(Ground::Grant))
             }
-            #[cfg(feature = "additions")]
             Rule::IgnoreRead { .. } => Some(Refusal::Explained(Ground::Other)),
             _ => None,
         }

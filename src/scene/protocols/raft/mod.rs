@@ -4,7 +4,6 @@
 pub(crate) mod comparison;
 #[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
 mod differences;
-#[cfg(feature = "additions")]
 pub(crate) mod reach;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};

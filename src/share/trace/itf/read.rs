@@ -220,7 +220,7 @@ impl Explainer<'_> {
             events.extend(setup.nodes().map(|node| Event::Act(node, Act::Prepare { round })));
         }
         events.extend(partition(setup, state));
-        events.extend(world.down().iter().filter_map(Event::wipe));
+        events.extend(world.down().iter().map(Event::Wipe));
         let action = state.get("action").and_then(Json::as_str);
         let (named, others): (Vec<_>, Vec<_>) =
             events.into_iter().partition(|event| action == Some(event_key(event)));

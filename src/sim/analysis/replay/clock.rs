@@ -51,9 +51,7 @@ impl Replayer<'_> {
 
     pub(super) fn pause_until(&mut self, time: Time) {
         let rest = time - self.world().time().unwrap_or(time);
-        if let Some(pause) = Event::clock(ClockEvent::Wait(rest)) {
-            self.apply(&pause);
-        }
+        self.apply(&Event::Clock(ClockEvent::Wait(rest)));
     }
 
     /// Redirects a command to the leader, if its server cannot take it. Returns `None` for any other step.

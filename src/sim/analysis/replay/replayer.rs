@@ -237,11 +237,7 @@ impl<'a> Replayer<'a> {
             let faults = match change {
                 Change::Crash(..) => vec![Event::Crash(node)],
                 Change::Reboot(..) => vec![Event::Crash(node), Event::Restart(node)],
-                Change::Wipe(..) => [Event::Crash(node)]
-                    .into_iter()
-                    .chain(Event::wipe(node))
-                    .chain([Event::Restart(node)])
-                    .collect(),
+                Change::Wipe(..) => vec![Event::Crash(node), Event::Wipe(node), Event::Restart(node)],
                 _ => self.isolation(node),
             };
             for fault in faults {
@@ -375,5 +371,5 @@ fn is_request(step: &Step) -> bool {
 /// Returns an event that sets the timing, with other draws. Returns `None` for any other event.
 fn with_draws(event: &Event, draws: BorrowedDraws) -> Option<Event> {
     let ClockEvent::Set(timing) = event.as_clock()? else { return None };
-    Event::clock(ClockEvent::Set(Rc::new(Timing { draws, ..Timing::clone(timing) })))
+    Some(Event::Clock(ClockEvent::Set(Rc::new(Timing { draws, ..Timing::clone(timing) }))))
 }

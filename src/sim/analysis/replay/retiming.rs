@@ -40,7 +40,7 @@ impl Retiming {
                 }
             }
         }
-        if timing == **original { None } else { Event::clock(ClockEvent::Set(Rc::new(timing))) }
+        (timing != **original).then(|| Event::Clock(ClockEvent::Set(Rc::new(timing))))
     }
 
     pub(super) fn affects(self, run: &History) -> bool {

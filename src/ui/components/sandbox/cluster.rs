@@ -84,8 +84,10 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
 
 /// Returns the protocols in menu order: the main ones, and then the decks' constructions or only the `current` one.
 fn protocols(current: &str, shows_all: bool) -> Vec<&'static str> {
-    let mut keys: Vec<_> =
-        Setup::keys().filter(|key| shows_all || Setup::MAIN_KEYS.contains(key) || *key == current).collect();
+    let mut keys: Vec<_> = Setup::KEYS
+        .into_iter()
+        .filter(|key| shows_all || Setup::MAIN_KEYS.contains(key) || *key == current)
+        .collect();
     keys.sort_by_key(|key| {
         Setup::MAIN_KEYS.iter().position(|main| main == key).unwrap_or(Setup::MAIN_KEYS.len())
     });

@@ -1,6 +1,5 @@
 //! The pages on Raft.
 
-#[cfg(feature = "additions")]
 mod problems;
 
 use super::learn::{PRACTICE, Record, raft_lessons};
@@ -10,8 +9,6 @@ use crate::scene::ReachView;
 use crate::ui::components::common::words::localized;
 use yew::prelude::*;
 
-/// Without the protocol, no address leads to the pages that run it.
-pub const IS_AVAILABLE: bool = cfg!(feature = "additions");
 pub const LOGS_MAX: usize = crate::protocol::raft::Config::SERVERS_MAX;
 
 /// Renders the introduction, with its lessons and a table of both protocols' terms.
@@ -29,13 +26,11 @@ pub fn introduction(record: Record<'_>) -> Html {
         <>
             <p class="lead">{ localized("raft-lead") }</p>
             <div class="deck path">{ raft_lessons(record) }</div>
-            if IS_AVAILABLE {
-                <p class="starts">
-                    <a class="button solid" href="#/compare">{ localized("compare-title") }</a>
-                    <a class="button line" href="#/sandbox?protocol=raft">{ localized("raft-sandbox") }</a>
-                    { link(&Section::RaftLogs(Vec::new())) }
-                </p>
-            }
+            <p class="starts">
+                <a class="button solid" href="#/compare">{ localized("compare-title") }</a>
+                <a class="button line" href="#/sandbox?protocol=raft">{ localized("raft-sandbox") }</a>
+                { link(&Section::RaftLogs(Vec::new())) }
+            </p>
             <table class="plain-table">
                 <thead><tr><th scope="col">{ "Multi-Paxos" }</th><th scope="col">{ "Raft" }</th></tr></thead>
                 <tbody>
@@ -51,16 +46,10 @@ pub fn introduction(record: Record<'_>) -> Html {
 
 /// Decides whether the typed logs can occur.
 pub fn answer(logs: &[String]) -> Result<ReachView, String> {
-    cfg_select! {
-        // A final semicolon keeps a single log with spaces in one piece.
-        feature = "additions" => crate::scene::raft_reach_view(&(logs.join(" / ") + ";")),
-        _ => Err(String::new()),
-    }
+    // A final semicolon keeps a single log with spaces in one piece.
+    crate::scene::raft_reach_view(&(logs.join(" / ") + ";"))
 }
 
 pub fn problem_sheet(seed: u32) -> Html {
-    cfg_select! {
-        feature = "additions" => html! { <problems::RaftProblemSheet {seed} /> },
-        _ => Html::default(),
-    }
+    html! { <problems::RaftProblemSheet {seed} /> }
 }

@@ -208,7 +208,7 @@ fn prepare(suite: &Suite, stages: &[&Stage]) -> Result<()> {
 /// Returns the stages named by `--only`, or else those of the tiers, with their prerequisites.
 fn selected(options: &Test, tiers: RangeInclusive<Tier>) -> Result<Vec<&'static Stage>> {
     let mut wanted: Vec<&Stage> = options.only.iter().map(|name| named(name)).collect::<Result<_>>()?;
-    // `--only unit` was released as all host tests.
+    // `--only unit` means all host tests.
     if wanted.iter().any(|stage| stage.name == "unit") {
         wanted.push(named("unit-slow")?);
     }
@@ -228,7 +228,6 @@ fn selected(options: &Test, tiers: RangeInclusive<Tier>) -> Result<Vec<&'static 
 }
 
 fn named(name: &str) -> Result<&'static Stage> {
-    let name = if name == "rival" { "baseline" } else { name }; // its released name
     let Some(stage) = STAGES.iter().find(|stage| stage.name == name) else {
         bail!("unknown stage `{name}`; see `cargo xtask test --list`");
     };
@@ -261,7 +260,6 @@ mod tests {
         assert_eq!(names(&only("webkit")), ["page", "webkit"]);
         assert_eq!(names(&only("unit")), ["unit", "unit-slow"]);
         assert_eq!(names(&only("browsers")), ["browsers"]);
-        assert_eq!(names(&only("rival")), ["baseline"]);
         assert!(named("nonsense").is_err());
     }
 

@@ -72,15 +72,9 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci
         .stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::finish_slow)
         .starting(host::start_slow),
-    Tier::Full.stage(
-        "lint-core",
-        "clippy, for the library without features and for the starter page",
-        |suite| {
-            clippy(suite, &[LIBRARY, "--features=starter", "--target=wasm32-unknown-unknown"])?;
-            clippy(suite, &[LIBRARY, "--no-default-features"])
-        },
-    ),
-    Tier::Full.stage("released", "a program that uses the library without `full`", released),
+    Tier::Full.stage("lint-core", "clippy, for the library without features", |suite| {
+        clippy(suite, &[LIBRARY, "--no-default-features"])
+    }),
     Tier::Full.stage("systems", "type checks for macOS and Windows", systems::type_check),
     Tier::Full
         .stage("wine", "the command's tests for Windows, under Wine", systems::wine)
@@ -177,14 +171,6 @@ fn docs(suite: &mut Suite) -> Result<()> {
     let mut command =
         suite.workspace.cargo(&["doc", LIBRARY, "--no-deps", "--lib", "--document-private-items"]);
     run(command.args(FOR_THE_PAGE).arg("--features=full").env("RUSTDOCFLAGS", "-D warnings"))
-}
-
-/// The crate is outside the workspace, where Cargo would add the `full` feature of the other members.
-fn released(suite: &mut Suite) -> Result<()> {
-    let folder = suite.workspace.root.join("tests/released");
-    std::fs::copy(suite.workspace.root.join("Cargo.lock"), folder.join("Cargo.lock"))?;
-    let mut command = suite.workspace.cargo(&["test", "--target-dir"]);
-    suite.count(command.arg(&suite.workspace.target).current_dir(folder))
 }
 
 fn stateright(suite: &mut Suite) -> Result<()> {

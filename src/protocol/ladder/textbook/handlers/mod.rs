@@ -1,6 +1,4 @@
 //! The handlers that textbook Multi-Paxos adds to the rung's.
-//!
-//! They need the feature `full`, because their messages and rules are additions to released types.
 
 mod client;
 mod commit;

@@ -42,7 +42,7 @@ async fn protocol_menu_and_help_start_short() -> Result<()> {
     visit(SANDBOX, async |page| {
         assert_eq!(page.evaluate(PROTOCOLS).await?, 5);
         page.click_in("Lesson", "checkbox", "More: the decks’ constructions").await?;
-        assert_eq!(page.evaluate(PROTOCOLS).await?, paxoscope::protocol::Setup::keys().count());
+        assert_eq!(page.evaluate(PROTOCOLS).await?, paxoscope::protocol::Setup::KEYS.into_iter().count());
         page.key("?").await?;
         page.wait_until(
             "[...document.querySelectorAll('.keys dd')].filter(it => it.checkVisibility()).length === 8",

@@ -36,7 +36,7 @@ async fn click_at_random(page: &Visit, query: &str, clicks: usize) -> Result<Vec
 
 #[tokio::test]
 async fn random_clicks_move_no_control_and_open_no_panel_in_chromium() -> Result<()> {
-    let others = sweep(Setup::keys(), 0).map(|key| format!("protocol={key}"));
+    let others = sweep(Setup::KEYS.into_iter(), 0).map(|key| format!("protocol={key}"));
     let queries: Vec<_> = SANDBOXES.map(String::from).into_iter().chain(others).collect();
     let screens = [("#/", LAPTOP), ("?present#/sandbox", PROJECTOR), ("#/", PHONE)];
     for (address, window) in screens {

@@ -59,7 +59,7 @@ async fn no_step_puts_another_action_under_the_pointer_in_chromium() -> Result<(
         // The page keeps recent runs, so a cluster's second visit continues its run.
         for language in ["en", "de"] {
             page.resize(PROJECTOR).await?;
-            let protocols = sweep(Setup::keys(), 0).map(|key| format!("protocol={key}"));
+            let protocols = sweep(Setup::KEYS.into_iter(), 0).map(|key| format!("protocol={key}"));
             for cluster in protocols.chain(LARGE.map(String::from)) {
                 faults.extend(faults_in(page, &format!("{cluster}&lang={language}")).await?);
             }
@@ -91,7 +91,7 @@ async fn full_storage_is_reported_while_presenting_and_runs_are_deleted_only_on_
         } }";
     first_visit("?present#/sandbox", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
-        for protocol in Setup::keys().take(9) {
+        for protocol in Setup::KEYS.into_iter().take(9) {
             page.goto_route(&format!("#/sandbox?protocol={protocol}")).await?;
             step_and_save(page).await?;
         }
