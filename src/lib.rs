@@ -86,14 +86,10 @@ pub mod tools;
 #[cfg(feature = "worker")]
 pub mod worker;
 pub mod app;
-#[doc(hidden)]
 pub mod article;
 #[cfg(feature = "ui")]
 pub mod ui;
 
-mod compat;
-
 // `cargo xtask` compiles this file as the page's program.
 #[cfg(feature = "ui")]
-#[doc(hidden)]
 pub use ui::main;

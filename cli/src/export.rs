@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
-use paxoscope::lesson::{self, Entry, Manuscript, library, start_library};
+use paxoscope::lesson::{self, Catalogue, Manuscript, library, start_library};
 use paxoscope::picture::{
     Form, Motif, Subject, Theme, Wanted, export, export_explanation, export_grid, mermaid_warning,
 };
@@ -231,7 +231,8 @@ fn play_lesson(lesson: &lesson::Lesson, stop: Option<&str>) -> Result<LoadedRun>
     let at = played.stops.get(stop).with_context(|| format!("the lesson `{slug}` ends at step {last}"))?;
     history.seek(at.events);
     // Use the title in the current language, as the page does.
-    let title = Entry::find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
+    let title =
+        Catalogue::default().find(slug).map_or_else(|| lesson.title.clone(), |entry| entry.title.to_owned());
     Ok(LoadedRun { history, terms: lesson.terms, title, tree: None })
 }
 
@@ -313,7 +314,7 @@ mod tests {
         run(&Export { source: "lesson:duel".to_owned(), link: Some(link.clone()), ..Export::default() })
             .expect("a link");
         let link_text = fs::read_to_string(&link).expect("a link");
-        let title = Entry::find("duel").expect("a lesson").title;
+        let title = Catalogue::default().find("duel").expect("a lesson").title;
         assert_eq!(of(link_text.trim(), Some(title)), of("lesson:duel", None));
         assert_ne!(of(link_text.trim(), None), of("lesson:duel", None));
         fs::remove_dir_all(&folder).expect("the folder can be removed");
@@ -361,7 +362,7 @@ mod tests {
             Ok::<_, anyhow::Error>(fs::read_to_string(&file)?)
         };
         let german = drawn("de").expect("a picture");
-        let title = Entry::find("duel").expect("a lesson").title;
+        let title = Catalogue::default().find("duel").expect("a lesson").title;
         let english = drawn(ENGLISH).expect("a picture");
         assert!(german.contains(&format!("<title>{title}: ")) && !english.contains(title), "{title}");
         assert!(drawn("xx").is_err());

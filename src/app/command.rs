@@ -2,12 +2,11 @@
 
 use super::lecture::{Direction, LectureAction, LectureDialog};
 use super::{
-    AppState, CheckAction, DialogKind, Fate, Goal, Jump, KeyHint, LayoutChange, Location, Mode, Navigation,
-    Page, Playback, Pointer, PresentationAction, Quiz, Request, Screen, Simulation, TimeChange, ViewChange,
-    WhatIfAction,
+    AppState, CheckAction, DialogKind, Fate, Goal, Jump, KeyHint, LayoutChange, Mode, Navigation, Page,
+    Playback, Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange, WhatIfAction,
 };
+use crate::app::Route;
 use crate::scene::{Target, Verb};
-use crate::share::Route;
 use crate::text::say;
 
 /// A command with its shortcuts, label and precondition.
@@ -127,7 +126,7 @@ static COMMANDS: &[Command] = &[
     command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),
-    command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Location::Route(Route::Home)).into()),
+    command("lessons", &["o"], "O", always, |_, _| Navigation::Go(Route::HOME).into()),
     command("search", &["/"], "/", is_home, |_, _| ViewChange::FocusSearch.into()),
     command("time", &["g"], "G", AppState::shows_cluster, |_, _| Request::Time(TimeChange::Toggle)),
     command("grid", &["j"], "J", has_grid, |_, _| LayoutChange::ToggleGrid.into()),
@@ -187,11 +186,11 @@ fn has_slides(state: &AppState) -> bool {
 }
 
 fn has_steps(state: &AppState) -> bool {
-    has_run(state) || state.section().is_some_and(super::Section::has_steps)
+    has_run(state) || state.page.section().is_some_and(super::Section::has_steps)
 }
 
 fn shows_presentation(state: &AppState) -> bool {
-    has_run(state) && state.presentation().is_seen()
+    has_run(state) && state.presentation.is_seen()
 }
 
 fn has_views(state: &AppState) -> bool {
@@ -199,19 +198,19 @@ fn has_views(state: &AppState) -> bool {
 }
 
 fn can_blank(state: &AppState) -> bool {
-    shows_presentation(state) || has_steps(state) && state.presentation().is_on
+    shows_presentation(state) || has_steps(state) && state.presentation.is_on
 }
 
 fn is_presented(state: &AppState) -> bool {
-    has_steps(state) && (state.presentation().is_on || state.presentation().is_broken_off)
+    has_steps(state) && (state.presentation.is_on || state.presentation.is_broken_off)
 }
 
 fn is_home(state: &AppState) -> bool {
-    state.section() == Some(&super::Section::Front)
+    state.page.section() == Some(&super::Section::Front)
 }
 
 fn is_lesson(state: &AppState) -> bool {
-    matches!(state.context().screen(), Screen::Lesson(_))
+    matches!(state.page, Page::Lesson(_)) && !state.shows_article()
 }
 
 /// Without a cluster, the checker opens a new sandbox, which would end a lecture.
@@ -225,7 +224,7 @@ fn has_parts(state: &AppState) -> bool {
 
 fn can_undo(state: &AppState) -> bool {
     state.is_asking_what_if()
-        || state.lectures().undoable_revision(state.context()).is_some()
+        || state.lectures.undoable_revision(state.context()).is_some()
         || state.session().is_some_and(|session| session.history.can_undo())
         || matches!(&state.page, Page::Sandbox(sandbox) if sandbox.previous.is_some())
 }
@@ -284,7 +283,7 @@ pub fn hint_for(state: &AppState, press: &KeyPress) -> Option<Request> {
     if !expects_keys || BROWSER_KEYS.contains(&id) && state.beat().is_none() || id == "stay" {
         return None;
     }
-    let needs_presentation = PRESENTER_KEYS.contains(&id) && !state.presentation().is_on;
+    let needs_presentation = PRESENTER_KEYS.contains(&id) && !state.presentation.is_on;
     let hint = if needs_presentation { KeyHint::OnlyWhilePresenting(id) } else { KeyHint::NotHere(id) };
     Some(ViewChange::ShowKeyHint(hint).into())
 }

@@ -5,26 +5,9 @@
 
 use super::lesson::task::Graded;
 use super::storage::runs::SavedRun;
-use super::{
-    Alert, Download, Guess, Navigation, Page, PresentationState, Problem, Request, Sandbox, Section, Session,
-};
-use crate::lesson::Catalogue;
-use crate::share::Route;
+use super::{Guess, Navigation, Page, Problem, Request, Route, Sandbox, Section, Session};
 use crate::sim::{History, MomentId};
 use std::rc::Rc;
-
-/// What is on the screen.
-#[derive(Clone, Copy)]
-pub(crate) struct Context<'a> {
-    pub page: &'a Page,
-    pub section: Option<&'a Section>,
-    pub guess: Option<&'a Guess>,
-    pub catalogue: Catalogue,
-    pub presentation: PresentationState,
-    /// Whether the lesson editor is open.
-    pub is_writing: bool,
-    pub is_in_what_if: bool,
-}
 
 /// A change outside a feature's own state. The root makes these in order.
 #[derive(Debug)]
@@ -35,7 +18,6 @@ pub(crate) enum Effect {
     DismissError,
     Notify(String),
     Download {
-        kind: Download,
         name: String,
         text: Rc<str>,
     },
@@ -46,7 +28,6 @@ pub(crate) enum Effect {
     ClosePanels,
 
     OpenRoute(Route),
-    OpenSection(Section),
     /// Opens a page. The one that is left becomes a recent page.
     OpenPage(Box<Page>),
     /// Opens a run in the sandbox, where undo brings back the previous one.
@@ -95,11 +76,7 @@ impl Effect {
     }
 
     pub(super) fn go(route: Route) -> Self {
-        Effect::request(Navigation::Go(route.into()))
-    }
-
-    pub(super) fn alert(alert: Alert) -> Self {
-        Effect::Fail(alert.into())
+        Effect::request(Navigation::Go(route))
     }
 
     /// Opens a run that has come from a file or a search, with nothing in front of it.
@@ -130,12 +107,11 @@ mod tests {
     #[test]
     fn what_if_works_on_a_page_alone() {
         let session = Session::new(crate::share::default_cluster().into(), crate::text::Terms::Standard);
-        let context = Context {
+        let context = crate::app::Context {
             page: &Page::Sandbox(Sandbox::new(session, None)),
-            section: None,
             guess: None,
-            catalogue: Catalogue::default(),
-            presentation: PresentationState::default(),
+            catalogue: crate::lesson::Catalogue::default(),
+            presentation: crate::app::PresentationState::default(),
             is_writing: false,
             is_in_what_if: false,
         };
@@ -153,7 +129,7 @@ mod tests {
 
     #[test]
     fn checker_asks_for_the_cluster_of_a_challenge() {
-        let effects = Checker::default().update(CheckAction::TakeUp("two-kings"), &mut Page::Ladder);
+        let effects = Checker::default().update(CheckAction::TakeUp("two-kings"), &mut Page::default());
         assert!(matches!(&effects[..], [Effect::StartOver(run)] if run.world().setup().key() == "election"));
     }
 }

@@ -9,7 +9,6 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// The application state, with the requests that have yet to change it.
-#[doc(hidden)]
 pub struct InputQueue {
     /// Builds the first state, which may open a link with code.
     start: fn() -> AppState,
@@ -34,8 +33,6 @@ enum WorkerStatus {
 }
 
 /// What the page must do next.
-#[non_exhaustive]
-#[doc(hidden)]
 pub enum QueueOutcome {
     /// Shows this state. It is the result of all input so far, so that the editor never gets back an earlier text.
     Show(Rc<AppState>),
@@ -47,7 +44,6 @@ pub enum QueueOutcome {
 
 impl InputQueue {
     /// Creates a queue whose first state comes from `start`, which may be called several times.
-    #[doc(hidden)]
     pub fn new(start: fn() -> AppState) -> Self {
         InputQueue {
             start,
@@ -61,7 +57,6 @@ impl InputQueue {
     }
 
     /// Adds a request. An edit replaces a waiting one, so that typing never falls behind.
-    #[doc(hidden)]
     pub fn push(&mut self, request: Request) {
         let is_edit = |request: &Request| matches!(request, Request::Lab(LabAction::Edit(_)));
         if is_edit(&request) && self.requests.back().is_some_and(is_edit) {
@@ -71,7 +66,6 @@ impl InputQueue {
     }
 
     /// Handles the worker's reply.
-    #[doc(hidden)]
     pub fn receive(&mut self, id: u32, reply: &str) {
         if self.worker == WorkerStatus::Busy && id == self.id {
             self.worker = WorkerStatus::Idle;
@@ -83,7 +77,6 @@ impl InputQueue {
     }
 
     /// Records that the worker has crashed or was ended. The nodes that wait for it stop with an error.
-    #[doc(hidden)]
     pub fn give_up(&mut self) {
         if self.worker == WorkerStatus::Busy {
             self.worker = WorkerStatus::Idle;
@@ -92,13 +85,11 @@ impl InputQueue {
     }
 
     /// Records that no worker can start.
-    #[doc(hidden)]
     pub fn do_without_worker(&mut self) {
         self.worker = WorkerStatus::Unavailable;
     }
 
     /// Handles the first request without the worker, which has failed on it.
-    #[doc(hidden)]
     pub fn retry_without_worker(&mut self) {
         if self.worker == WorkerStatus::Busy {
             self.worker = WorkerStatus::Skipped;
@@ -106,7 +97,6 @@ impl InputQueue {
     }
 
     /// Handles the waiting requests, as far as that is possible without the worker.
-    #[doc(hidden)]
     pub fn run(&mut self) -> QueueOutcome {
         while self.worker != WorkerStatus::Busy {
             if let Some(state) = self.state.as_ref().filter(|_| self.requests.is_empty()) {

@@ -2,15 +2,15 @@
 //! then their curves.
 
 use super::{Context, Effect, PresenterReport, Problem, Section};
+use crate::app::Route;
 use crate::scene::measurement::{conditions, question, rows};
-use crate::share::{Route, Run, parse_measurement, write_measurement};
+use crate::share::{Run, parse_measurement, write_measurement};
 use crate::sim::{Distribution, History, Measurement, Timing};
 use crate::text::Terms;
 use crate::tools::Task;
 use std::rc::Rc;
 
 /// The address of the page.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct MeasurementPage {
     pub(crate) measurement: Rc<Measurement>,
@@ -21,9 +21,7 @@ pub struct MeasurementPage {
 }
 
 /// An action on that page, or an event from its worker.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum MeasurementAction {
     /// Measures the open run.
     Open,
@@ -49,7 +47,7 @@ pub enum MeasurementAction {
 
 /// The latest measurement. It outlasts a visit to one of its runs.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Measuring {
+pub struct Measuring {
     /// The code of the measurement that the results belong to.
     code: Option<Rc<str>>,
     results: Rc<[Distribution]>,
@@ -159,7 +157,7 @@ impl Measuring {
     }
 
     /// The pending request for the worker, and its id.
-    pub(crate) fn request(&self) -> Option<(u32, Rc<str>)> {
+    pub fn request(&self) -> Option<(u32, Rc<str>)> {
         self.request.clone().map(|request| (self.id, request))
     }
 
@@ -208,7 +206,7 @@ impl Measuring {
             }
             MeasurementAction::Failed(id, message) if is_pending(id) => {
                 self.cancel();
-                return vec![Effect::Fail(Problem::Refused(message))];
+                return vec![Effect::Fail(Problem::Refused(message.to_string()))];
             }
             MeasurementAction::Open | MeasurementAction::Report(..) | MeasurementAction::Failed(..) => {}
         }
@@ -219,7 +217,7 @@ impl Measuring {
         let (measurement, omitted) = Measurement::with_omissions(run)?;
         let page = MeasurementPage::new(measurement, true);
         self.abridged = (omitted > 0).then(|| Rc::clone(&page.code));
-        Some(Effect::OpenSection(Section::Measurement(page)))
+        Some(Effect::OpenRoute(Route::Section(Section::Measurement(page))))
     }
 
     /// Starts the runs that the page asks for, and stops those that it no longer shows.

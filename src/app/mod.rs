@@ -3,29 +3,25 @@
 //! Components send a [`Request`] to a single reducer, in `root`, which passes it to a feature. The toolbar, shortcuts, help
 //! dialog and presentation remote share one command table.
 
-mod alert;
 mod catalogue;
 mod checker;
 mod class;
 mod command;
-#[doc(hidden)]
+mod context;
 pub mod construction;
 mod course;
-#[doc(hidden)]
 pub mod homework;
 mod input_queue;
 mod lab;
-#[doc(hidden)]
 pub mod lecture;
 mod lesson;
-mod location;
+mod route;
 mod measurement;
 mod navigation;
 mod playback;
 mod presentation;
 mod problem;
 mod root;
-mod screen;
 mod page;
 mod feature;
 mod request;
@@ -36,8 +32,6 @@ mod view;
 mod what_if;
 mod worker;
 
-pub(crate) use alert::Alert;
-#[doc(hidden)]
 pub use catalogue::comparison::ComparedScript;
 #[cfg(feature = "ui")]
 pub(crate) use catalogue::comparison::SCRIPTS;
@@ -54,15 +48,14 @@ pub(crate) use class::{
     Class, Room,
     view::{Bar, ClassPanel, Warning as ClassWarning},
 };
-#[doc(hidden)]
 pub use class::{ClassAction, ClassVisit};
 pub use command::{Command, KeyPress, commands, is_enabled, request_for};
+pub(crate) use context::Context;
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
 pub use course::path::{CoursePart, PathLesson};
 pub use course::scores::{Score, Scores, Sitting};
-pub(crate) use feature::{Context, Effect};
-#[doc(hidden)]
+pub(crate) use feature::Effect;
 pub use input_queue::{InputQueue, QueueOutcome};
 pub use lab::record::LabRecord;
 pub use lab::view::{LabView, VerdictsView, stage_title};
@@ -75,7 +68,6 @@ pub use lesson::focus::Focus;
 pub use lesson::page::LessonPage;
 pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
-pub use location::Location;
 pub use page::{Page, Sandbox};
 pub use playback::branches::RunsAction;
 pub use playback::goal::Goal;
@@ -91,73 +83,44 @@ pub use problem::{Problem, warnings_of};
 pub use request::{
     Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
 };
-#[doc(hidden)]
 pub use root::modes::Mode;
+pub use route::{Route, RouteError, is_same_place};
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
-#[doc(hidden)]
 pub use sandbox::guided_duel::DuelHint;
 #[cfg(feature = "ui")]
 pub(crate) use sandbox::guided_duel::{new_cluster, new_sandbox};
 pub use sandbox::prediction::Guess;
-pub(crate) use screen::Screen;
 pub use state::{AppState, Kept, first_sandbox};
 pub use storage::backup::Backup;
-#[doc(hidden)]
 pub use storage::bundle::{UnpackError, Unpacker, picture_places};
 pub use storage::drafts::merge_drafts;
-#[doc(hidden)]
 pub use storage::foreign::foreign_format;
 pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
 pub use storage::runs::{Saved, merge_changed};
 pub use storage::site::{merge_fields, storage_scope};
-#[doc(hidden)]
 pub use storage::work::{Stored, Work};
 pub use view::announcement::Announcement;
+#[cfg(feature = "ui")]
 pub(crate) use view::announcement::Feedback;
 pub use view::dialog::{DialogKind, ExportFormat};
-#[doc(hidden)]
 pub use view::layout::Exhibit;
 pub use view::layout::{BoardPlace, Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
-#[doc(hidden)]
 pub use what_if::{ComparedProtocol, FoundView, SearchView, WhatIfAction, WhatIfView};
-pub(crate) use worker::requests::Download;
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
-#[doc(hidden)]
 pub use {command::hint_for, view::key_hint::KeyHint};
 #[cfg(feature = "ui")]
 pub(crate) use {
     measurement::Measuring, sandbox::restrictions::describe_restrictions, view::announcement::task_feedback,
 };
-#[doc(hidden)]
 pub use {
     measurement::{MeasurementAction, MeasurementPage},
     playback::timed::ClockAction,
 };
 
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::app::{Later, Rest, RulesTexts, address_of_contents};
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::quiz::{numbered, outcome};
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::story_place::StoryPlace;
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{
-    AskedOfHall, Course, Errands, Hall, HallAction, HallView, Heard, Parcel, Report, Sheet, Shelf, Speech,
-    Wisher,
-};
 pub use checker::preset::preset_words;
-#[doc(hidden)]
 pub use checker::random::ballot_failure_words;
 pub use checker::random::{random_failure_words, random_pass_words, random_search_words};
-#[doc(hidden)]
 pub use course::review::OptionOrder;
-
-pub use crate::compat::action::Action;
-pub use crate::compat::catalogue::{
-    deck_lessons, deck_progress, home, learning_path, scenario_groups, syllabus_view,
-};
-pub use crate::compat::intent::{Intent, command_for, intent_for};

@@ -4,25 +4,23 @@ use super::lab::Lab;
 use super::lecture::LectureRoute;
 use super::what_if::WhatIf;
 use super::{
-    Alert, AppState, CheckAction, Effect, Jump, LessonPage, Location, Navigation, Page, Problem, Sandbox,
-    Section, Session,
+    AppState, CheckAction, Effect, Jump, LessonPage, Navigation, Page, Problem, Sandbox, Section, Session,
 };
+use crate::app::Route;
 use crate::protocol::Setup;
 use crate::scene::erratum_notice;
-use crate::share::Route;
 use crate::sim::{History, MomentId, Schedule};
+use std::mem::discriminant;
 use std::rc::Rc;
 
 impl AppState {
     pub(super) fn navigate(&mut self, navigation: Navigation) {
-        self.extension_mut().is_clock_open = false;
+        self.is_clock_open = false;
         let navigation = match navigation {
-            Navigation::Go(Location::Section(Section::Lectures(route))) => {
-                self.lectures().own_route(route).into()
-            }
+            Navigation::Go(Route::Section(Section::Lectures(route))) => self.lectures.own_route(route).into(),
             other => other,
         };
-        if let Some(effects) = self.lectures_mut().navigate(&navigation) {
+        if let Some(effects) = self.lectures.navigate(&navigation) {
             return self.perform(effects);
         }
         match navigation {
@@ -30,19 +28,17 @@ impl AppState {
                 Ok(location) => self.navigate(Navigation::Go(location)),
                 Err(error) => self.problem = Some(Problem::Route(error)),
             },
-            Navigation::Go(Location::Challenge(key)) => {
+            Navigation::Go(Route::Challenge(key)) => {
                 self.perform([Effect::request(CheckAction::TakeUp(key))]);
             }
-            Navigation::Go(Location::Experiment(key)) => {
+            Navigation::Go(Route::Experiment(key)) => {
                 self.perform([Effect::request(CheckAction::Try(key))]);
             }
-            Navigation::Go(Location::Section(section)) => self.open_section(section),
-            Navigation::Go(Location::Lab(stage)) => {
+            Navigation::Go(Route::Lab(stage)) => {
                 let effects = self.with_context(|lab: &mut Lab, context| lab.open(stage, context));
                 self.perform(effects);
             }
-            Navigation::Go(Location::Route(route)) => self.go(&route),
-            Navigation::Go(Location::WhatIf(changes, route)) => {
+            Navigation::Go(Route::WhatIf(changes, route)) => {
                 self.go(&route);
                 // The open page may have gone on from the link's run.
                 let Ok(page) = self.library().open(&route) else { return };
@@ -51,16 +47,21 @@ impl AppState {
                 });
                 self.perform(effects);
             }
+            Navigation::Go(route) => self.go(&route),
             Navigation::Explore => self.explore(),
             Navigation::Return => self.return_to_lesson(),
         }
     }
 
     pub(super) fn go(&mut self, route: &Route) {
-        if *route == Route::Home {
-            self.extension_mut().section = Section::Front;
+        if let (Page::Section(open), Route::Section(section)) = (&mut self.page, route) {
+            if discriminant(open) != discriminant(section) {
+                self.dialog = None;
+            }
+            self.problem.take_if(|problem| problem.is_about_address());
+            return *open = section.clone();
         }
-        if *route == self.route() {
+        if *route == self.page.route() {
             return;
         }
         let Some(route) = &self.open_custom_lesson(route) else { return };
@@ -84,8 +85,7 @@ impl AppState {
             sandbox.origin.get_or_insert_with(|| Rc::new(lesson.clone()));
         }
         self.open_page(page);
-        self.problem =
-            run.and_then(|run| erratum_notice(&run.setup)).map(|notice| Alert::Warning(notice).into());
+        self.problem = run.and_then(|run| erratum_notice(&run.setup)).map(|notice| Problem::Warning(notice));
         if let Some(run) = run.filter(|_| is_consequence) {
             self.watch(run.cursor, run.end);
         }
@@ -93,8 +93,8 @@ impl AppState {
 
     pub(super) fn open_page(&mut self, page: Page) {
         let left = self.replace_page(page);
-        self.kept.put(left);
-        self.set_dialog(None);
+        self.kept.put(left, &mut self.lab);
+        self.dialog = None;
     }
 
     /// Returns the page that is left, after saving its run and ending what belongs to it.
@@ -103,7 +103,7 @@ impl AppState {
         let left = std::mem::replace(&mut self.page, page);
         self.open_companion(&left);
         self.guess = None;
-        self.extension_mut().consequence_end = None;
+        self.consequence_end = None;
         left
     }
 
@@ -114,7 +114,7 @@ impl AppState {
             session.history.travel(end);
             session.play_from(start);
         });
-        self.extension_mut().consequence_end = Some(end);
+        self.consequence_end = Some(end);
     }
 
     pub(super) fn start_over(&mut self, opening: &History) {
@@ -166,41 +166,35 @@ impl AppState {
         }
     }
 
-    /// The location of the current page.
-    pub fn location(&self) -> Location {
-        match self.section() {
-            _ if let Some(location) = self.what_if().location() => location,
-            _ if let Some(route) = self.lecture_route() => {
-                Location::Section(Section::Lectures(self.lectures().public_route(route)))
-            }
-            Some(section) => Location::Section(section.clone()),
-            None if self.page.is_own_lab() => Location::Lab(self.lab_stage()),
-            None => self.custom_lesson_route().unwrap_or_else(|| self.route()).into(),
+    /// The route in the address bar.
+    pub fn route(&self) -> Route {
+        if let Some(route) = self.what_if.route() {
+            route
+        } else if let Some(route) = self.lecture_route() {
+            Route::Section(Section::Lectures(self.lectures.public_route(route)))
+        } else if self.page.is_own_lab() {
+            Route::Lab(self.lab_stage())
+        } else {
+            self.custom_lesson_route().unwrap_or_else(|| self.page.route())
         }
     }
 
     /// The route of the slide or outline on the screen, which may contain the lecturer's notes.
     pub(super) fn lecture_route(&self) -> Option<LectureRoute> {
-        match self.section() {
+        match self.page.section() {
             _ if let Some(player) = self.shown_lecture() => Some(player.route()),
             Some(Section::Lectures(route)) => Some(route.clone()),
             _ => None,
         }
     }
 
-    pub(crate) fn open_section(&mut self, section: Section) {
-        self.go(&Route::Home);
-        self.problem.take_if(|problem| problem.is_about_address());
-        self.extension_mut().section = section;
-    }
-
     /// Opens the next or previous lesson, or the course's test. Returns whether anything was opened.
     pub(crate) fn open_adjacent_lesson(&mut self, is_ahead: bool) -> bool {
         if is_ahead && self.context().ends_course() {
-            self.open_section(Section::Test(self.scores().next_test()));
+            self.go(&Route::Section(Section::Test(self.scores().next_test())));
             return true;
         }
-        if let Some(stage) = self.lectures().stage_after_case(self.context()).filter(|_| is_ahead) {
+        if let Some(stage) = self.lectures.stage_after_case(self.context()).filter(|_| is_ahead) {
             self.navigate(stage.route.into());
             return true;
         }
@@ -222,7 +216,7 @@ impl AppState {
     pub(crate) fn open_run(&mut self, mut next: Sandbox) {
         self.save_open_run();
         self.guess = None;
-        self.extension_mut().consequence_end = None;
+        self.consequence_end = None;
         if let Page::Sandbox(sandbox) = &mut self.page {
             // In the sandbox, undo restores the previous run.
             sandbox.session.is_playing = false;
@@ -230,17 +224,17 @@ impl AppState {
             self.page = Page::Sandbox(next);
         } else {
             let left = std::mem::replace(&mut self.page, Page::Sandbox(next));
-            self.kept.put(left);
+            self.kept.put(left, &mut self.lab);
         }
     }
 
     /// The current page's URL fragment, including any explicitly requested language.
     pub fn address(&self) -> String {
-        self.in_language(self.location().to_string())
+        self.in_language(self.route().to_string())
     }
 
     /// Adds the language to a URL fragment if it was explicitly requested.
     pub fn in_language(&self, address: String) -> String {
-        self.locale().added_to(address)
+        self.locale.added_to(address)
     }
 }

@@ -1,19 +1,16 @@
 //! The open page, and the run that it holds.
 
-use super::{LessonPage, PlayedLesson, Session};
-use crate::share::{Route, Run};
+use super::{LessonPage, PlayedLesson, Section, Session};
+use crate::app::Route;
+use crate::share::Run;
 use crate::sim::{History, MomentId};
 use std::rc::Rc;
 
 /// A page of the application.
 #[derive(Clone, Debug)]
 pub enum Page {
-    /// The home page.
-    Home,
-    /// All rungs of the ladder.
-    Ladder,
-    /// The glossary, with the selected term or an empty string.
-    Glossary(String),
+    /// A page without a run.
+    Section(Section),
     /// A lesson.
     Lesson(LessonPage),
     /// The sandbox.
@@ -70,13 +67,26 @@ impl Sandbox {
     }
 }
 
+impl Default for Page {
+    fn default() -> Self {
+        Page::Section(Section::Front)
+    }
+}
+
 impl Page {
+    pub fn section(&self) -> Option<&Section> {
+        if let Page::Section(section) = self { Some(section) } else { None }
+    }
+
+    /// Whether this is a sandbox whose nodes run a student's code.
+    pub(crate) fn is_lab(&self) -> bool {
+        matches!(self, Page::Sandbox(_)) && self.script().is_some()
+    }
+
     /// The page's route.
     pub fn route(&self) -> Route {
         match self {
-            Page::Home => Route::Home,
-            Page::Ladder => Route::Ladder,
-            Page::Glossary(term) => Route::Glossary(term.clone()),
+            Page::Section(section) => Route::Section(section.clone()),
             Page::Lesson(page) => Route::Lesson { slug: page.course.lesson.slug.clone(), stop: page.stop },
             Page::Sandbox(Sandbox { origin: Some(lesson), link: None, .. }) => {
                 Route::Explore { slug: lesson.course.lesson.slug.clone(), stop: lesson.stop }
@@ -99,7 +109,7 @@ impl Page {
         match self {
             Page::Lesson(page) => Some(&page.session),
             Page::Sandbox(sandbox) => Some(&sandbox.session),
-            Page::Home | Page::Ladder | Page::Glossary(_) => None,
+            Page::Section(_) => None,
         }
     }
 
@@ -108,7 +118,7 @@ impl Page {
         match self {
             Page::Lesson(page) => Some(&mut page.session),
             Page::Sandbox(sandbox) => Some(&mut sandbox.session),
-            _ => None,
+            Page::Section(_) => None,
         }
     }
 
@@ -157,7 +167,7 @@ impl Page {
         match self {
             Page::Lesson(page) => Some(page),
             Page::Sandbox(sandbox) => sandbox.origin.as_deref(),
-            Page::Home | Page::Ladder | Page::Glossary(_) => None,
+            Page::Section(_) => None,
         }
     }
 }

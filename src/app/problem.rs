@@ -1,11 +1,14 @@
 //! User-facing errors, with messages that explain how to fix them.
 
-use crate::protocol::{ConfigWarning, Setup};
-use crate::share::{LinkError, LinkTooLong, RouteError, RunError, shortened, too_large_words};
+use crate::app::RouteError;
+use crate::check::BoundsError;
+use crate::protocol::script::limits;
+use crate::protocol::{ConfigWarning, Setup, saturating_u32};
+use crate::share::{LinkError, LinkTooLong, RunError, file_warning, itf_warning, shortened, too_large_words};
 use crate::sim::NotEnabled;
 use crate::text::Label as _;
 use crate::text::{Arg, say};
-use std::rc::Rc;
+use crate::tools::words_of_bounds;
 
 /// A recoverable error. It leaves the rest of the state unchanged.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -24,21 +27,6 @@ pub enum Problem {
         /// The lesson's last stop.
         last: usize,
     },
-    /// Never raised.
-    #[deprecated(note = "nothing is loaded on demand")]
-    NotFetched(&'static str),
-    /// Never raised.
-    #[deprecated(note = "nothing is loaded on demand")]
-    NotOurText(&'static str),
-    /// Never raised.
-    #[deprecated(note = "nothing is loaded on demand")]
-    NoLanguage(&'static str),
-    /// Never raised.
-    #[deprecated(note = "nothing is loaded on demand")]
-    NoRest,
-    /// Never raised.
-    #[deprecated(note = "nothing is loaded on demand")]
-    NoRules,
     /// The event is not enabled.
     NotEnabled(NotEnabled),
     /// The goal with this label was not reached in this many steps.
@@ -68,7 +56,19 @@ pub enum Problem {
     /// A picture is too large for the browser to render as PNG.
     NoPng,
     /// A request failed, with this error message.
-    Refused(Rc<str>),
+    Refused(String),
+    /// Something succeeded, with these caveats.
+    Warning(String),
+    /// The student's code exceeds the size limit.
+    CodeTooLong,
+    /// A task or a challenge forbids these moves.
+    Forbidden { moves: String },
+    /// The bounds of a search are invalid.
+    Bounds(BoundsError),
+    /// An exported trace is too large to be imported again.
+    LargeTrace,
+    /// An exported run file is too large to be imported again.
+    LargeRunFile,
     /// The worker failed to start or has stopped.
     ToolsLost,
     /// The worker belongs to a different build of the page.
@@ -99,11 +99,12 @@ impl Problem {
                 | Problem::IsSo(_)
                 | Problem::Predicate(_)
                 | Problem::Refused(_)
+                | Problem::Warning(_)
+                | Problem::Forbidden { .. }
         )
     }
 
     /// Whether the error concerns an invalid or unresolved URL.
-    #[expect(deprecated, reason = "released variants")]
     pub fn is_about_address(&self) -> bool {
         matches!(
             self,
@@ -111,8 +112,6 @@ impl Problem {
                 | Problem::NoSuchLesson(_)
                 | Problem::NoSuchStart(_)
                 | Problem::NoSuchStop { .. }
-                | Problem::NotFetched(_)
-                | Problem::NotOurText(_)
         )
     }
 
@@ -126,12 +125,6 @@ impl Problem {
                 let args = [("stop", Arg::from(stop.to_string())), ("last", last.to_string().into())];
                 say("problem-no-such-stop", &args)
             }
-            #[expect(deprecated, reason = "released variants")]
-            Problem::NotFetched(_)
-            | Problem::NotOurText(_)
-            | Problem::NoLanguage(_)
-            | Problem::NoRest
-            | Problem::NoRules => say("problem-not-loaded", &[]),
             Problem::NotEnabled(reason) => reason.label(),
             Problem::NeverCame(goal, count) => {
                 say("problem-never-came", &[("goal", goal.as_str().into()), ("count", (*count).into())])
@@ -139,7 +132,7 @@ impl Problem {
             Problem::GoalEnded(goal) => say("problem-ended", &[("goal", goal.as_str().into())]),
             Problem::NoWay(goal) => say("problem-no-way", &[("goal", goal.as_str().into())]),
             Problem::IsSo(goal) => say("problem-is-so", &[("goal", goal.as_str().into())]),
-            Problem::Predicate(message) => message.clone(),
+            Problem::Predicate(text) | Problem::Refused(text) | Problem::Warning(text) => text.clone(),
             Problem::FirstBranch => say("problem-first-branch", &[]),
             Problem::LessonBranch => say("problem-lesson-branch", &[]),
             Problem::NoDuel => say("problem-no-duel", &[]),
@@ -148,7 +141,13 @@ impl Problem {
             Problem::Run(error) => error.words(),
             Problem::TooLarge(bytes) => too_large_words(*bytes),
             Problem::NoPng => say("problem-no-png", &[]),
-            Problem::Refused(message) => message.to_string(),
+            Problem::CodeTooLong => {
+                say("script-too-long", &[("limit", saturating_u32(limits::SOURCE).into())])
+            }
+            Problem::Forbidden { moves } => say("move-refused", &[("moves", moves.as_str().into())]),
+            Problem::Bounds(error) => words_of_bounds(error),
+            Problem::LargeTrace => itf_warning(),
+            Problem::LargeRunFile => file_warning(),
             Problem::ToolsLost => say("problem-tools-lost", &[]),
             Problem::OtherTools => say("problem-tools-other", &[]),
         }

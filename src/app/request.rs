@@ -3,9 +3,10 @@
 use super::lecture::LectureAction;
 use super::{
     AuthorAction, CheckAction, ClassAction, CourseAction, DialogKind, EditorAction, ExportFormat, Goal,
-    LabAction, LayoutChange, LocaleSource, Location, PresentationAction, Problem, Progress, RunsAction,
-    Stored, TaskAction, TimeChange, ToolsAction, WhatIfAction, Work,
+    LabAction, LayoutChange, LocaleSource, PresentationAction, Problem, Progress, RunsAction, Stored,
+    TaskAction, TimeChange, ToolsAction, WhatIfAction, Work,
 };
+use crate::app::Route;
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
 use crate::sim::{Event, MomentId, MsgId, Schedule};
@@ -14,7 +15,6 @@ use std::rc::Rc;
 
 /// A request to change the application state. Each variant belongs to one feature.
 #[derive(Clone, Debug, PartialEq, derive_more::From)]
-#[non_exhaustive]
 pub enum Request {
     /// Open another page.
     Navigation(Navigation),
@@ -57,28 +57,22 @@ pub enum Request {
     /// Control presentation mode.
     Presentation(PresentationAction),
     /// Run a live question, or handle the relay's reply.
-    #[doc(hidden)]
     Class(ClassAction),
     /// Replay the run under a change.
-    #[doc(hidden)]
     WhatIf(WhatIfAction),
     /// Show or edit a lecture.
-    #[doc(hidden)]
     Lecture(LectureAction),
     /// An action on the clock of a timed run.
-    #[doc(hidden)]
     Clock(super::ClockAction),
     /// An action on the page with a thousand timed runs.
-    #[doc(hidden)]
     Measurement(super::MeasurementAction),
 }
 
 /// A request to open another page.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Navigation {
     /// Open a location.
-    Go(Location),
+    Go(Route),
     /// Parse a URL fragment and open its location.
     Arrive(String),
     /// Continue from this state in the sandbox.
@@ -89,7 +83,6 @@ pub enum Navigation {
 
 /// A request to step, play or undo.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Playback {
     /// Step forward.
     Step,
@@ -98,7 +91,6 @@ pub enum Playback {
     /// Toggle playback.
     Play,
     /// Pause, whether or not the run is playing.
-    #[doc(hidden)]
     Pause,
     /// Play faster.
     Faster,
@@ -124,7 +116,6 @@ pub enum Playback {
 
 /// A move along the current branch or lesson. It pauses playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Jump {
     /// Step back.
     Back,
@@ -144,19 +135,16 @@ pub enum Jump {
 
 /// A request to change the run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Simulation {
     /// Apply an event.
     Do(Event),
     /// Give a node a new request with this text.
-    #[doc(hidden)]
     Submit(crate::protocol::NodeId, String),
     /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
     Choose(usize),
     /// Apply a verb to this target, or else to the selection.
     Act(Verb, Option<Target>),
     /// Apply a verb to all messages of a label, as a single undo step.
-    #[doc(hidden)]
     ActOnAll(Verb, Vec<MsgId>),
     /// Deliver or drop these messages as a single undo step.
     Messages(Fate, Vec<MsgId>),
@@ -167,7 +155,6 @@ pub enum Simulation {
     /// Start a new run with this cluster.
     Rebuild(Setup),
     /// Replay the run on this cluster.
-    #[doc(hidden)]
     Reconfigure(Setup),
     /// Replay the schedule on an adjacent rung.
     Climb {
@@ -175,16 +162,13 @@ pub enum Simulation {
         is_above: bool,
     },
     /// Starts the sandbox's run again, with the same cluster and timing.
-    #[doc(hidden)]
     NewRun,
     /// Opens a new sandbox with the tour of a duel.
-    #[doc(hidden)]
     GuidedDuel,
 }
 
 /// The outcome to apply to messages in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fate {
     /// Deliver the messages.
     Deliver,
@@ -203,7 +187,6 @@ impl Fate {
 
 /// A request about a lesson's question or a prediction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Quiz {
     /// Answer a question in the current part of the lesson.
     Answer {
@@ -224,13 +207,11 @@ pub enum Quiz {
     /// Toggle the prediction question about the next step.
     TogglePrediction,
     /// Give up the first try at the open question or task, and show the answer.
-    #[doc(hidden)]
     Skip,
 }
 
 /// A change to what is shown. It leaves the run unchanged.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ViewChange {
     /// Set or clear the hovered or focused target.
     Highlight(Option<Target>),
@@ -257,22 +238,17 @@ pub enum ViewChange {
     /// Record the stage's new size.
     Resize(Size),
     /// Record the size of the presentation's screen.
-    #[doc(hidden)]
     ResizeScreen(Size),
     /// Make this row of the round bar show its next round.
-    #[doc(hidden)]
     NextRound(usize),
     /// Select a node and show its full state.
-    #[doc(hidden)]
     Inspect(NodeId),
     /// Say why a key has done nothing.
-    #[doc(hidden)]
     ShowKeyHint(super::KeyHint),
 }
 
 /// A change to the settings that persist between visits.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum PreferenceChange {
     /// Cycle through the system, light and dark themes.
     NextTheme,
@@ -286,7 +262,6 @@ pub enum PreferenceChange {
 
 /// A request to import or export a run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Transfer {
     /// Import a run, a lesson or a backup from text.
     Import(Rc<str>),
@@ -304,16 +279,12 @@ pub enum Transfer {
     /// Download the log grid or ballot table in this picture format, under this title.
     ExportGrid(ExportFormat, Rc<str>),
     /// The same for the answer to a question.
-    #[doc(hidden)]
     ExportExplanation(ExportFormat, Rc<str>, crate::scene::causes::Why),
     /// Browser storage has this work, from an earlier visit or another tab.
-    #[doc(hidden)]
     Stored(Work, Stored),
     /// The browser refuses to store exactly these kinds of work, because its storage is full or disabled.
-    #[doc(hidden)]
     StorageRefused(Vec<Work>),
     /// Make room by deleting the saved runs, except the open one.
-    #[doc(hidden)]
     DeleteRuns,
 }
 

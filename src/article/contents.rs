@@ -45,7 +45,7 @@ fn groups(catalogue: Catalogue) -> Vec<Group> {
     let progress = Progress::default();
     let mut groups = Vec::new();
     for chapter in catalogue.syllabus_view(&progress).into_iter().flat_map(|view| view.chapters) {
-        let entries = chapter.lessons.iter().filter_map(|lesson| catalogue.find(lesson.route.text()?));
+        let entries = chapter.lessons.iter().filter_map(|lesson| catalogue.find(lesson.route.slug()?));
         groups.push(Group { title: chapter.title.to_owned(), entries: entries.collect() });
     }
     let path: Vec<Entry> = catalogue.learning_path(&progress).iter().map(|lesson| lesson.entry).collect();

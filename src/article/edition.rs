@@ -3,9 +3,9 @@
 use super::contents::{self, FOLDER, file_name};
 use super::html::{Element, Node, element, link};
 use super::lesson::{Article, route};
-use crate::app::{LessonPage, PlayedLesson};
-use crate::lesson::{Block, Catalogue, Entry, Item, Lesson, LessonError, Syllabus, prose};
-use crate::share::{Route, heading_of, parse_route, with_language};
+use crate::app::{LessonPage, PlayedLesson, Route};
+use crate::lesson::{Block, Catalogue, Entry, Item, Lesson, LessonError, Syllabus};
+use crate::share::{heading_of, with_language};
 use crate::text::{ENGLISH, Language, direction, in_language, languages, say, spoken};
 use std::rc::Rc;
 
@@ -118,7 +118,7 @@ impl Edition {
 
     /// Returns the article for a link to a heading or to the start of another lesson. A link to a step stays live.
     fn article_at(&self, to: &str, own: &str) -> Option<String> {
-        let Ok(Route::Lesson { slug, stop }) = parse_route(to) else { return None };
+        let Ok(Route::Lesson { slug, stop }) = to.parse::<Route>() else { return None };
         let entry = self.catalogue.find(&slug).filter(|entry| self.slugs.contains(&entry.slug))?;
         let file = file_name(&slug, entry.text_language);
         heading_of(to).map(|anchor| format!("{file}#{anchor}")).or((stop == 0 && slug != own).then_some(file))
@@ -141,10 +141,9 @@ fn description(lesson: &Lesson) -> String {
         .intro
         .iter()
         .chain(items.filter_map(|item| if let Item::Prose(block) = item { Some(block) } else { None }));
-    let is_text = |block: prose::Block| {
-        matches!(block, prose::Block::Paragraph(_) | prose::Block::List(..)) && !block.is_picture()
-    };
-    let text = blocks.find(|&block| is_text(block.into())).map_or_else(|| lesson.title.clone(), Block::plain);
+    let is_text =
+        |block: &Block| matches!(block, Block::Paragraph(_) | Block::List(..)) && !block.is_picture();
+    let text = blocks.find(|&block| is_text(block)).map_or_else(|| lesson.title.clone(), Block::plain);
     let start = &text[..text.floor_char_boundary(LENGTH_MAX)];
     if start == text {
         text

@@ -10,7 +10,7 @@ use super::sheet::sheet;
 use super::slides::{card, new_pictures, section_pictures, warning};
 use crate::app::lecture::item::Material;
 use crate::app::{AppState, Exhibit, Page, Slide, SlideCard};
-use crate::lesson::prose::Block;
+use crate::lesson::Block;
 use crate::picture::inline::InlineSvg;
 use crate::scene::board::{Board, Form, Story, Window};
 use crate::scene::{GridWindow, SheetLine, Size, algorithm, grid, typesetting::count};
@@ -83,7 +83,7 @@ fn is_asking(state: &AppState, slide: &Slide) -> bool {
 
 /// Whether a slide shows a run that the class has yet to make, or the proof on that run.
 fn awaits_class(state: &AppState) -> bool {
-    let is_live = matches!(state.page, Page::Sandbox(_)) && state.section().is_none();
+    let is_live = matches!(state.page, Page::Sandbox(_)) && state.page.section().is_none();
     is_live && is_at_start(state) || is_proof_without_run(state)
 }
 
@@ -127,7 +127,7 @@ impl Handout {
     fn add_pictures(&mut self, state: &AppState) {
         let Some(page) = state.page.shown_lesson() else { return };
         let is_drawn = |picture: &Element| matches!(picture.children.first(), Some(Node::Svg(_)));
-        for picture in new_pictures(Prose(state.catalogue()), page) {
+        for picture in new_pictures(Prose(state.catalogue), page) {
             self.pictures.retain(|earlier| *earlier != picture && !(is_drawn(earlier) && is_drawn(&picture)));
             self.pictures.push(picture);
         }
@@ -157,7 +157,7 @@ impl Handout {
         self.printed.extend(figures.iter().cloned());
         let item = player.place.item;
         let is_first = self.headed.replace(item) != Some(item);
-        let title = Prose(state.catalogue()).title(&player.item().title);
+        let title = Prose(state.catalogue).title(&player.item().title);
         let has_heading = is_first && !matches!(player.item().material, Material::Picture);
         let heading = has_heading.then(|| element(if item == 0 { "h1" } else { "h2" }).children(title));
         let opening = element("header").children(heading).children(warning(&state)).children(figures);
@@ -167,7 +167,7 @@ impl Handout {
 }
 
 fn words(state: &AppState, slide: &Slide, is_asking: bool) -> Vec<Element> {
-    let prose = Prose(state.catalogue());
+    let prose = Prose(state.catalogue);
     // The figure shows a later state, of which this would be false.
     let describes_start = |block: &&Block| block.plain().starts_with(&say("step-start", &[]));
     let text = slide.text.iter().filter(|block| !describes_start(block));

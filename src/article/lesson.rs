@@ -5,13 +5,12 @@
 use super::html::{Element, element, link};
 use super::prose::Prose;
 use super::questions::{self, Answer};
-use crate::app::LessonPage;
+use crate::app::{LessonPage, Route};
 use crate::lesson::{Anchors, Block, Catalogue, Figure, Item};
 use crate::picture::Subject;
 use crate::picture::inline::InlineSvg;
 use crate::protocol::saturating_u32;
 use crate::scene::{self, Illustration, Size, StepGroup, Stretch, View};
-use crate::share::{Route, write_route};
 use crate::sim::History;
 use crate::text::{Notation, say};
 
@@ -42,7 +41,7 @@ impl Article<'_> {
         let start = link(&self.route(0), &say("article-open", &[])).class("button solid");
         let header = element("header")
             .children(line("quiet", &origin))
-            .child(element("h1").child(self.page.course.title_in(self.catalogue)))
+            .child(element("h1").child(self.page.course.title(self.catalogue)))
             .children(line("lead", &lesson.summary))
             .children((!lesson.is_note()).then(|| element("p").class("live").child(start)));
         element("article")
@@ -55,9 +54,7 @@ impl Article<'_> {
     }
 
     fn block(&self, block: &Block, anchors: &mut Anchors) -> Element {
-        Prose(self.catalogue)
-            .block(&block.into())
-            .optional("id", &anchors.of_block(block).unwrap_or_default())
+        Prose(self.catalogue).block(block).optional("id", &anchors.of_block(block).unwrap_or_default())
     }
 
     fn part(&self, index: usize, anchors: &mut Anchors) -> Element {
@@ -224,7 +221,7 @@ impl Article<'_> {
 }
 
 pub(super) fn route(slug: &str, stop: usize) -> String {
-    write_route(&Route::Lesson { slug: slug.to_owned(), stop })
+    Route::Lesson { slug: slug.to_owned(), stop }.to_string()
 }
 
 pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {

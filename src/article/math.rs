@@ -1,7 +1,7 @@
 //! Formulas. Only the listed elements and attributes reach the page; any other formula is shown as its source.
 
 use super::html::{Node, element};
-use crate::lesson::prose::MathStyle;
+use crate::lesson::MathStyle;
 use crate::lesson::typeset;
 
 const ELEMENTS: &[&str] = &[

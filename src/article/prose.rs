@@ -2,9 +2,8 @@
 
 use super::html::{Element, Node, element};
 use super::math::formula;
-use crate::lesson::prose::convert;
-use crate::lesson::prose::{Alignment, Block, Cell, Inline, Rank, TextStyle};
 use crate::lesson::{self, Catalogue};
+use crate::lesson::{Alignment, Block, Cell, Inline, Rank, TextStyle};
 use crate::text::{node_label, say};
 
 /// The attribute that names a picture which the site lacks. The page looks for it among the stored ones.
@@ -43,8 +42,8 @@ impl Prose {
     }
 
     /// Renders the content of a paragraph.
-    pub fn inlines(self, content: &[lesson::Inline]) -> Vec<Node> {
-        content.iter().map(|inline| self.inline(&inline.into())).collect()
+    pub fn inlines(self, content: &[Inline]) -> Vec<Node> {
+        content.iter().map(|inline| self.inline(inline)).collect()
     }
 
     /// Renders the title of a part, which may contain formulas.
@@ -96,7 +95,7 @@ impl Prose {
                 .class("picture")
                 .optional("src", self.0.address(to).unwrap_or_default())
                 .optional(STORED_PICTURE, if self.0.address(to).is_some() { "" } else { to })
-                .attribute("alt", &lesson::Inline::plain(&convert(text))),
+                .attribute("alt", &Inline::plain(&text.to_vec())),
             Inline::Break => element("br"),
             Inline::FootnoteMark(number) => element("sup").child(number.to_string()),
         })

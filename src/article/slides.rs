@@ -9,7 +9,7 @@ use super::sheet::sheet;
 use crate::app::lecture::Printout;
 use crate::app::lecture::item::{PlayedItem, Venue};
 use crate::app::{AppState, Backdrop, Exhibit, GridPlace, LessonPage, PresenterReport, Slide, SlideCard};
-use crate::lesson::{Item, prose};
+use crate::lesson::Item;
 use crate::picture::inline::InlineSvg;
 use crate::picture::{Subject, decimal};
 use crate::scene::board::{Board, Form, Story, Window};
@@ -30,7 +30,7 @@ const CHART: Size = Size { width: 960.0, height: 400.0 };
 const THUMBNAIL: Size = Size { width: 720.0, height: 405.0 };
 
 pub(crate) fn printed_lecture(state: &AppState) -> Element {
-    match state.lectures().printout {
+    match state.lectures.printout {
         Printout::Slides => slides(state),
         Printout::Handout => handout(state, Answers::Omitted),
         Printout::HandoutWithAnswers => handout(state, Answers::Printed),
@@ -54,7 +54,7 @@ fn awaits_plot(state: &AppState) -> bool {
 }
 
 fn page(state: &AppState, slide: &Slide) -> Option<Element> {
-    let prose = Prose(state.catalogue());
+    let prose = Prose(state.catalogue);
     let player = state.player()?;
     let PresenterReport { mut trail, step, .. } = PresenterReport::of(state)?;
     let header = element("header")
@@ -144,11 +144,8 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
             protocol(&beat.rules),
         ];
     }
-    let own = state
-        .page
-        .shown_lesson()
-        .map(|page| new_pictures(Prose(state.catalogue()), page))
-        .unwrap_or_default();
+    let own =
+        state.page.shown_lesson().map(|page| new_pictures(Prose(state.catalogue), page)).unwrap_or_default();
     let view = View { hidden: layout.idle, is_secret: state.keeps_secret(), ..session.view() };
     let table = || {
         let window = GridWindow { is_one_line: false, ..layout.grid?.1.window() };
@@ -159,7 +156,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
             width: DRAWN_EM * share * layout.body.width,
             height: DRAWN_EM * (layout.body.height - layout.band.height),
         };
-        if state.presentation().has_stage() {
+        if state.presentation.has_stage() {
             return Some(InlineSvg::view(&view, &state.step_group()?, size));
         }
         let story = Story {
@@ -196,9 +193,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
 
 /// The figures and pictures that take the stage's place at this stop.
 pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
-    let picture = |block| {
-        Some(prose::Block::from(block)).filter(prose::Block::is_picture).map(|block| prose.block(&block))
-    };
+    let picture = |block: &crate::lesson::Block| block.is_picture().then(|| prose.block(block));
     let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0).filter_map(picture);
     let news = page.readable().iter().enumerate().filter(|(index, _)| page.is_news(*index));
     let news = news.filter_map(|(_, item)| match item {
@@ -212,7 +207,7 @@ pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
 }
 
 pub(super) fn section_pictures(state: &AppState, chart_size: Size) -> Vec<Element> {
-    match state.section() {
+    match state.page.section() {
         Some(crate::app::Section::Compare(script)) => {
             let comparison = crate::scene::comparison::Comparison::after(script.past());
             let side = |index: usize| {

@@ -15,10 +15,8 @@
 
 mod ballots;
 pub(crate) mod breaking;
-#[doc(hidden)]
 pub mod continuation;
 #[cfg(feature = "cross-checks")]
-#[doc(hidden)]
 pub mod cross_checks;
 mod definitions;
 mod experiments;
@@ -36,7 +34,6 @@ pub mod spec;
 mod standard;
 pub(crate) mod typed_table;
 
-#[doc(hidden)]
 pub use ballots::{BallotCoverage, BallotSearch};
 pub use definitions::bounds::{Bounds, BoundsError, Spent};
 pub use definitions::counterexample::{Counterexample, Violation};
@@ -58,10 +55,8 @@ pub use properties::{judge, properties};
 pub(crate) use protocols::checks;
 pub use protocols::pmmc::experiments::LOG_EXPERIMENTS;
 pub(crate) use protocols::raft::outlook as raft_outlook;
-#[doc(hidden)]
 pub(crate) use protocols::raft::reach as raft_reach;
 pub use protocols::synod::choosable::{Choosable, Prospect, choosable, missing_rule};
-pub(crate) use protocols::synod::experiments::LIST as SYNOD_EXPERIMENTS;
 pub use protocols::synod::idle::{Idle, idle_actions};
 pub use protocols::synod::reach::{
     Impossibility, LastVote, Obstacle, ReachError, Reachability, VoteTable, problem_sheet, reach,
@@ -77,13 +72,6 @@ pub use protocols::synod::refinement::{
 pub(crate) use protocols::{ladder::witness as ladder_witness, pmmc::witness as pmmc_witness};
 pub use random::{RandomProgress, RandomSearch};
 pub use search::coverage::Coverage;
-#[doc(hidden)]
 pub use search::coverage::Shortage;
 pub use search::{Finder, Limit, Outcome, ReducedSearch, Search, SearchProgress, canonical_fingerprint};
 pub use standard::StandardCheck;
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{BriefSearch, Progress, renumbered_print};
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::EXPERIMENTS;

@@ -27,7 +27,6 @@ impl StandardCheck {
     }
 
     /// Adds a ballot search, which precedes the random one.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_ballot_search(self, ballots: BallotSearch) -> Self {
         StandardCheck { ballots, ..self }
@@ -72,7 +71,6 @@ impl StandardCheck {
     }
 
     /// What the ballot search has covered.
-    #[doc(hidden)]
     pub fn ballot_coverage(&self) -> BallotCoverage {
         self.ballots.coverage()
     }

@@ -1,5 +1,6 @@
 //! The data types of a parsed lesson.
 
+use super::prose::{Block, Inline};
 use super::source::Place;
 use super::{Deck, Expectation, Figure, Line, Trial};
 use crate::protocol::Setup;
@@ -72,7 +73,7 @@ impl Lesson {
 }
 
 /// A section of a lesson, shown as one entry in the list of steps.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The heading.
     pub title: String,
@@ -85,12 +86,12 @@ pub struct Part {
 }
 
 /// An element of a part.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Item {
     /// A block of prose.
     Prose(Block),
     /// A script of events and expectations.
-    Run(#[serde(skip)] Vec<Line>),
+    Run(Vec<Line>),
     /// A question that asks for a prediction.
     Ask(Question),
     /// An illustration.
@@ -103,7 +104,7 @@ impl Item {
     /// Whether the item is a figure, or a paragraph with nothing but a picture.
     pub(crate) fn is_picture(&self) -> bool {
         match self {
-            Item::Prose(block) => super::prose::Block::from(block).is_picture(),
+            Item::Prose(block) => block.is_picture(),
             _ => matches!(self, Item::Figure(_)),
         }
     }
@@ -134,10 +135,9 @@ impl Part {
 }
 
 /// A multiple-choice question with one correct answer.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     /// The position in the source.
-    #[serde(skip)]
     pub place: Place,
     /// The text of the question.
     pub text: Vec<Inline>,
@@ -148,7 +148,7 @@ pub struct Question {
 }
 
 /// One possible answer to a question.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// The text of the answer.
     pub text: Vec<Inline>,
@@ -156,19 +156,17 @@ pub struct Choice {
     pub is_right: bool,
     /// The facts that hold after the step in question if this answer is correct. Empty if the author only marks the
     /// answer.
-    #[serde(skip)]
     pub facts: Vec<Expectation>,
     /// The consequence if this answer were correct, shown to a reader who picks it wrongly.
     pub consequence: Consequence,
 }
 
 /// The consequence that a wrong answer would have if it were correct.
-#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Consequence {
     /// The description; empty if the author gives none.
     pub text: Vec<Inline>,
     /// A run that demonstrates the consequence.
-    #[serde(skip)]
     pub trial: Option<Trial>,
     /// The link to that run, starting at `#`. Empty until the lesson has been played for the page.
     pub address: String,
@@ -181,37 +179,4 @@ impl Question {
     pub fn is_computed(&self) -> bool {
         self.choices.iter().any(|choice| !choice.facts.is_empty())
     }
-}
-
-/// A block of prose.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub enum Block {
-    /// A paragraph of inline content.
-    Paragraph(Vec<Inline>),
-    /// A list, with its first number if it is ordered.
-    List(Option<u64>, Vec<Vec<Block>>),
-    /// A block quotation.
-    Quote(Vec<Block>),
-    /// A code block, shown verbatim.
-    Code(String),
-}
-
-/// An inline element of a paragraph.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub enum Inline {
-    /// Plain text.
-    Text(String),
-    /// Emphasized text.
-    Emphasis(Vec<Inline>),
-    /// Strongly emphasized text.
-    Strong(Vec<Inline>),
-    /// Inline code, such as a message, ballot or value.
-    Code(String),
-    /// A link to a website or to a route of this page.
-    Link {
-        /// The destination. The parser accepts only `https://…`, `http://…`, `mailto:…`, `#…` and relative URLs.
-        to: String,
-        /// The link text.
-        text: Vec<Inline>,
-    },
 }

@@ -4,7 +4,7 @@ use super::LessonError;
 use super::source::Span;
 
 /// An illustration in a lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Figure {
     /// Two majorities of this many nodes, and their intersection.
     Majorities(u32),

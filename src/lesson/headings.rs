@@ -1,6 +1,6 @@
 //! The headings of a lesson, and the anchors by which links refer to them.
 
-use super::{Block, Item, Lesson, Run, prose};
+use super::{Block, Item, Lesson, Run};
 use std::collections::BTreeMap;
 
 /// Names headings in order, as GitHub does: `Phase 1` is `phase-1`, and then `phase-1-1`.
@@ -21,12 +21,11 @@ impl Anchors {
 
     /// Names a block if it is a heading.
     pub fn of_block(&mut self, block: &Block) -> Option<String> {
-        matches!(block.into(), prose::Block::Heading(..)).then(|| self.name(&block.plain()))
+        matches!(block, Block::Heading(..)).then(|| self.name(&block.plain()))
     }
 }
 
 /// Returns the anchor of each heading, with the stop that shows it.
-#[doc(hidden)]
 pub fn headings(lesson: &Lesson, run: &Run) -> Vec<(String, usize)> {
     let mut anchors = Anchors::default();
     let mut found: Vec<_> =

@@ -11,7 +11,6 @@ use super::{LessonError, Reference};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Manuscript {
     /// The front matter, including the keys of other tools. The items of a list are joined with semicolons.
     pub metadata: BTreeMap<String, String>,

@@ -7,7 +7,7 @@ use pulldown_latex::{Parser, RenderConfig, Storage, push_mathml};
 
 /// Converts a formula to `MathML`. Returns `None` if it is invalid, too long, defines macros or would be shown wrongly. The
 /// result is untrusted XML.
-pub(crate) fn typeset(tex: &str, style: MathStyle) -> Option<String> {
+pub fn typeset(tex: &str, style: MathStyle) -> Option<String> {
     const LENGTH_MAX: usize = 2_000;
     // A short macro can expand to megabytes.
     if tex.len() > LENGTH_MAX

@@ -5,11 +5,10 @@
 //! `docs/reference/lessons.md` is the reference for authors.
 //!
 //! [`parse()`] turns a file into plain data, [`run()`] plays it and checks every expectation, and [`report`] formats
-//! the result for the command line. [`index()`] lists the lessons of the site, which a [`Syllabus`] can extend;
+//! the result for the command line. A [`Catalogue`] lists the lessons of a site, which a [`Syllabus`] can extend;
 //! [`library()`] parses all built-in ones. Prose becomes [`Block`]s, so a lesson cannot supply HTML.
 
 mod catalogue;
-#[doc(hidden)]
 pub mod construction;
 mod document;
 pub(crate) mod editing;
@@ -21,8 +20,7 @@ pub(crate) mod math;
 mod parsing;
 mod playing;
 mod practice;
-pub(crate) mod prose;
-#[doc(hidden)]
+mod prose;
 pub mod public;
 mod references;
 pub mod report;
@@ -30,30 +28,30 @@ mod script;
 mod source;
 pub(crate) mod task;
 
-pub use crate::compat::markup::{Markup, mathml};
 pub use catalogue::decks::{Deck, Scene, SceneKind, decks, scenes};
 pub use catalogue::index::Entry;
-pub use catalogue::installed::{index, parse, starts};
 pub use catalogue::library::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS, library, start_library};
-pub(crate) use catalogue::site::Catalogue;
+pub use catalogue::site::Catalogue;
 pub use catalogue::syllabus::{CourseFile, Destination, Syllabus};
 pub(crate) use document::Beside;
-pub use document::{Block, Choice, Consequence, Inline, Item, Lesson, Part, Question};
+pub use document::{Choice, Consequence, Item, Lesson, Part, Question};
 pub use figure::Figure;
 pub(crate) use headings::Anchors;
 pub use headings::headings;
-#[doc(hidden)]
 pub use lecture::pictures;
 pub use lecture::{Passage, is_lecture};
 pub use manuscript::Manuscript;
-pub use parsing::file::{LENGTH_MAX, is_lesson, warnings};
+pub use math::typeset;
+pub use parsing::file::{LENGTH_MAX, is_lesson, parse, warnings};
 pub(crate) use parsing::file::{could_be_repaired, parse_current};
+pub(crate) use parsing::markdown::title_content;
 pub use parsing::structure::code_ranges;
 pub(crate) use playing::run::run_stored;
 pub use playing::run::{Run, Stop, examine, run};
 pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
 pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
+pub use prose::{Alignment, Block, Cell, Inline, MathStyle, Rank, TextStyle};
 pub use references::{Reference, ReferenceSyntax, references};
 pub use script::command::{Command, Verb};
 pub use script::expect::Claim;
@@ -65,7 +63,3 @@ pub use script::predicate::{Comparison, Predicate};
 pub use script::record::record;
 pub use source::{LessonError, Place};
 pub use task::{DeadEnd, Task};
-pub(crate) use {math::typeset, parsing::markdown::title_content};
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::lesson::{CONTENTS_FINGERPRINT, CONTENTS_TEXT, learn_contents};

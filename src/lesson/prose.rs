@@ -1,10 +1,8 @@
 //! The document tree of a lesson's prose, which the parser builds and the page renders.
-//!
-//! The fields of [`Lesson`](super::Lesson) hold it in the released form, [`super::Block`]. `compat` converts both ways.
 
 /// A block of prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Block {
+pub enum Block {
     Paragraph(Vec<Inline>),
     /// A heading that does not start a section.
     Heading(Rank, Vec<Inline>),
@@ -53,13 +51,13 @@ impl Block {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Cell {
+pub struct Cell {
     pub alignment: Alignment,
     pub content: Vec<Inline>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Alignment {
+pub enum Alignment {
     Left,
     Centre,
     Right,
@@ -67,7 +65,7 @@ pub(crate) enum Alignment {
 
 /// An inline element.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Inline {
+pub enum Inline {
     Text(String),
     Emphasis(Vec<Inline>),
     Strong(Vec<Inline>),
@@ -108,7 +106,7 @@ impl Inline {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MathStyle {
+pub enum MathStyle {
     Inline,
     /// On a line of its own.
     Display,
@@ -116,7 +114,7 @@ pub(crate) enum MathStyle {
 
 /// The level of a heading that does not start a section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Rank {
+pub enum Rank {
     /// `#`
     Major,
     /// `###`
@@ -126,40 +124,10 @@ pub(crate) enum Rank {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TextStyle {
+pub enum TextStyle {
     /// The text of a link that leads nowhere.
     Plain,
     Struck,
     Subscript,
     Superscript,
-}
-
-/// Converts each element of a list to or from the released form.
-pub(crate) fn convert<'a, A, B: From<&'a A>>(items: &'a [A]) -> Vec<B> {
-    items.iter().map(B::from).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lesson::parsing::markdown::{Findings, Piece, parse};
-    use crate::lesson::source::Span;
-    use crate::lesson::{Catalogue, Syllabus};
-
-    #[test]
-    fn lowering_loses_nothing() {
-        let source = "# ~~a~~\n#### b<sub>1</sub>\n\n<details>c</details>\n\n### *Phase* 1\n\n$n$ **or**[^a]\\\n$$m$$ [`x`](#/learn) ![*y*](y.png)\n\n---\n\n| a | b | c |\n|---|:-:|--:|\n| $1$ | | 3 |\n\n\
-                      2. > ### d\n\n```text\ne\n```\n\n[^a]: A *note*.\n";
-        let addresses = [("y.png".to_owned(), String::new())].into();
-        let catalogue = Catalogue::new(Syllabus { addresses, ..Default::default() });
-        let pieces =
-            parse(Span::within(source, 0..source.len()), catalogue, &mut Findings::default()).expect("prose");
-        assert_eq!(pieces.len(), 10);
-        for piece in pieces {
-            let Piece::Prose(block) = piece else { panic!("expected prose") };
-            let released = crate::lesson::Block::from(&block);
-            assert_eq!(Block::from(&released), block);
-            assert!(released.plain().split_whitespace().eq(block.plain().split_whitespace()), "{block:?}");
-        }
-    }
 }

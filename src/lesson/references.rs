@@ -8,7 +8,6 @@ use super::{Catalogue, Place};
 
 /// A link or a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reference {
     /// The destination, as written.
     pub to: String,
@@ -16,12 +15,10 @@ pub struct Reference {
     pub is_picture: bool,
     /// The position in the source.
     pub place: Place,
-    #[doc(hidden)]
     pub syntax: ReferenceSyntax,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum ReferenceSyntax {
     Markdown,
     /// `[[note]]` or `![[picture.png]]`

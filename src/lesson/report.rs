@@ -6,9 +6,6 @@ use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, scenes};
 use crate::protocol::saturating_u32;
 use crate::text::{Arg, say};
 
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::lesson::Report;
-
 /// A report for the command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonReport {

@@ -9,19 +9,15 @@ use crate::sim::{Event, MoveKind, Restrictions, Step, World};
 use crate::text::{Notation, Terms};
 
 /// A goal for the reader to reach by hand.
-#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
     /// The position in the source.
-    #[serde(skip)]
     pub place: Place,
     /// The instruction.
     pub text: Vec<Inline>,
     /// The facts that must hold at once.
-    #[serde(skip)]
     pub goal: Vec<Expectation>,
     /// The moves that the author forbids.
-    #[serde(skip)]
     pub restrictions: Restrictions,
     /// The hints, in the order in which they are offered. There is at least one.
     pub hints: Vec<Vec<Inline>>,
@@ -32,13 +28,11 @@ pub struct Task {
 }
 
 /// A state from which a task's goal can no longer be reached, or only by missing its point.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadEnd {
     /// The explanation for the reader.
     pub text: Vec<Inline>,
     /// The facts that describe the state.
-    #[serde(skip)]
     pub facts: Vec<Expectation>,
 }
 

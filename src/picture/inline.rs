@@ -22,7 +22,7 @@ impl InlineSvg {
     }
 
     pub fn illustration(figure: &Illustration) -> Self {
-        Self(svg::inline(&figure.drawing.convert(), &figure.spoken))
+        Self(svg::inline(&figure.drawing, &figure.spoken))
     }
 
     pub fn markup(&self) -> &str {

@@ -18,21 +18,21 @@ mod tikz;
 mod warning;
 
 pub use latex::latex;
-pub use mermaid::{mermaid, mermaid_warning};
+pub use mermaid::mermaid_warning;
 pub use number::{decimal, number};
 pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};
-pub use tikz::{Fit, tikz};
+use tikz::Fit;
 
 use crate::scene::board::{self, Board, Story, Window};
 use crate::scene::causes::Why;
 use crate::scene::measurement::{Chart, question};
 use crate::scene::{
-    Anchor, Diagram, Drawing, ExportInk, Grid, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size,
-    StageLayout, StepGroup, Stretch, View, diagram, grid, safety,
+    Anchor, Drawing, Grid, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size, StageLayout, StepGroup,
+    Stretch, View, grid, safety,
 };
 use crate::sim::{Distribution, History, Measurement};
-use crate::text::{Arg, Notation, Terms, say};
+use crate::text::{Arg, Terms, say};
 use warning::{warning, with_lines, with_warning};
 
 /// The run to export, with its display settings.
@@ -94,26 +94,15 @@ const SUMMARY_HEIGHT: f32 = 36.0;
 
 /// Renders a picture in the requested format.
 pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
-    let terms = subject.terms;
-    let as_mermaid = |stretch: Stretch| {
-        let notation = Notation { setup: subject.history.world().setup(), terms };
-        let title = title(subject, wanted.motif);
-        let diagram = whole_diagram(subject, stretch);
-        // A band that reaches the diagram's edge does not say whether it ends there.
-        let ends_with_heal = diagram.bands.last().is_some_and(|band| band.to == diagram.to)
-            && subject.history.at(diagram.to).world.cuts().is_empty();
-        let healed = ends_with_heal.then(|| say("picture-band-over", &[]));
-        let notes: Vec<String> =
-            healed.into_iter().chain(warning(subject.history, terms, stretch.to)).collect();
-        mermaid::sequence_diagram(&diagram, &|field| notation.field_name(field), wanted.theme, &title, &notes)
-    };
+    let title = title(subject, wanted.motif);
+    let as_mermaid = |stretch| mermaid::mermaid(subject, stretch, wanted.theme, &title);
     let drawing = match (wanted.motif, wanted.form) {
         (Motif::Stage(at), Form::Mermaid) => return as_mermaid(Stretch { from: 0, to: at }),
         (Motif::Diagram(stretch), Form::Mermaid) => return as_mermaid(stretch),
         (Motif::Stage(at), _) => stage(subject, at, STAGE_SIZE),
         (Motif::Diagram(stretch), _) => board(subject, stretch),
     };
-    render(&drawing, wanted, &title(subject, wanted.motif))
+    render(&drawing, wanted, &title)
 }
 
 /// Renders the log grid or ballot table after `at` steps, with up to 12 slots or ballots. Returns `None` if the
@@ -126,7 +115,6 @@ pub fn export_grid(subject: Subject<'_>, at: usize, form: Form, theme: Theme) ->
 /// Renders the diagram after `at` steps, with the thread that answers a question and the answer below it. Without a
 /// question, it explains the violation or the latest step. Returns `None` if there is nothing to explain, or if the format
 /// is Mermaid.
-#[doc(hidden)]
 pub fn export_explanation(
     subject: Subject<'_>,
     at: usize,
@@ -145,27 +133,20 @@ pub fn export_explanation(
     Some(render(&drawing, Wanted { motif, form, theme }, &title(subject, motif)))
 }
 
-fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing<ExportInk> {
+fn stage(subject: Subject<'_>, at: usize, size: Size) -> Drawing {
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
     with_warning(stage_of(&view, &StepGroup::last(&history), size), warning(&history, subject.terms, at))
 }
 
-fn stage_of(view: &View<'_>, group: &StepGroup<'_>, size: Size) -> Drawing<ExportInk> {
+fn stage_of(view: &View<'_>, group: &StepGroup<'_>, size: Size) -> Drawing {
     let size = Size { height: size.height - SUMMARY_HEIGHT, ..size };
     with_summary(StageLayout::new(view, group, size, Medium::Picture).drawing(), view)
 }
 
-/// Returns the diagram of some steps, in which every message has its final outcome.
-fn whole_diagram(subject: Subject<'_>, stretch: Stretch) -> Diagram {
-    let mut history = subject.history.clone();
-    history.seek(history.line().len() - 1);
-    diagram(&history, subject.terms, &subject.lanes.in_board_order(history.world().setup()), stretch)
-}
-
 /// Draws the log grid or ballot table, and returns it with its title.
-fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing<ExportInk>, String)> {
+fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing, String)> {
     let mut history = subject.history.clone();
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
@@ -183,18 +164,18 @@ fn whole_grid(history: &History, view: &View<'_>) -> Option<Grid> {
     whole.or_else(|| of_length(12))
 }
 
-fn render(drawing: &Drawing<ExportInk>, wanted: Wanted, title: &str) -> String {
+fn render(drawing: &Drawing, wanted: Wanted, title: &str) -> String {
     let palette = Palette::new(wanted.theme);
     match wanted.form {
-        Form::Svg => svg::standalone(drawing, palette, title),
-        Form::Drawn => svg::standalone(drawing, palette, title).replacen(FONTS, "", 1),
+        Form::Svg => svg(drawing, palette, title),
+        Form::Drawn => svg(drawing, palette, title).replacen(FONTS, "", 1),
         Form::Tikz | Form::Mermaid => tikz::picture(drawing, palette, Fit::Inline),
         Form::TikzDocument => tikz::picture(drawing, palette, Fit::Document),
     }
 }
 
 /// Adds a summary of the leaders and chosen values below the stage.
-fn with_summary(mut drawing: Drawing<ExportInk>, view: &View<'_>) -> Drawing<ExportInk> {
+fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
     let safety = safety(view);
     drawing.size.height += SUMMARY_HEIGHT;
     let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height - 12.0 };
@@ -208,7 +189,7 @@ fn with_summary(mut drawing: Drawing<ExportInk>, view: &View<'_>) -> Drawing<Exp
         (false, true) => Ink::CardName,
         (false, false) => Ink::DownText,
     };
-    drawing.parts.push(Part::inked(summary, ink));
+    drawing.parts.push(Part::new(summary, ink));
     drawing
 }
 
@@ -224,14 +205,13 @@ fn title(subject: Subject<'_>, motif: Motif) -> String {
     }
 }
 
-fn board(Subject { history, terms, lanes, .. }: Subject<'_>, stretch: Stretch) -> Drawing<ExportInk> {
+fn board(Subject { history, terms, lanes, .. }: Subject<'_>, stretch: Stretch) -> Drawing {
     let board = Board::figure(&Story::new(history, terms, lanes), stretch);
     with_warning(board.drawing, warning(history, terms, stretch.to))
 }
 
 /// Draws the curves of a measurement as an SVG file.
-#[doc(hidden)]
 pub fn export_chart(measurement: &Measurement, results: &[Distribution], theme: Theme) -> String {
     let drawing = Chart::new(measurement, results, STAGE_SIZE).drawing();
-    svg::standalone(&drawing, Palette::new(theme), &question(measurement))
+    svg(&drawing, Palette::new(theme), &question(measurement))
 }

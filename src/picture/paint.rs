@@ -4,7 +4,7 @@ use super::Palette;
 use crate::protocol::MessageKind;
 use crate::scene::board::{BoardInk, Glow, Tone};
 use crate::scene::typesetting::Weight;
-use crate::scene::{CellState, Delivery, Emphasis, ExportInk, Ink, Part, Sign};
+use crate::scene::{CellState, Emphasis, Ink, Part};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -76,30 +76,56 @@ fn prose(fill: &'static str, size: f32, is_bold: bool) -> Paint {
 }
 
 /// Returns the style of a part.
-pub(super) fn paint(part: &Part<ExportInk>, palette: Palette) -> Paint {
+pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
     let neutral = MessageKind::Request.key();
     match part.ink {
-        ExportInk::Shared(ink) => ink_paint(ink, palette),
-        ExportInk::Board(ink) => board_paint(ink),
-        ExportInk::Cell { state, value, owner } => cell_paint(state, value, owner),
-        ExportInk::CellText(state) => cell_text(state),
-        ExportInk::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
-        ExportInk::CellOutline(Emphasis::Stale) => Paint { fill: None, ..faded() },
-        ExportInk::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
-        ExportInk::TokenFill(slot) => filled(slot.map_or(neutral, owner)),
-        ExportInk::TokenOutline(Some(slot)) => framed(owner(slot), 1.5),
-        ExportInk::TokenOutline(None) => framed(neutral, 1.7),
-        ExportInk::TokenFaded => faded(),
-        ExportInk::Trail => stroked("muted", 1.2),
-        ExportInk::TokenText { is_filled, weight } => {
+        Ink::Ground => filled("bg"),
+        Ink::Flight(kind) => Paint { dash: palette.dash(kind), ..stroked(kind.key(), 1.9) },
+        Ink::Head(kind) => filled(kind.key()),
+        Ink::Label => with_halo(12.0),
+        Ink::Copy => with_halo(10.5),
+        Ink::LaneName(slot) => prose(slot.map_or("ink", owner), 15.0, true),
+        Ink::Promise(slot) => Paint { opacity: 0.3, ..filled(owner(slot)) },
+        Ink::Value(slot) => filled(value(slot)),
+        Ink::ValueText => prose("value-ink", 12.0, true),
+        Ink::Lost => stroked("warn", 2.2),
+        Ink::Card(slot) => framed(slot.map_or("line", owner), 1.5),
+        Ink::CardName | Ink::CardText => prose("ink", 13.0, true),
+        Ink::CardLabel => prose("muted", 13.0, false),
+        Ink::DownText => prose("warn", 12.0, true),
+        Ink::Quiet => prose("muted", 12.0, false),
+        Ink::Active => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
+        Ink::Approval => stroked("ok", 2.0),
+        Ink::Fresh => Paint { opacity: 0.16, ..filled("accent") },
+        Ink::Dot { owner: slot, is_filled, is_needed } => Paint {
+            fill: is_filled.then_some(owner(slot)),
+            dash: if is_needed || is_filled { Vec::new() } else { vec![1.2, 1.8] },
+            ..stroked(owner(slot), 1.5)
+        },
+        Ink::Wire => stroked("line", 1.5),
+        Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
+        Ink::Board(ink) => board_paint(ink),
+        Ink::Cell { state, value, owner } => cell_paint(state, value, owner),
+        Ink::CellText(state) => cell_text(state),
+        Ink::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
+        Ink::CellOutline(Emphasis::Stale) => Paint { fill: None, ..faded() },
+        Ink::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
+        Ink::TokenFill(slot) => filled(slot.map_or(neutral, owner)),
+        Ink::TokenOutline(Some(slot)) => framed(owner(slot), 1.5),
+        Ink::TokenOutline(None) => framed(neutral, 1.7),
+        Ink::TokenFaded | Ink::CardDown => faded(),
+        Ink::Trail | Ink::Lane => stroked("muted", 1.2),
+        Ink::TokenText { is_filled, weight } => {
             prose(if is_filled { "panel" } else { "ink" }, 13.0, weight == Weight::Bold)
         }
-        ExportInk::Curve(index) => {
-            Paint { dash: CURVE_DASHES[index % 4].to_vec(), ..stroked(owner(index), 2.5) }
-        }
-        ExportInk::CurveText(index) => prose(owner(index), 15.0, true),
-        ExportInk::AxisText => prose("muted", 14.0, false),
+        Ink::Curve(index) => Paint { dash: CURVE_DASHES[index % 4].to_vec(), ..stroked(owner(index), 2.5) },
+        Ink::CurveText(index) => prose(owner(index), 15.0, true),
+        Ink::AxisText => prose("muted", 14.0, false),
     }
+}
+
+fn with_halo(size: f32) -> Paint {
+    Paint { type_face: Some(Face { size, is_bold: false, has_halo: true }), ..filled("ink") }
 }
 
 fn faded() -> Paint {
@@ -178,98 +204,5 @@ fn board_paint(ink: BoardInk) -> Paint {
         BoardInk::ChosenArea(tone) => Paint { opacity: 0.16, ..filled(colour(tone)) },
         BoardInk::State => framed("line", 1.1),
         BoardInk::Label(tone, weight) => prose(colour(tone), 13.0, weight == Weight::Bold),
-    }
-}
-
-fn ink_paint(ink: Ink, palette: Palette) -> Paint {
-    match ink {
-        Ink::Flight(kind, course) => {
-            flight(Paint { dash: palette.dash(kind), ..stroked(kind.key(), 1.9) }, course)
-        }
-        Ink::Head(kind) => filled(kind.key()),
-        Ink::Pill(kind) => framed(kind.key(), 1.7),
-        Ink::PillHeld(kind) => Paint { dash: vec![1.0, 2.5], ..framed(kind.key(), 3.0) },
-        Ink::Label
-        | Ink::ChosenText
-        | Ink::LaneName(_)
-        | Ink::Scale
-        | Ink::BandText
-        | Ink::ValueText
-        | Ink::Copy => diagram_text(ink),
-        Ink::CardName
-        | Ink::CardText
-        | Ink::CardLabel
-        | Ink::Quiet
-        | Ink::PillText
-        | Ink::DownText
-        | Ink::BadgeText => card_text(ink),
-        Ink::Ground => filled("bg"),
-        Ink::Lane => stroked("muted", 1.2),
-        Ink::LaneDown => Paint { dash: vec![1.5, 5.0], ..stroked("muted", 1.2) },
-        Ink::Promise(slot) => Paint { opacity: 0.3, ..filled(owner(slot)) },
-        Ink::Accepted(slot) | Ink::Bar(slot) | Ink::Badge(slot) => filled(owner(slot)),
-        Ink::Value(slot) => filled(value(slot)),
-        Ink::Chosen(slot) => Paint { opacity: 0.9, ..stroked(value(slot), 5.0) },
-        Ink::Band => Paint { opacity: 0.12, ..filled("warn") },
-        Ink::Sign(sign) => sign_paint(sign),
-        Ink::Lost => stroked("warn", 2.2),
-        Ink::Card(slot) => framed(slot.map_or("line", owner), 1.5),
-        Ink::CardDown => faded(),
-        Ink::Active => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
-        Ink::Approval => stroked("ok", 2.0),
-        Ink::Fresh => Paint { opacity: 0.16, ..filled("accent") },
-        Ink::Dot { owner: slot, is_filled, is_needed } => Paint {
-            fill: is_filled.then_some(owner(slot)),
-            dash: if is_needed || is_filled { Vec::new() } else { vec![1.2, 1.8] },
-            ..stroked(owner(slot), 1.5)
-        },
-        Ink::Wire => stroked("line", 1.5),
-        Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
-    }
-}
-
-/// Styles a message's line. Pending and held messages of every kind are dashed.
-fn flight(line: Paint, course: Delivery) -> Paint {
-    match course {
-        Delivery::Done | Delivery::Lost => line,
-        Delivery::Tip => Paint { dash: Vec::new(), ..line },
-        Delivery::Pending => Paint { dash: vec![5.0, 5.0], opacity: 0.8, ..line },
-        Delivery::Held => Paint { dash: vec![2.0, 6.0], opacity: 0.55, ..line },
-    }
-}
-
-fn sign_paint(sign: Sign) -> Paint {
-    match sign {
-        Sign::Crash => stroked("warn", 3.0),
-        Sign::Restart => filled("ok"),
-        Sign::Timer => framed("ink", 1.5),
-        Sign::Act | Sign::Learned => filled("ink"),
-    }
-}
-
-/// Returns the style of text in a diagram.
-fn diagram_text(ink: Ink) -> Paint {
-    let face = |size, is_bold| Face { size, is_bold, has_halo: true };
-    let on_lines = |fill, face| Paint { type_face: Some(face), ..filled(fill) };
-    match ink {
-        Ink::ChosenText => on_lines("ink", face(14.0, true)),
-        Ink::LaneName(slot) => prose(slot.map_or("ink", owner), 15.0, true),
-        Ink::Scale => prose("muted", 11.5, false),
-        Ink::BandText => on_lines("warn", face(11.0, false)),
-        Ink::ValueText => prose("value-ink", 12.0, true),
-        Ink::Copy => on_lines("ink", face(10.5, false)),
-        _ => on_lines("ink", face(12.0, false)),
-    }
-}
-
-/// Returns the style of text on the stage.
-fn card_text(ink: Ink) -> Paint {
-    match ink {
-        Ink::CardName | Ink::CardText => prose("ink", 13.0, true),
-        Ink::BadgeText => prose("panel", 13.0, true),
-        Ink::DownText => prose("warn", 12.0, true),
-        Ink::CardLabel => prose("muted", 13.0, false),
-        Ink::Quiet => prose("muted", 12.0, false),
-        _ => prose("ink", 11.0, false),
     }
 }

@@ -4,17 +4,13 @@ use super::number::number;
 use super::paint::{Face, Paint, paint};
 use super::{Palette, Theme};
 use crate::protocol::MessageKind;
-use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Rect, Shape};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
 
 /// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));
 
 /// Writes a drawing as a standalone SVG file.
 pub fn svg(drawing: &Drawing, palette: Palette, title: &str) -> String {
-    standalone(&drawing.convert(), palette, title)
-}
-
-pub(super) fn standalone(drawing: &Drawing<ExportInk>, palette: Palette, title: &str) -> String {
     let width = number(drawing.size.width);
     let height = number(drawing.size.height);
     let (prose, _) = palette.fonts();
@@ -35,21 +31,16 @@ pub(super) fn standalone(drawing: &Drawing<ExportInk>, palette: Palette, title: 
     ));
     let size = drawing.size;
     let background = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
-    pen.part(&Part::inked(Shape::Rect(background, 0.0), Ink::Ground));
-    if let Some(window) = drawing.window {
-        let clip = rect(window);
-        pen.line(&format!("<clipPath id=\"w\"><rect {clip}/></clipPath>"));
-        pen.line("<g clip-path=\"url(#w)\">");
-    }
-    pen.parts(drawing, "</g>")
+    pen.part(&Part::new(Shape::Rect(background, 0.0), Ink::Ground));
+    pen.parts(drawing)
 }
 
 /// Writes a drawing for an HTML page, whose style sheet supplies the colours and fonts.
-pub(super) fn inline(drawing: &Drawing<ExportInk>, label: &str) -> String {
+pub(super) fn inline(drawing: &Drawing, label: &str) -> String {
     inline_after(drawing, label, usize::MAX)
 }
 
-pub(super) fn inline_after(drawing: &Drawing<ExportInk>, label: &str, settled: usize) -> String {
+pub(super) fn inline_after(drawing: &Drawing, label: &str, settled: usize) -> String {
     let width = number(drawing.size.width);
     let height = number(drawing.size.height);
     let palette = Palette::new(Theme::Light);
@@ -58,21 +49,11 @@ pub(super) fn inline_after(drawing: &Drawing<ExportInk>, label: &str, settled: u
         "<svg class=\"inline-picture\" style=\"--width:{width}px\" viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{}\">",
         escaped(label)
     ));
-    // A nested `svg` clips its content, and needs no id.
-    if let Some(window) = drawing.window {
-        let view = [window.x, window.y, window.width, window.height].map(number).join(" ");
-        pen.line(&format!("<svg {} viewBox=\"{view}\">", rect(window)));
-    }
-    pen.parts(drawing, "</svg>")
-}
-
-/// Whether a part is drawn outside the clipping window.
-pub(super) fn is_outside(part: &Part<ExportInk>) -> bool {
-    matches!(part.ink, ExportInk::Shared(Ink::LaneName(_) | Ink::DownText))
+    pen.parts(drawing)
 }
 
 /// Builds the picture's text description from the distinct titles of its parts, in order.
-fn description(drawing: &Drawing<ExportInk>) -> String {
+fn description(drawing: &Drawing) -> String {
     let mut titles: Vec<&str> = Vec::new();
     for title in drawing.parts.iter().map(|part| part.title.as_str()) {
         if !title.is_empty() && !titles.contains(&title) && matches!(title.chars().count(), 4..) {
@@ -119,13 +100,9 @@ impl Pen {
         self.text.push('\n');
     }
 
-    /// Writes the parts and ends the picture. `window_end` closes the element that clips them, if there is one.
-    fn parts(mut self, drawing: &Drawing<ExportInk>, window_end: &str) -> String {
-        drawing.parts.iter().filter(|part| !is_outside(part)).for_each(|part| self.part(part));
-        if drawing.window.is_some() {
-            self.line(window_end);
-        }
-        drawing.parts.iter().filter(|part| is_outside(part)).for_each(|part| self.part(part));
+    /// Writes the parts and ends the picture.
+    fn parts(mut self, drawing: &Drawing) -> String {
+        drawing.parts.iter().for_each(|part| self.part(part));
         self.line("</svg>");
         self.text
     }
@@ -134,13 +111,12 @@ impl Pen {
         if self.is_inline { ["var(--", token, ")"].concat() } else { self.palette.colour(token).to_owned() }
     }
 
-    fn part(&mut self, part: &Part<ExportInk>) {
+    fn part(&mut self, part: &Part) {
         let paint = paint(part, self.palette);
         let style = self.style(part, &paint);
         let name = match &part.shape {
             Shape::Line(..) => "line",
-            Shape::Bend(_) => "polyline",
-            Shape::Polygon(_) if matches!(part.ink, ExportInk::Curve(_)) => "polyline",
+            Shape::Polygon(_) if matches!(part.ink, Ink::Curve(_)) => "polyline",
             Shape::Polygon(_) => "polygon",
             Shape::Rect(..) if self.asymmetric_path(part).is_some() => "path",
             Shape::Rect(..) => "rect",
@@ -156,13 +132,12 @@ impl Pen {
         }
     }
 
-    fn geometry(&self, part: &Part<ExportInk>) -> String {
+    fn geometry(&self, part: &Part) -> String {
         match &part.shape {
             Shape::Line(from, to) => {
                 let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(number);
                 format!("x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\"")
             }
-            Shape::Bend(points) => corner_points(points),
             Shape::Polygon(points) => corner_points(points),
             Shape::Circle(centre, radius) => {
                 let [x, y, radius] = [centre.x, centre.y, *radius].map(number);
@@ -177,12 +152,12 @@ impl Pen {
     }
 
     /// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
-    fn radius(&self, part: &Part<ExportInk>, place: Rect, own: f32) -> (f32, f32) {
+    fn radius(&self, part: &Part, place: Rect, own: f32) -> (f32, f32) {
         corners(part.ink, self.palette, self.unit, place, own)
     }
 
     /// Returns the path for a rectangle whose left and right corner radii differ, or `None` if they are equal.
-    fn asymmetric_path(&self, part: &Part<ExportInk>) -> Option<String> {
+    fn asymmetric_path(&self, part: &Part) -> Option<String> {
         let Shape::Rect(place, own) = part.shape else { return None };
         let (left, right) = self.radius(part, place, own);
         if (left - right).abs() < 0.01 {
@@ -227,7 +202,7 @@ impl Pen {
         format!("{classes} font-size=\"{}\"{weight}", number(face.size * self.unit))
     }
 
-    fn style(&self, part: &Part<ExportInk>, paint: &Paint) -> String {
+    fn style(&self, part: &Part, paint: &Paint) -> String {
         let mut style = Vec::new();
         let is_line = matches!(part.shape, Shape::Line(..));
         match paint.fill {
@@ -247,7 +222,7 @@ impl Pen {
         if opacity < 1.0 {
             style.push(attribute("opacity", &number(opacity)));
         }
-        if let (ExportInk::Board(ink), true) = (part.ink, self.is_inline) {
+        if let (Ink::Board(ink), true) = (part.ink, self.is_inline) {
             style.push(attribute("data-ink", ink.into()));
             style.extend(part.is_unknown.then(|| attribute("data-unknown", "true")));
             if part.rest.is_some_and(|step| step > self.settled) {
@@ -270,16 +245,13 @@ fn attribute(name: &str, value: &str) -> String {
 }
 
 /// Returns a rectangle's left and right corner radii. For a message label, they depend on the message kind.
-pub(super) fn corners(ink: ExportInk, palette: Palette, unit: f32, place: Rect, own: f32) -> (f32, f32) {
+pub(super) fn corners(ink: Ink, palette: Palette, unit: f32, place: Rect, own: f32) -> (f32, f32) {
     let most = (place.height / 2.0).min(place.width / 2.0);
-    let of_kind = |kind| {
-        let (left, right) = palette.corners(kind);
+    let (left, right) = if ink == Ink::TokenOutline(None) {
+        let (left, right) = palette.corners(MessageKind::Request);
         (left * unit, right * unit)
-    };
-    let (left, right) = match ink {
-        ExportInk::Shared(Ink::Pill(kind) | Ink::PillHeld(kind)) => of_kind(kind),
-        ExportInk::TokenOutline(None) => of_kind(MessageKind::Request),
-        _ => (own, own),
+    } else {
+        (own, own)
     };
     (left.min(most), right.min(most))
 }

@@ -2,10 +2,10 @@
 
 use super::number::{decimal, number};
 use super::paint::{Face, Paint, paint};
-use super::svg::{corners, is_outside};
+use super::svg::corners;
 use super::{Palette, Theme, latex};
 use crate::protocol::Set;
-use crate::scene::{Anchor, Drawing, ExportInk, Part, Point, Rect, Shape};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
 
 /// Whether the TikZ output is a fragment or a complete document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,24 +24,11 @@ const FONT_SIZE: f32 = 10.0;
 const MARGIN: f32 = 6.0;
 
 /// Writes a drawing as a `tikzpicture` that fills a Beamer frame. Use `\resizebox` to change its size.
-pub fn tikz(drawing: &Drawing, palette: Palette, fit: Fit) -> String {
-    picture(&drawing.convert(), palette, fit)
-}
-
-pub(super) fn picture(drawing: &Drawing<ExportInk>, palette: Palette, fit: Fit) -> String {
+pub(super) fn picture(drawing: &Drawing, palette: Palette, fit: Fit) -> String {
     let scale = (FRAME.0 / drawing.size.width).min(FRAME.1 / drawing.size.height);
     let mut pen = Pen { palette, scale, unit: drawing.unit, text: String::new(), colours: Set::default() };
     pen.background(drawing);
-    if let Some(window) = drawing.window {
-        pen.line("\\begin{scope}");
-        let clip = format!("\\clip {};", pen.rectangle(window));
-        pen.line(&clip);
-    }
-    drawing.parts.iter().filter(|part| !is_outside(part)).for_each(|part| pen.part(part));
-    if drawing.window.is_some() {
-        pen.line("\\end{scope}");
-    }
-    drawing.parts.iter().filter(|part| is_outside(part)).for_each(|part| pen.part(part));
+    drawing.parts.iter().for_each(|part| pen.part(part));
     let picture = format!("{HEAD}{}{}\\end{{tikzpicture}}\n", pen.definitions(), pen.text);
     match fit {
         Fit::Inline => format!(
@@ -56,7 +43,7 @@ const HEAD: &str = "\\begin{tikzpicture}[x=1pt, y=-1pt, line cap=butt, line join
      paxo prose/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily},\n  \
      paxo bold/.style={font=\\fontsize{10}{12}\\selectfont\\sffamily\\bfseries}]\n";
 
-fn document(picture: &str, drawing: &Drawing<ExportInk>, scale: f32) -> String {
+fn document(picture: &str, drawing: &Drawing, scale: f32) -> String {
     let side = |length: f32| number((length * scale + 2.0 * MARGIN).ceil());
     format!(
         "\\documentclass{{article}}\n\\usepackage[paperwidth={}pt, paperheight={}pt, margin={}pt]{{geometry}}\n\
@@ -84,7 +71,7 @@ impl Pen {
     }
 
     /// Draws the background. In the light theme it is white, to match slides.
-    fn background(&mut self, drawing: &Drawing<ExportInk>) {
+    fn background(&mut self, drawing: &Drawing) {
         let size = drawing.size;
         let all = self.rectangle(Rect { x: 0.0, y: 0.0, width: size.width, height: size.height });
         self.line(&format!("\\useasboundingbox {all};"));
@@ -134,7 +121,7 @@ impl Pen {
         )
     }
 
-    fn part(&mut self, part: &Part<ExportInk>) {
+    fn part(&mut self, part: &Part) {
         let paint = paint(part, self.palette);
         if let Shape::Text(at, anchor, text) = &part.shape {
             self.label(part, *at, *anchor, text, &paint);
@@ -143,7 +130,6 @@ impl Pen {
         let style = self.style(part, &paint);
         let path = match &part.shape {
             Shape::Line(from, to) => format!("{} -- {}", self.point(*from), self.point(*to)),
-            Shape::Bend(points) => self.lines(points),
             Shape::Polygon(points) => format!("{} -- cycle", self.lines(points)),
             Shape::Circle(at, radius) => {
                 format!("{} circle[radius={}pt]", self.point(*at), self.length(*radius))
@@ -159,7 +145,7 @@ impl Pen {
         points.iter().map(|point| self.point(*point)).collect::<Vec<_>>().join(" -- ")
     }
 
-    fn rounded(&self, ink: ExportInk, rect: Rect, own: f32) -> String {
+    fn rounded(&self, ink: Ink, rect: Rect, own: f32) -> String {
         let (left, right) = corners(ink, self.palette, self.unit, rect, own);
         if left.max(right) <= 0.0 {
             return self.rectangle(rect);
@@ -184,7 +170,7 @@ impl Pen {
         )
     }
 
-    fn label(&mut self, part: &Part<ExportInk>, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
+    fn label(&mut self, part: &Part, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
         let Some(face) = paint.type_face else { return };
         let anchor = match anchor {
             Anchor::Start => "base west",
@@ -203,7 +189,7 @@ impl Pen {
         self.line(&format!("\\node[{}] at {} {{{}}};", style.concat(), self.point(at), latex(text)));
     }
 
-    fn style(&mut self, part: &Part<ExportInk>, paint: &Paint) -> String {
+    fn style(&mut self, part: &Part, paint: &Paint) -> String {
         let mut style: Vec<String> = Vec::new();
         if let Some(fill) = paint.fill {
             style.push(format!("fill={}", self.colour(fill)));
@@ -223,7 +209,7 @@ impl Pen {
     }
 }
 
-fn opacity(part: &Part<ExportInk>, paint: &Paint) -> String {
+fn opacity(part: &Part, paint: &Paint) -> String {
     let opacity = paint.opacity * if part.is_unknown { 0.35 } else { 1.0 };
     if opacity < 1.0 { format!(", opacity={}", number(opacity)) } else { String::new() }
 }

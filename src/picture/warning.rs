@@ -1,7 +1,7 @@
 //! The line below a picture of a violation. Without it, a counterexample on a slide would pass for the real protocol.
 
 use crate::scene::typesetting::Font;
-use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Shape, View, violation_cause};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Shape, View, violation_cause};
 use crate::sim::History;
 use crate::text::Terms;
 
@@ -14,7 +14,7 @@ pub(super) fn warning(history: &History, terms: Terms, steps: usize) -> Option<S
     violation_cause(&View { world, before: None, step: None, ..View::of(history, terms) })
 }
 
-pub(super) fn with_warning(drawing: Drawing<ExportInk>, warning: Option<String>) -> Drawing<ExportInk> {
+pub(super) fn with_warning(drawing: Drawing, warning: Option<String>) -> Drawing {
     match warning {
         Some(warning) => with_lines(drawing, &warning, Ink::DownText),
         None => drawing,
@@ -22,12 +22,12 @@ pub(super) fn with_warning(drawing: Drawing<ExportInk>, warning: Option<String>)
 }
 
 /// Adds a text below a drawing.
-pub(super) fn with_lines(mut drawing: Drawing<ExportInk>, text: &str, ink: Ink) -> Drawing<ExportInk> {
+pub(super) fn with_lines(mut drawing: Drawing, text: &str, ink: Ink) -> Drawing {
     let line_height = LINE * drawing.unit;
     for line in Font::STAGE_BOLD.wrapped(text, drawing.size.width / drawing.unit - LINE) {
         drawing.size.height += line_height;
         let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height };
-        drawing.parts.push(Part::inked(Shape::Text(at, Anchor::Middle, line), ink));
+        drawing.parts.push(Part::new(Shape::Text(at, Anchor::Middle, line), ink));
     }
     drawing.size.height += line_height / 2.0;
     drawing

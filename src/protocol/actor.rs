@@ -124,58 +124,47 @@ pub trait Actor {
         None
     }
     /// The request that a local action applies to, if any.
-    #[doc(hidden)]
     fn act_value(&self, _context: Context<'_, Self::Config>, _act: Act) -> Option<Value> {
         None
     }
     /// The node's entry in a slot of the log, if any.
-    #[doc(hidden)]
     fn log_entry(&self, _context: Context<'_, Self::Config>, _slot: u32) -> Option<Entry> {
         None
     }
     /// The highest slot that the node uses; 0 if it uses none.
-    #[doc(hidden)]
     fn last_slot(&self) -> u32 {
         0
     }
     /// The slot of the last executed command.
-    #[doc(hidden)]
     fn last_executed_slot(&self) -> u32 {
         self.executed().map_or(0, Sequence::len)
     }
     /// Whether the node has finished with a slot and may have discarded it.
-    #[doc(hidden)]
     fn has_passed(&self, _slot: u32) -> bool {
         false
     }
 
     /// The request that a client is waiting for, if that keeps it from taking another.
-    #[doc(hidden)]
     fn blocking_request(&self) -> Option<&Value> {
         None
     }
     /// The deliberate bugs by which a crash would now erase state that must be on stable storage.
-    #[doc(hidden)]
     fn bugs_in_crash(&self, _context: Context<'_, Self::Config>) -> Vec<Bug> {
         Vec::new()
     }
     /// The value that the node knows to be chosen, if the protocol chooses a single one and the node is a learner.
-    #[doc(hidden)]
     fn learned(&self) -> Option<&Value> {
         None
     }
     /// The request that a client has sent, if it has no answer yet.
-    #[doc(hidden)]
     fn unanswered_request(&self) -> Option<&Value> {
         None
     }
     /// The nodes that vote on a slot, as far as this node's log tells; `None` if it does not track the members.
-    #[doc(hidden)]
     fn voters_in(&self, _context: Context<'_, Self::Config>, _slot: u32) -> Option<NodeSet> {
         None
     }
     /// Whether this node's heartbeat would tell another node about its ballot or log; `None` if it carries neither.
-    #[doc(hidden)]
     fn heartbeat_informs(
         &self,
         _context: Context<'_, Self::Config>,

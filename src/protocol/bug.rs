@@ -5,10 +5,8 @@
 use super::{Ballot, Fact, NodeId};
 
 /// A way in which a step has departed from the correct protocol.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Bug {
     /// An acceptor promises a ballot that is not above its promise.
     PromisesLower,
@@ -79,10 +77,8 @@ impl Bug {
 }
 
 /// Something that a sentence may rely on, unless a setting has turned it off.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Premise {
     /// An acceptor never votes below a ballot that it has promised, even after a crash.
     KeptPromises,

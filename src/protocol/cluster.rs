@@ -30,7 +30,6 @@ pub trait Cluster {
     /// voters, but not the sizes.
     fn quorums(&self) -> Option<Quorums>;
     /// Whether the settings leave a premise in force.
-    #[doc(hidden)]
     fn upholds(&self, _premise: Premise) -> bool {
         true
     }
@@ -51,17 +50,14 @@ pub trait Cluster {
         false
     }
     /// The operation that a generated command stands for, such as `Put k x` for `A`.
-    #[doc(hidden)]
     fn written_operation(&self, _command: &Value) -> Option<&str> {
         None
     }
     /// The number of servers that join, if this command is the protocol's one change of members.
-    #[doc(hidden)]
     fn servers_added_by(&self, _command: &Value) -> Option<u8> {
         None
     }
     /// Whether servers carry out the operation `Reconfigure`, or at least answer that they cannot.
-    #[doc(hidden)]
     fn has_configurations(&self) -> bool {
         false
     }
@@ -74,82 +70,66 @@ pub trait Cluster {
         false
     }
     /// The number of the log's first slot, if the protocol has a log.
-    #[doc(hidden)]
     fn first_slot(&self) -> Option<u32> {
         None
     }
     /// Whether nodes ignore slots, so that a node's log is simply its execution order.
-    #[doc(hidden)]
     fn executes_on_arrival(&self) -> bool {
         false
     }
     /// The catalogue message whose attributes replace the messages of the same name, if the protocol has its own terms.
-    #[doc(hidden)]
     fn vocabulary(&self) -> Option<&'static str> {
         None
     }
     /// The range from which a timer's duration is drawn, in message delays, if timers count down in playback.
-    #[doc(hidden)]
     fn duration(&self, _timer: Timer) -> Option<RangeInclusive<u32>> {
         None
     }
     /// Whether the protocol's timers have a meaning in milliseconds, so that its runs can be timed.
-    #[doc(hidden)]
     fn can_be_timed(&self) -> bool {
         false
     }
     /// Whether servers grant leases, whose safety depends on their timers.
-    #[doc(hidden)]
     fn has_leases(&self) -> bool {
         false
     }
     /// Whether a ballot proposes one value for each slot. Raft's terms do not.
-    #[doc(hidden)]
     fn proposes_in_ballots(&self) -> bool {
         true
     }
     /// Whether a role other than the client's has local steps of this kind, whatever their ballot or position.
-    #[doc(hidden)]
     fn has_act(&self, _role: Role, _act: Act) -> bool {
         false
     }
     /// Whether a role other than the client's has this timer.
-    #[doc(hidden)]
     fn has_timer(&self, _role: Role, _timer: Timer) -> bool {
         false
     }
     /// Whether nodes send this kind of message.
-    #[doc(hidden)]
     fn sends(&self, kind: MessageKind) -> bool {
         self.kinds().contains(&kind)
     }
     /// Whether proposers tell which phase they are in.
-    #[doc(hidden)]
     fn reports_phases(&self) -> bool {
         true
     }
     /// Whether a run begins with a leader that was elected, and not configured. A wiped node forgets that election.
-    #[doc(hidden)]
     fn begins_after_election(&self) -> bool {
         false
     }
     /// Whether a request may arrive with a sequence number.
-    #[doc(hidden)]
     fn numbers_requests(&self) -> bool {
         false
     }
     /// Whether a new leader is said to propose the commands that it adopts, rather than to resend them.
-    #[doc(hidden)]
     fn proposes_adopted_commands(&self) -> bool {
         false
     }
     /// If a reply with this state stands for one request, returns that request and the result of its operation.
-    #[doc(hidden)]
     fn answered_request<'a>(&self, _state: &'a Sequence) -> Option<(&'a Value, Option<Value>)> {
         None
     }
     /// Describes the state machine after these commands, if they are operations on a store or an account.
-    #[doc(hidden)]
     fn application_state(&self, _executed: &Sequence) -> Option<String> {
         None
     }
@@ -168,12 +148,10 @@ pub trait Cluster {
     }
     /// The settings that [`Cluster::settings`] leaves out while they have their default, so that released formats do not
     /// change.
-    #[doc(hidden)]
     fn optional_settings(&self) -> Vec<(&'static str, String)> {
         Vec::new()
     }
     /// The keys of rules that exist only with certain settings.
-    #[doc(hidden)]
     fn conditional_rules(&self) -> Vec<&'static str> {
         Vec::new()
     }

@@ -12,12 +12,12 @@ macro_rules! protocols {
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         pub enum Node { $($(#[$doc])* $variant($module::$node),)*
-            $($(#[doc(hidden)] $extra($module::$node, $state),)?)* }
+            $($($extra($module::$node, $state),)?)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub enum Message { $($(#[$doc])* $variant($module::Message),)*
-            $($(#[doc(hidden)] $extra($message),)?)* }
+            $($($extra($message),)?)* }
 
         /// A rule that a handler applied.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]

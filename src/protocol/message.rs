@@ -15,29 +15,24 @@ pub trait ProtocolMessage {
         None
     }
     /// The leader's commit index, if the message carries it.
-    #[doc(hidden)]
     fn commit_index(&self) -> Option<u32> {
         None
     }
     /// The slots whose chosen commands the message asks for, if it lists them.
-    #[doc(hidden)]
     fn wanted_slots(&self) -> &[u32] {
         &[]
     }
     /// The round in which a leader has its ballot confirmed, if the message belongs to one.
-    #[doc(hidden)]
     fn read_round(&self) -> Option<u32> {
         None
     }
     /// The fields to show a reader, most important first, if [`Content`] cannot express them.
-    #[doc(hidden)]
     fn details(&self) -> Vec<Detail> {
         Vec::new()
     }
 }
 
 /// A part of a message. The text catalogue words it under `detail-<key>`.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Detail {
     pub(crate) key: &'static str,

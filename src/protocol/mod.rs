@@ -31,7 +31,6 @@ mod message;
 mod node;
 pub mod pmmc;
 pub mod raft;
-#[doc(hidden)]
 pub mod spelling;
 pub mod script;
 mod saturating;
@@ -46,7 +45,6 @@ pub mod synod;
 mod vocabulary;
 
 pub use actor::{Actor, Context, Observation, Out, Standing, TimerChange};
-#[doc(hidden)]
 pub use bug::{Bug, Premise};
 pub use chunks::{Chunks, Slots};
 pub use cluster::{Cluster, ConfigError, ConfigWarning, Link, Quorums};
@@ -66,8 +64,4 @@ pub use sorted::{Map, Set};
 pub use state::{NodeState, Outcome};
 pub use vocabulary::{Act, Fact, MessageKind, Phase, Timer};
 
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::sort_by;
-
-pub use crate::compat::renamed::{Letter, Replica};
 pub(crate) use vocabulary::Grant;

@@ -31,7 +31,6 @@ macro_rules! rules {
     )*) => {
         /// A rule that a handler applied, with the arguments for its explanation.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        #[allow(missing_docs, reason = "the field names are self-explanatory")]
         pub enum Rule {
             $($(#[$doc])* $name { $($fact: $type),* },)*
         }

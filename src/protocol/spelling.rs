@@ -5,7 +5,6 @@ const LENGTH_MAX: usize = 80;
 
 /// How far a name may be from its suggestion. An edit adds, removes or replaces a letter, or swaps two.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Tolerance {
     /// One edit, for places where an unknown name is usually intended.
     OneEdit,

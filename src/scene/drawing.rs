@@ -3,75 +3,39 @@
 //! The page styles them with CSS and the exporters with a style table, so every output shows the same content.
 
 use super::stage::place::{Point, Rect};
-use super::{CellState, Emphasis, Size, Target};
+use super::{CellState, Emphasis, Size};
 use crate::protocol::MessageKind;
 
 /// A drawing, in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawing<I = Ink> {
+pub struct Drawing {
     /// The drawing's size.
     pub size: Size,
     /// The scale of text and strokes, relative to their size in the style tables.
     pub unit: f32,
-    /// The clipping rectangle, if any. Only lane names and warnings are drawn outside it.
-    pub window: Option<Rect>,
     /// The parts, ordered back to front.
-    pub parts: Vec<Part<I>>,
+    pub parts: Vec<Part>,
 }
 
 /// One shape of a drawing, with its meaning.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Part<I = Ink> {
+pub struct Part {
     /// The part's geometry.
     pub shape: Shape,
     /// The part's meaning, which determines its style.
-    pub ink: I,
+    pub ink: Ink,
     /// Whether the part is unknown to the node whose point of view is shown.
     pub is_unknown: bool,
-    /// A unique key that is stable across redraws, or 0 if the drawing needs no keys.
-    pub key: u64,
     /// The step at which the part became final, or `None` if it can still change.
     pub rest: Option<usize>,
-    /// The element that the part represents, if it can be selected or highlighted.
-    pub target: Option<Target>,
-    /// Whether the target accepts actions, as an in-flight message does.
-    pub can_act: bool,
     /// The tooltip. Empty if another part carries it.
     pub title: String,
 }
 
 impl Part {
     /// Creates a part with no title or target.
-    pub fn new(shape: Shape, ink: Ink) -> Self {
-        Part::inked(shape, ink)
-    }
-}
-
-impl<I: Copy> Drawing<I> {
-    /// Returns the drawing with another type of ink.
-    pub(crate) fn convert<J: From<I>>(&self) -> Drawing<J> {
-        let parts = self.parts.iter().cloned().map(Part::convert).collect();
-        Drawing { size: self.size, unit: self.unit, window: self.window, parts }
-    }
-}
-
-impl<I> Part<I> {
-    fn convert<J: From<I>>(self) -> Part<J> {
-        let Part { shape, ink, is_unknown, key, rest, target, can_act, title } = self;
-        Part { shape, ink: ink.into(), is_unknown, key, rest, target, can_act, title }
-    }
-
-    pub(crate) fn inked(shape: Shape, ink: impl Into<I>) -> Self {
-        Part {
-            shape,
-            ink: ink.into(),
-            is_unknown: false,
-            key: 0,
-            rest: None,
-            target: None,
-            can_act: false,
-            title: String::new(),
-        }
+    pub fn new(shape: Shape, ink: impl Into<Ink>) -> Self {
+        Part { shape, ink: ink.into(), is_unknown: false, rest: None, title: String::new() }
     }
 }
 
@@ -80,8 +44,6 @@ impl<I> Part<I> {
 pub enum Shape {
     /// A straight line.
     Line(Point, Point),
-    /// A polyline through three points.
-    Bend([Point; 3]),
     /// A closed polygon.
     Polygon(Vec<Point>),
     /// A rectangle and its corner radius.
@@ -104,18 +66,16 @@ pub enum Anchor {
 }
 
 /// The meaning of a part, which determines its style.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, derive_more::From)]
 pub enum Ink {
     /// The background.
     Ground,
     /// A node's lane while it is up.
     Lane,
-    /// A node's lane while it is down.
-    LaneDown,
     /// A lane's name, in its owner's colour for a proposer.
     LaneName(Option<usize>),
     /// The line of a message.
-    Flight(MessageKind, Delivery),
+    Flight(MessageKind),
     /// A message's arrowhead.
     Head(MessageKind),
     /// The label beside a message's line.
@@ -126,30 +86,14 @@ pub enum Ink {
     Lost,
     /// A current promise, in its ballot owner's colour.
     Promise(usize),
-    /// A current acceptance, in its ballot owner's colour.
-    Accepted(usize),
     /// A value, with its palette index.
     Value(usize),
     /// The text on a value.
     ValueText,
-    /// The step at which a value was chosen.
-    Chosen(usize),
-    /// The label of a chosen value.
-    ChosenText,
-    /// The marker for a crash, restart, timer or local step.
-    Sign(Sign),
-    /// An interval during which links are cut.
-    Band,
-    /// The label of an interval during which links are cut.
-    BandText,
-    /// The step axis.
-    Scale,
     /// An outline or line in the colour of a ballot's owner: a card's frame, a reply's token or a message's arrow.
     Card(Option<usize>),
     /// The card of a crashed node, or the token of a held or lost message.
     CardDown,
-    /// The bar on a card, in the colour of the ballot that the node has promised.
-    Bar(usize),
     /// A card's name.
     CardName,
     /// The value of a field on a card.
@@ -164,10 +108,6 @@ pub enum Ink {
     Approval,
     /// A refusal or a violation, in red.
     DownText,
-    /// A shape filled with the colour of a ballot's owner, such as a request's token.
-    Badge(usize),
-    /// The text on a badge.
-    BadgeText,
     /// A dot that counts a reply, in the colour of the node that collects the replies.
     Dot {
         /// The palette index of the node that collects the replies.
@@ -183,19 +123,7 @@ pub enum Ink {
     Wire,
     /// A cut link.
     WireCut,
-    /// The frame of a message's token.
-    Pill(MessageKind),
-    /// The frame of a held message's token.
-    PillHeld(MessageKind),
-    /// The text on a message's token.
-    PillText,
-}
-
-/// The meaning of a part in an exported picture. Released programs match [`Ink`] in full, so new meanings go here.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, derive_more::From)]
-pub(crate) enum ExportInk {
-    #[from]
-    Shared(Ink),
+    /// A part of the diagram.
     #[from]
     Board(super::board::BoardInk),
     /// A cell of a grid, with the palette indices of its value and of its row's owner.
@@ -227,50 +155,4 @@ pub(crate) enum ExportInk {
 pub(crate) fn distance(from: Point, to: Point) -> f32 {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     (dx * dx + dy * dy).sqrt()
-}
-
-/// The delivery state that a message's line shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Delivery {
-    /// Delivered.
-    Done,
-    /// In flight.
-    Pending,
-    /// Held.
-    Held,
-    /// Lost.
-    Lost,
-    /// The open arrowhead of an undelivered message. Its short strokes are never dashed.
-    Tip,
-}
-
-impl Delivery {
-    /// The name used in style sheets.
-    pub fn key(self) -> &'static str {
-        self.into()
-    }
-}
-
-/// The kind of a local event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Sign {
-    /// The node crashed.
-    Crash,
-    /// The node restarted.
-    Restart,
-    /// The node's timer fired.
-    Timer,
-    /// The node took a local step or received a request.
-    Act,
-    /// The node learned a value.
-    Learned,
-}
-
-impl Sign {
-    /// The name used in style sheets.
-    pub fn key(self) -> &'static str {
-        self.into()
-    }
 }

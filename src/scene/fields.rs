@@ -3,7 +3,7 @@
 use super::protocols::depiction;
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId};
 use crate::sim::World;
-use crate::text::Notation;
+use crate::text::{Arg, Notation, say};
 
 /// A field of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,4 +66,22 @@ pub(crate) fn field_rows(notation: &Notation<'_>, world: &World, node: NodeId) -
                 .map(|variable| row(variable.name, variable.value.to_string(), variable.is_stable)),
         )
         .collect()
+}
+
+/// Describes the state that a node keeps and loses in a crash.
+pub(crate) fn crash_summary(view: &super::View<'_>, before: &World, node: NodeId) -> String {
+    let after = field_rows(&view.notation(), view.world, node);
+    let mut kept = Vec::new();
+    let mut lost = Vec::new();
+    for field in field_rows(&view.notation(), before, node) {
+        if field.is_stable {
+            kept.push(field.text());
+        } else if !field.is_in(&after) {
+            lost.push(field.text());
+        }
+    }
+    let describe = |fields: Vec<String>| {
+        Arg::from(if fields.is_empty() { view.terms.nothing() } else { fields.join(", ") })
+    };
+    say("diagram-crash", &[("kept", describe(kept)), ("lost", describe(lost))])
 }

@@ -1,6 +1,6 @@
 //! Lesson figures that are independent of a run: quorum intersection, fault tolerance and message flow.
 
-use super::drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape};
+use super::drawing::{Anchor, Drawing, Ink, Part, Shape};
 use super::protocols::depiction;
 use super::stage::place::{Point, Rect};
 use super::typesetting::{Font, elided};
@@ -193,8 +193,7 @@ pub(super) struct Pen {
 
 impl Pen {
     pub(super) fn add(&mut self, shape: Shape, ink: Ink) {
-        let key = u64::try_from(self.parts.len()).unwrap_or(u64::MAX);
-        self.parts.push(Part { key, ..Part::new(shape, ink) });
+        self.parts.push(Part::new(shape, ink));
     }
 
     pub(super) fn text(&mut self, at: Point, anchor: Anchor, label: String, ink: Ink) {
@@ -243,14 +242,14 @@ impl Pen {
         let start = Point { x: from + gap, y };
         let tip = Point { x: to - gap, y };
         let base = tip.x - side * 8.0;
-        self.add(Shape::Line(start, Point { x: base, y }), Ink::Flight(kind, Delivery::Done));
+        self.add(Shape::Line(start, Point { x: base, y }), Ink::Flight(kind));
         let head = vec![tip, Point { x: base, y: y - 4.0 }, Point { x: base, y: y + 4.0 }];
         self.add(Shape::Polygon(head), Ink::Head(kind));
         self.text(Point { x: start.towards(tip, 0.5).x, y: y - 5.0 }, Anchor::Middle, name, Ink::Label);
     }
 
     pub(super) fn finish(self, height: f32) -> Drawing {
-        Drawing { size: Size { width: WIDTH, height }, unit: 1.0, window: None, parts: self.parts }
+        Drawing { size: Size { width: WIDTH, height }, unit: 1.0, parts: self.parts }
     }
 }
 

@@ -11,7 +11,6 @@ use crate::text::{Arg, Notation, Terms, lost_change, say, script_error};
 
 /// A failed requirement, in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FailureView {
     /// What the run shows, such as "Agreement: this run chooses both x and y".
     pub headline: String,

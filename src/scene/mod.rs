@@ -1,20 +1,18 @@
 //! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
-#[doc(hidden)]
 pub mod board;
-#[doc(hidden)]
 pub mod causes;
 pub(crate) mod alignment;
 mod colours;
 mod controls;
-mod diagram;
 mod drawing;
 mod fields;
 mod illustration;
 mod state_machines;
 mod labels;
+mod lanes;
+pub(crate) mod sequence;
 pub mod lab;
-#[doc(hidden)]
 pub mod measurement;
 mod motion;
 mod narration;
@@ -25,39 +23,31 @@ pub(crate) mod stage;
 mod summary;
 mod tables;
 pub(crate) mod typesetting;
-#[doc(hidden)]
 pub mod what_if;
 
 pub(crate) use colours::{RequestOrder, bank_slot};
 pub use colours::{message_slot, node_slot, outcome_slot, owner_slot, value_slot};
 pub use controls::prediction::{PredictedAnswer, Prediction, consequence, prediction};
-#[doc(hidden)]
 pub use controls::round_bar::RoundRow;
 pub(crate) use controls::round_bar::{RoundRows, row_count};
 pub(crate) use controls::rounds::round_with;
 pub use controls::rounds::{Round, has_routine_steps, rounds};
-#[doc(hidden)]
 pub use controls::timeline::arrival_owner;
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
 #[cfg(feature = "ui")]
 pub(crate) use controls::timing::Slider;
-pub use diagram::{
-    Band, Diagram, End, Flight, Happening, Lane, Lanes, Paired, Span, SpanKind, Stretch, diagram, paired,
-};
-pub use drawing::{Anchor, Delivery, Drawing, Ink, Part, Shape, Sign};
-pub(crate) use drawing::{ExportInk, distance};
+pub use drawing::{Anchor, Drawing, Ink, Part, Shape};
 pub use fields::FieldRow;
 pub use illustration::{Illustration, failures, majorities, roles};
+pub use lanes::{Lanes, Stretch};
 pub(crate) use motion::flow::{FRAME_MS, Flow, Micros, pace};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{event_words, invitation, rule_name, spoken};
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
-#[doc(hidden)]
 pub use panels::caveats::clock_assumption;
 pub(crate) use panels::caveats::early_expiry_notice;
 pub(crate) use panels::caveats::shared_ballot_notice;
-#[doc(hidden)]
 pub use panels::caveats::unsafe_rules;
 pub(crate) use panels::caveats::violation_cause;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
@@ -75,9 +65,7 @@ pub use protocols::ladder::neighbour::{Neighbour, SCHEDULE_MAX, neighbour, neigh
 pub use protocols::ladder::rungs::{CodeChange, RungRow, rungs};
 pub use protocols::pmmc::election_chart::{ELECTION_BOUNDS, ELECTION_COUNTS, election_chart};
 pub(crate) use protocols::raft::comparison;
-#[doc(hidden)]
 pub use protocols::raft::reach::raft_reach_view;
-#[doc(hidden)]
 pub use protocols::synod::phases::{BallotPhase, StepPhase, step_phase};
 pub use protocols::synod::prospects::{ProspectRow, no_prospects, prospects};
 pub(crate) use protocols::synod::reach::quorum_reports;
@@ -97,7 +85,6 @@ pub use stage::route::Route;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};
-#[doc(hidden)]
 pub use state_machines::state_machines;
 pub use summary::summary;
 pub(crate) use summary::{SENTENCES_MAX, caption};
@@ -105,11 +92,9 @@ pub(crate) use tables::grid::format::{GridFormat, slots_used};
 pub(crate) use tables::grid::sketch::Fit as GridFit;
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use tables::journal::{JournalRow, journal};
-pub(crate) use tables::runs::run_title;
 pub use tables::runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, side_by_side};
 pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
 pub(crate) use tables::step_names::step_names;
-#[doc(hidden)]
 pub use {
     controls::rounds::round_name,
     panels::algorithm::{algorithm, has_exhibits, has_instances, is_single_decree},
@@ -117,14 +102,6 @@ pub use {
     tables::grid::instance::chosen_slots,
     tables::grid::one_line::grid_beside_stage,
     tables::grid::proof::{Lemma, ProofStep, proof, proof_of_slot},
-};
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::{
-    captions::Caption,
-    renamed::{OFFICE_BOUNDS, OFFICE_COUNTS, drawing::Course, office_chart},
-    stage::{Arrow, Pill, PillState, PlacedCard, Stage, last_refusal, stage, stage_sketch},
-    step_diagram::{Metrics, Piece, figure, pieces, sketch},
 };
 
 use crate::protocol::{NodeId, NodeSet, Setup};

@@ -4,7 +4,7 @@
 
 use super::{
     BadMember, ClusterError, EVENTS_MAX, FILE_MAX, FileError, LINK_MAX, LinkError, LinkTooLong, NAMES_MAX,
-    NotJson, RouteError, RunError, STATES_MAX, TraceError,
+    NotJson, RunError, STATES_MAX, TraceError,
 };
 use crate::protocol::ConfigError;
 use crate::text::Label as _;
@@ -13,21 +13,8 @@ use crate::text::{Arg, has, say};
 pub use crate::text::quote::shortened;
 
 /// The localized message for an invalid timing.
-#[doc(hidden)]
 pub fn timing_error_words(error: &crate::sim::TimingError) -> String {
     say(error.key(), &[("text", error.text.as_str().into())])
-}
-
-impl RouteError {
-    /// The localized error message.
-    pub fn words(&self) -> String {
-        match self {
-            RouteError::Page(page) => say("problem-page", &[("page", shortened(page).into())]),
-            RouteError::Stop(stop) => say("problem-stop", &[("stop", shortened(stop).into())]),
-            RouteError::Cluster(error) => error.words(),
-            RouteError::Link(error) => error.words(),
-        }
-    }
 }
 
 /// Returns the message arguments for an actual length and its limit.

@@ -8,7 +8,6 @@ use crate::text::Terms;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct MarkedRun {
     pub run: Run,
     /// The moments to which such a drop leads.

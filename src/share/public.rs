@@ -11,7 +11,6 @@ const LINKED_BYTES_MAX: usize = 1_000_000;
 const DEPTH_MAX: usize = 4;
 
 /// Returns a source without its comments, and perhaps without its speaker notes.
-#[doc(hidden)]
 pub fn public_source(source: &str, notes: SpeakerNotes) -> String {
     with_public_links(source, notes, DEPTH_MAX, &mut { LINKED_BYTES_MAX })
 }

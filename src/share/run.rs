@@ -64,7 +64,6 @@ impl Run {
     }
 
     /// Creates a run whose current moment is its last.
-    #[doc(hidden)]
     pub fn new(setup: Rc<Setup>, terms: Terms, events: Vec<(MomentId, Event)>) -> Self {
         let end = MomentId(saturating_u32(events.len()));
         Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }

@@ -46,7 +46,6 @@ pub enum Event {
     /// A crashed node loses its stable storage. This is outside the fault model of Paxos, so no scheduler or search does it.
     Wipe(NodeId),
     /// Time is turned on or off, its settings change, or it passes.
-    #[doc(hidden)]
     Clock(ClockEvent),
 }
 

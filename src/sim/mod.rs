@@ -7,13 +7,11 @@ mod analysis;
 mod event;
 mod history;
 mod ledger;
-#[doc(hidden)]
 mod measurement;
 mod report;
 mod restrictions;
 mod schedule;
 mod step;
-#[doc(hidden)]
 mod timing;
 mod world;
 
@@ -33,9 +31,7 @@ pub use history::{History, Moment, MomentId};
 pub use ledger::issued::{Issued, NumberBreach};
 pub use ledger::slots::{SlotBook, SlotBreach, SlotPage};
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
-#[doc(hidden)]
 pub use measurement::{Distribution, Ending, Finish, Measurement, Outcome, Sample};
-#[doc(hidden)]
 pub use report::Report;
 pub use restrictions::Restrictions;
 pub(crate) use restrictions::{Ban, MoveKind};
@@ -43,12 +39,10 @@ pub use schedule::Schedule;
 pub(crate) use schedule::random::SeededRng;
 pub use schedule::random::{Latency, RandomSchedule};
 pub(crate) use schedule::routine::{awaits_answer, completion, is_client_waiting, routine_steps};
-#[doc(hidden)]
 pub use schedule::waiting::{Cutoff, TIMED_STEPS_MAX};
 pub(crate) use schedule::waiting::{IN_FLIGHT_MAX, Waiting};
 pub use step::{Notice, Step};
 pub(crate) use timing::{BorrowedDraws, Draw, RetryPolicy, TimeRange, Victim};
-#[doc(hidden)]
 pub use timing::{ClockEvent, NetworkPreset, Time, Timing, TimingError, TimingKey};
 pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
@@ -58,9 +52,5 @@ pub use world::fingerprint::{
 pub(crate) use world::timetable::Timetable;
 pub use world::{Packet, Parts, PendingTimer, World};
 
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{
-    print_of, print_of_cuts, print_of_ledger, print_of_node, print_of_packet, print_of_world,
-};
 pub(crate) use world::EarlyExpiry;
 pub(crate) use world::fingerprint::lease_order_fingerprint;

@@ -6,9 +6,7 @@
 use crate::protocol::{Bug, Observation, Proposal};
 
 /// The report of one step. All of it comes from the node at which the step happened.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     pub observations: Vec<Observation>,
     /// The deliberate bugs that took effect.

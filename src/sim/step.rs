@@ -36,7 +36,6 @@ impl Step {
     }
 
     /// Whether the step drops a copy that a script has left out of a broadcast.
-    #[doc(hidden)]
     pub fn is_unsent(&self) -> bool {
         self.notice == Some(Notice::Unsent)
     }
@@ -83,9 +82,7 @@ pub enum Notice {
     /// A node lost its stable storage.
     Wiped,
     /// The clock changed.
-    #[doc(hidden)]
     Clock,
     /// A script has left this copy out of a broadcast. The event is a drop, but the message counts as never sent.
-    #[doc(hidden)]
     Unsent,
 }

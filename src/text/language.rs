@@ -10,9 +10,6 @@ pub struct Language {
     pub tag: &'static str,
     /// The language's native name.
     pub name: &'static str,
-    /// Always empty.
-    #[deprecated(note = "languages are embedded")]
-    pub fingerprint: &'static str,
 }
 
 /// The tag of the default language.
@@ -39,9 +36,8 @@ thread_local! {
 }
 
 /// The languages of the interface, English first.
-#[expect(deprecated, reason = "the field must be initialized")]
 pub fn languages() -> impl Iterator<Item = Language> {
-    SOURCES.iter().map(|source| Language { tag: source.tag, name: source.name, fingerprint: "" })
+    SOURCES.iter().map(|source| Language { tag: source.tag, name: source.name })
 }
 
 /// Sets the current language. Returns false, and changes nothing, if the tag is unknown.
@@ -84,7 +80,7 @@ pub(super) fn with_catalogues<T>(find: impl Fn(&Catalogue) -> Option<T>) -> Opti
 
 /// Translates a chapter title or a line of pseudo-code. For the slug of a lesson whose text is not translated, returns its
 /// title and summary, separated by a tab.
-pub(crate) fn phrase(name: &str) -> Option<&'static str> {
+pub fn phrase(name: &str) -> Option<&'static str> {
     let phrases = SOURCES[CURRENT.get()].phrases;
     phrases.binary_search_by_key(&name, |(key, _)| key).ok().map(|at| phrases[at].1)
 }

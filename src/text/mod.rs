@@ -28,16 +28,12 @@ pub use catalogue::{Arg, has, keys, say, say_as};
 pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
 pub(crate) use label::{Label, labels, plural_role};
-pub use language::{ENGLISH, Language, direction, grouped, in_english, languages, speak, spoken, tenths};
-pub(crate) use language::{SOURCES, in_language, milliseconds, phrase, time_number};
+pub use language::{
+    ENGLISH, Language, direction, grouped, in_english, languages, phrase, speak, spoken, tenths,
+};
+pub(crate) use language::{in_language, milliseconds, time_number};
 pub(crate) use notation::pair;
 pub use notation::{Notation, Terms, node_label, state_word};
 pub(crate) use script::lost_change;
-#[doc(hidden)]
 pub use script::script_warnings;
 pub use script::{misspelling, script_error};
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::text::{
-    Chapter, LANGUAGE_TEXTS, is_in_page, know_all, learn_language, text_spoken, words_of,
-};

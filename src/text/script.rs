@@ -28,7 +28,6 @@ pub(crate) fn lost_change(change: &LostChange) -> String {
 }
 
 /// Returns the warnings about a program that still runs.
-#[doc(hidden)]
 pub fn script_warnings(program: &Program) -> Vec<String> {
     const LOST_CHANGES_MAX: usize = 2;
     let copies = program.lost_changes().iter().take(LOST_CHANGES_MAX).map(lost_change);

@@ -4,12 +4,11 @@ use super::breaking::BreakingJob;
 use super::check::SearchJob;
 use super::lab::LabJob;
 use super::measure::MeasurementJob;
-use super::{Job, Picture, Reply, Task, Writing, apply_locale, drafts, read_run, write_reply};
-use crate::lesson;
+use super::{Job, Picture, Reply, Task, Writing, apply_locale, read_run, write_reply};
 use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
-    LinkError, MarkedRun, OWN, Qr, RunError, itf_states_exceed, write_events, write_itf, write_shiviz_file,
+    LinkError, MarkedRun, Qr, RunError, itf_states_exceed, write_events, write_itf, write_shiviz_file,
 };
 use crate::text::say;
 
@@ -85,14 +84,6 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
             export_explanation(subject, *at, Some(*why), wanted.form, wanted.theme)
                 .ok_or_else(|| say("problem-tools-other", &[]))
         }),
-        Task::Record(title, run) => {
-            let marked = unpack(run)?;
-            drafts::record(title, &marked.history().map_err(RunError::words)?, marked.run.terms)
-        }
-        Task::Lesson(source) => play_lesson(source),
-        Task::Sound(source) => play_lesson(&drafts::without_errors(source)),
-        Task::OwnLink(source) => drafts::link(source),
-        Task::OwnSource(code) => drafts::source(code),
         Task::Calls(calls) => super::lab::answer_calls(calls),
         // Checks run as jobs, which `begin` starts.
         Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) | Task::Break(..) => {
@@ -103,15 +94,6 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
             Err(error) => Err(error.words()),
         },
     }
-}
-
-/// Plays a lesson. Returns its code in links, followed by the packed lesson on a new line.
-#[expect(deprecated, reason = "the released reply is a packed lesson")]
-fn play_lesson(source: &str) -> Result<String, String> {
-    let describe = |error| drafts::describe(&error, source);
-    let lesson = lesson::parse(OWN, source).map_err(describe)?;
-    let run = lesson::run(&lesson).map_err(describe)?;
-    Ok(format!("{}\n{}", drafts::public_code(source), crate::share::pack_own_lesson(&lesson, &run)))
 }
 
 fn unpack(run: &str) -> Result<MarkedRun, String> {

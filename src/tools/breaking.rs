@@ -8,8 +8,8 @@ use crate::text::Terms;
 use serde::{Deserialize, Serialize};
 
 /// The parameters of the search, apart from the replay.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct BreakingPlan {
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct BreakingPlan {
     /// The replay's position after its last change.
     pub changed_at: usize,
     /// Whether to end with the standard check, which makes sense only if the rules have changed.

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");
 
 /// A request from the page to the worker.
-pub(crate) enum Task<'a> {
+#[derive(Clone, Debug, PartialEq)]
+pub enum Task<'a> {
     /// Generates the QR code of a text.
     Code(&'a str),
     /// Exports a packed run in the given format.
@@ -23,16 +24,6 @@ pub(crate) enum Task<'a> {
     Open(&'a str),
     /// Runs the model checker.
     Check(Check<'a>),
-    /// Records a packed run's current branch as a lesson file. The fields are the title and the run.
-    Record(&'a str, &'a str),
-    /// Parses and plays a lesson file.
-    Lesson(&'a str),
-    /// Plays a lesson file after removing its faulty lines.
-    Sound(&'a str),
-    /// Encodes a lesson file as a link.
-    OwnLink(&'a str),
-    /// Decodes a lesson file from the code in its link.
-    OwnSource(&'a str),
     /// Runs the standard check of a packed run's cluster.
     StandardCheck(&'a str),
     /// Checks the student's code in a packed run.
@@ -109,11 +100,6 @@ pub enum Reply<'a> {
 enum RequestKind {
     Code,
     Open,
-    Lesson,
-    Sound,
-    OwnLink,
-    OwnSource,
-    Record,
     Write(Writing),
     Draw(Wanted),
     Check { at: usize, is_hint: bool },
@@ -157,11 +143,6 @@ impl<'a> Task<'a> {
             }
             Task::Code(text) => (RequestKind::Code, &[text]),
             Task::Open(text) => (RequestKind::Open, &[text]),
-            Task::Lesson(text) => (RequestKind::Lesson, &[text]),
-            Task::Sound(text) => (RequestKind::Sound, &[text]),
-            Task::OwnLink(text) => (RequestKind::OwnLink, &[text]),
-            Task::OwnSource(text) => (RequestKind::OwnSource, &[text]),
-            Task::Record(title, run) => (RequestKind::Record, &[title, run]),
             Task::Write(writing, run) => (RequestKind::Write(writing), &[run]),
             Task::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
             Task::Check(Check { at, is_hint, bounds, goals, run }) => {
@@ -188,11 +169,6 @@ impl<'a> Task<'a> {
             }
             (RequestKind::Code, [text]) => Task::Code(text),
             (RequestKind::Open, [text]) => Task::Open(text),
-            (RequestKind::Lesson, [text]) => Task::Lesson(text),
-            (RequestKind::Sound, [text]) => Task::Sound(text),
-            (RequestKind::OwnLink, [text]) => Task::OwnLink(text),
-            (RequestKind::OwnSource, [text]) => Task::OwnSource(text),
-            (RequestKind::Record, [title, run]) => Task::Record(title, run),
             (RequestKind::Write(writing), [run]) => Task::Write(writing, run),
             (RequestKind::Draw(wanted), [lanes, title, run]) => {
                 Task::Draw(Picture { wanted, lanes, title, run })

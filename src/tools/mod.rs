@@ -20,19 +20,7 @@ pub use check::words as words_of_bounds;
 pub use drafts::without_errors;
 pub use job::Job;
 pub use message::{
-    BUILD, Check, Picture, Reply, Writing, apply_locale, parse_reply, write_locale, write_reply,
+    BUILD, Check, Picture, Reply, Task, Writing, apply_locale, parse_reply, write_locale, write_reply,
 };
 pub use reading::{Unreadable, read_run};
-pub use report::SearchState;
-
-pub use crate::compat::worker::{
-    Report, WorkerRequest, parse_report, parse_request, write_report, write_request,
-};
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::STOP;
-
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::{Errand, heed_speech, write_speech};
-pub(crate) use message::Task;
-pub(crate) use report::{Sample, SearchReport};
+pub use report::{Sample, SearchReport, SearchState};

@@ -1,15 +1,13 @@
 //! Parses imported files.
 
-use crate::share::{
-    FileError, Route, RouteError, Run, TraceError, parse_file, parse_itf, parse_route, unwrapped,
-};
+use crate::share::{FileError, LinkError, Run, TraceError, parse_file, parse_itf, parse_link, repaired};
 
 /// An error from importing a run.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", self.words())]
 pub enum Unreadable {
     /// The text is an invalid link.
-    Route(RouteError),
+    Link(LinkError),
     /// The text is an invalid run file.
     File(FileError),
     /// The text is an invalid trace.
@@ -20,7 +18,7 @@ impl Unreadable {
     /// The localized error message.
     pub fn words(&self) -> String {
         match self {
-            Unreadable::Route(error) => error.words(),
+            Unreadable::Link(error) => error.words(),
             Unreadable::File(error) => error.words(),
             Unreadable::Trace(error) => error.words(),
         }
@@ -32,11 +30,9 @@ pub fn read_run(text: &str) -> Result<Run, Unreadable> {
     let start = text.trim_start_matches('\u{feff}').trim_start();
     let link = start.find("#/run/").or_else(|| start.find("#%2Frun%2F")).filter(|_| !start.starts_with('{'));
     if let Some(at) = link {
-        return match parse_route(&unwrapped(&start[at..])) {
-            Ok(Route::Run(run)) => Ok(*run),
-            Ok(_) => Err(Unreadable::File(FileError::NotOurs)),
-            Err(error) => Err(Unreadable::Route(error)),
-        };
+        let address = repaired(&start[at..]);
+        let without_parameters = address.split('?').next().unwrap_or_default();
+        return parse_link(without_parameters).map_err(Unreadable::Link);
     }
     parse_file(text).or_else(|error| match parse_itf(text) {
         Ok(run) => Ok(run),

@@ -31,7 +31,7 @@ impl SearchState {
 
 /// A progress or final report of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct SearchReport {
+pub struct SearchReport {
     #[serde(with = "state")]
     pub state: SearchState,
     pub progress: SearchProgress,
@@ -46,7 +46,7 @@ pub(crate) struct SearchReport {
 
 /// The state of the ballot search and the random part of a standard check.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Sample {
+pub struct Sample {
     pub runs: u64,
     pub ballot_states: u64,
     /// Whether the ballot search found the reported run.

@@ -27,9 +27,9 @@ use super::hooks::remote::{apply_presentation_styles, initial_mode, use_printing
 use super::hooks::saving::{TAB_KEY, TAB_LESSON_KEY, load_tab, use_saving, use_storage_warning};
 use super::hooks::tools::{busy_note, use_tools};
 use super::pages::article::{NotePage, printable_lesson};
+use super::pages::construction::BeatPage;
 use super::pages::construction::attempt::AttemptBar;
-use super::pages::construction::{BeatPage, deck};
-use super::pages::glossary::{GlossaryPage, TermNote};
+use super::pages::glossary::TermNote;
 use super::pages::lab::LabPage;
 use super::pages::lectures::{self, PrintedLecture};
 use super::pages::presentation::PresentationPage;
@@ -42,7 +42,7 @@ use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
 use crate::app::{
     AppState, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange, Progress, Request,
-    Screen, Transfer, Work, merge_fields,
+    Transfer, Work, merge_fields,
 };
 use crate::protocol::script::HAS_INTERPRETER;
 use crate::scene::causes::Why;
@@ -93,7 +93,7 @@ fn Shell(props: &ShellProps) -> Html {
     use_effect_with((theme, title(state), spoken()), |(theme, title, _)| {
         document::update_document(*theme, title);
     });
-    use_effect_with(*state.locale(), |locale| {
+    use_effect_with(state.locale, |locale| {
         if locale.by == LocaleSource::Person {
             saved::save_language(locale.wanted);
         }
@@ -147,8 +147,8 @@ fn Shell(props: &ShellProps) -> Html {
 
 fn printable(state: &Store) -> Html {
     match &state.page {
-        _ if !state.presentation().is_on_paper || state.shows_article() => Html::default(),
-        _ if state.lectures().open(state.context()).is_some() => {
+        _ if !state.presentation.is_on_paper || state.shows_article() => Html::default(),
+        _ if state.lectures.open(state.context()).is_some() => {
             html! { <PrintedLecture state={state.clone()} /> }
         }
         Page::Lesson(page) => printable_lesson(page),
@@ -158,7 +158,7 @@ fn printable(state: &Store) -> Html {
 
 fn initial_state() -> AppState {
     let mut state = AppState::new(Progress::from_storage(&saved::load(Work::Progress).text, ""));
-    state.set_catalogue(site_catalogue());
+    state.catalogue = site_catalogue();
     for kind in Work::all() {
         state.handle(Transfer::Stored(kind, saved::load(kind)));
     }
@@ -201,26 +201,24 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
     let actual = state;
     let (state, motion, clock) = &use_motion(state);
     let deferred = &use_deferred(state);
-    let page = match state.context().screen() {
+    let page = match &state.page {
         _ if let Some(view) = actual.what_if_view() => {
-            html! { <WhatIfPage {view} return_label={actual.return_label()} is_blank={actual.presentation().is_blank} /> }
+            html! { <WhatIfPage {view} return_label={actual.return_label()} is_blank={actual.presentation.is_blank} /> }
         }
         _ if actual.beat().is_some() => html! { <BeatPage state={actual.clone()} /> },
-        Screen::Section(_) => html! { <SectionPage state={state.clone()} /> },
-        Screen::Ladder => deck::ladder(&state.progress, state.construction_places()),
-        Screen::Glossary(term) => html! { <GlossaryPage at={term.to_owned()} /> },
+        Page::Section(_) => html! { <SectionPage state={state.clone()} /> },
         // `static/reload.js` looks for this class.
-        Screen::Lab(_) if !HAS_INTERPRETER => {
+        Page::Sandbox(_) if state.page.is_lab() && !HAS_INTERPRETER => {
             leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
         }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
-        Screen::Article(_) => html! { <NotePage state={state.clone()} /> },
-        Screen::Lab(_) if HAS_INTERPRETER => {
+        Page::Lesson(_) if state.shows_article() => html! { <NotePage state={state.clone()} /> },
+        Page::Sandbox(_) if state.page.is_lab() && HAS_INTERPRETER => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
-        Screen::Lesson(_) | Screen::Sandbox(_) | Screen::Lab(_) => {
+        Page::Lesson(_) | Page::Sandbox(_) => {
             html! { <RunPage state={state.clone()} deferred={deferred.clone()} /> }
         }
     };
@@ -243,7 +241,7 @@ fn Announcements(StateProps { state }: &StateProps) -> Html {
 
 /// Renders the open dialog, if any.
 fn dialog_html(state: &Store) -> Html {
-    match (state.dialog(), state.session()) {
+    match (state.dialog, state.session()) {
         (Some(DialogKind::Help), _) => {
             html! { <HelpDialog ..HelpProps::of(state.session(), &state.progress) /> }
         }
@@ -257,14 +255,14 @@ fn dialog_html(state: &Store) -> Html {
             let link =
                 if is_lesson { Ok(address) } else { session.link().map(|hash| state.in_language(hash)) }
                     .map(|hash| [url::address_without_hash(), hash].concat());
-            let code = link.as_ref().ok().and_then(|link| state.requests().code(link).cloned());
-            let preparing = state.requests().words();
+            let code = link.as_ref().ok().and_then(|link| state.requests.code(link).cloned());
+            let preparing = state.requests.words();
             let problem = state.problem.clone();
             let why =
                 state.why().or_else(|| Why::at_cursor(&session.history)).filter(|_| state.can_ask_why());
             html! { <ShareDialog session={Rc::new(session.clone())} {why} shows_answer={state.why().is_some()} {title} {link} {code} {preparing} {problem} can_add_to_lecture={!state.clips().is_empty()} /> }
         }
-        _ if state.lectures().dialog.is_some() => {
+        _ if state.lectures.dialog.is_some() => {
             html! { <lectures::dialogs::Dialog state={state.clone()} /> }
         }
         _ if state.layout().shows_rules => {

@@ -31,7 +31,6 @@ pub fn start() {
 }
 
 /// The entry point of the WebAssembly module, which runs both in the page and in its workers.
-#[doc(hidden)]
 pub fn main() {
     if web_sys::window().is_some() {
         start();

@@ -2,7 +2,7 @@
 
 use super::platform::document::site_catalogue;
 use crate::app::lecture::LectureRoute;
-use crate::app::{AppState, Sandbox, Screen, Section};
+use crate::app::{AppState, Page, Sandbox, Section};
 use crate::text::Label as _;
 use crate::text::say;
 
@@ -15,7 +15,7 @@ pub enum HistoryEntry {
 }
 
 pub fn history_entry(state: &AppState) -> HistoryEntry {
-    let awaits_lecture = matches!(state.section(), Some(Section::Lectures(LectureRoute::Slide(..))));
+    let awaits_lecture = matches!(state.page.section(), Some(Section::Lectures(LectureRoute::Slide(..))));
     if state.is_in_what_if() {
         HistoryEntry::WhatIf
     } else if state.shown_lecture().is_some() || awaits_lecture {
@@ -26,20 +26,20 @@ pub fn history_entry(state: &AppState) -> HistoryEntry {
 }
 
 pub fn page_key(state: &AppState) -> &'static str {
-    match state.context().screen() {
-        Screen::Section(Section::Lectures(_)) => "lectures",
-        Screen::Section(_) => "home",
-        Screen::Ladder => "ladder",
-        Screen::Glossary(_) => "glossary",
-        Screen::Lesson(_) | Screen::Article(_) => "lesson",
-        Screen::Lab(_) => "lab",
-        Screen::Sandbox(_) => "sandbox",
+    match &state.page {
+        Page::Section(Section::Lectures(_)) => "lectures",
+        Page::Section(Section::Ladder) => "ladder",
+        Page::Section(Section::Glossary(_)) => "glossary",
+        Page::Section(_) => "home",
+        Page::Lesson(_) => "lesson",
+        Page::Sandbox(_) if state.page.is_lab() => "lab",
+        Page::Sandbox(_) => "sandbox",
     }
 }
 
 /// Returns a key that changes whenever screen readers should announce a new page.
 pub fn page_identity(state: &AppState) -> String {
-    let term = if let Screen::Glossary(term) = state.context().screen() { term } else { "" };
+    let term = if let Page::Section(Section::Glossary(term)) = &state.page { term } else { "" };
     let detour = if state.is_asking_what_if() { "what-if" } else { "" };
     let (page, slug) =
         state.shown_lecture().map_or_else(|| (page_key(state), slug(state)), |_| ("lecture", String::new()));
@@ -48,31 +48,29 @@ pub fn page_identity(state: &AppState) -> String {
 
 /// Returns the banner's breadcrumb trail: the deck or the sandbox, then the lesson.
 pub fn trail(state: &AppState) -> Vec<String> {
-    match state.context().screen() {
+    match &state.page {
         _ if let Some(player) = state.shown_lecture() => {
             let mut trail = vec![player.lecture.title().to_owned(), player.item().title.clone()];
             trail.dedup();
             trail
         }
-        Screen::Section(_) if let Some(lecture) = state.lectures().open(state.context()) => {
+        Page::Section(_) if let Some(lecture) = state.lectures.open(state.context()) => {
             vec![say("lectures-title", &[]), lecture.title().to_owned()]
         }
-        Screen::Section(Section::Front) => Vec::new(),
-        Screen::Section(section) => vec![section.title()],
-        Screen::Ladder => vec![say("ladder-title", &[])],
-        Screen::Glossary(_) => vec![say("glossary-title", &[])],
-        Screen::Lesson(page) | Screen::Article(page) => {
+        Page::Section(Section::Front) => Vec::new(),
+        Page::Section(section) => vec![section.title()],
+        Page::Lesson(page) => {
             let lesson = &page.course.lesson;
             let deck = lesson.deck.filter(|_| !site_catalogue().is_in_course(&lesson.slug));
             let deck = deck.map(|deck| deck.title.to_owned());
-            deck.into_iter().chain([page.course.title_in(site_catalogue()).to_owned()]).collect()
+            deck.into_iter().chain([page.course.title(site_catalogue()).to_owned()]).collect()
         }
-        Screen::Sandbox(_) if let Some(question) = state.what_if().title() => vec![question],
-        Screen::Lab(_) => state.lab().trail(&state.page).unwrap_or_default(),
-        Screen::Sandbox(Sandbox { start: Some(start), .. }) => {
-            vec![say("nav-sandbox", &[]), start.title_in(site_catalogue()).to_owned()]
+        Page::Sandbox(_) if let Some(question) = state.what_if.title() => vec![question],
+        Page::Sandbox(_) if state.page.is_lab() => state.lab.trail(&state.page).unwrap_or_default(),
+        Page::Sandbox(Sandbox { start: Some(start), .. }) => {
+            vec![say("nav-sandbox", &[]), start.title(site_catalogue()).to_owned()]
         }
-        Screen::Sandbox(sandbox) => {
+        Page::Sandbox(sandbox) => {
             let protocol = sandbox.session.history.world().setup().label();
             vec![say("nav-sandbox", &[]), protocol]
         }
@@ -81,7 +79,7 @@ pub fn trail(state: &AppState) -> Vec<String> {
 
 /// Returns a run's top-level heading. The panel shows a scenario's name, which must not be announced twice.
 pub fn heading(state: &AppState) -> String {
-    if matches!(state.context().screen(), Screen::Sandbox(sandbox) if sandbox.start.is_some()) {
+    if matches!(&state.page, Page::Sandbox(sandbox) if sandbox.start.is_some()) {
         return say("nav-sandbox", &[]);
     }
     trail(state).pop().unwrap_or_default()
@@ -100,14 +98,14 @@ pub fn site_name() -> &'static str {
 
 /// Whether the page is shown in presentation mode.
 pub fn shows_presentation(state: &AppState) -> bool {
-    state.presentation().is_seen() && state.session().is_some()
-        || state.presentation().is_on && state.section().is_some_and(Section::has_steps)
+    state.presentation.is_seen() && state.session().is_some()
+        || state.presentation.is_on && state.page.section().is_some_and(Section::has_steps)
 }
 
 fn slug(state: &AppState) -> String {
-    match state.context().screen() {
-        Screen::Lab(lab_stage) => lab_stage.key().to_owned(),
-        Screen::Section(section) => section.page_address(),
-        _ => state.route().text().unwrap_or_default().to_owned(),
+    match &state.page {
+        Page::Sandbox(_) if let Some(stage) = state.lab_stage() => stage.key().to_owned(),
+        Page::Section(section) => section.page_address(),
+        _ => state.page.route().slug().unwrap_or_default().to_owned(),
     }
 }

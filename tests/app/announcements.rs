@@ -1,13 +1,15 @@
 //! Screen reader announcements cover every step, read narration once, and give enough to answer each question.
 
-use paxoscope::app::{Action, Announcement, AppState, LessonPage, Page, Progress};
-use paxoscope::lesson::{Block, Item, index};
+use paxoscope::app::{
+    Announcement, AppState, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Route,
+    Simulation, ViewChange,
+};
+use paxoscope::lesson::{Block, Catalogue, Item};
 use paxoscope::scene::{Medium, Safety, Size, StageLayout, safety};
-use paxoscope::share::parse_route;
 
 fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -20,9 +22,9 @@ fn lesson(state: &AppState) -> &LessonPage {
 }
 
 /// Applies `action` and returns the announcements that it adds, joined by spaces.
-fn announce(state: &mut AppState, action: Action) -> String {
+fn announce(state: &mut AppState, action: Request) -> String {
     let before = state.aloud();
-    state.reduce(action);
+    state.handle(action);
     let after = state.aloud();
     let added = after.iter().filter(|announcement: &&Announcement| !before.contains(announcement));
     added.map(|announcement| announcement.1.as_str()).collect::<Vec<_>>().join(" ")
@@ -31,8 +33,9 @@ fn announce(state: &mut AppState, action: Action) -> String {
 #[test]
 fn every_step_is_announced_and_narration_is_read_once() {
     let mut state = opened("#/");
-    for entry in index() {
-        state.reduce(Action::Go(parse_route(&format!("#/lesson/{}/0", entry.slug)).expect("a lesson")));
+    for entry in Catalogue::default().lessons() {
+        state
+            .handle(Navigation::Go(format!("#/lesson/{}/0", entry.slug).parse::<Route>().expect("a lesson")));
         let mut narrated = Vec::new();
         loop {
             let page = lesson(&state);
@@ -45,7 +48,7 @@ fn every_step_is_announced_and_narration_is_read_once() {
             if page.stop == page.course.last_stop() && !page.is_to_be_told() {
                 break;
             }
-            let announced = announce(&mut state, Action::Step);
+            let announced = announce(&mut state, Request::Playback(Playback::Step));
             assert!(!announced.trim().is_empty(), "{}: the step is not announced", state.address());
         }
         let lesson = &lesson(&state).course.lesson;
@@ -60,20 +63,20 @@ fn every_step_is_announced_and_narration_is_read_once() {
 fn new_part_is_announced_without_the_previous_step() {
     let mut state = opened("#/lesson/two-proposers/1");
     assert_eq!(
-        announce(&mut state, Action::Step),
+        announce(&mut state, Request::Playback(Playback::Step)),
         "The acceptors promise. Watch each acceptor record (8,A) as its promised ballot, shown as highest proposed."
     );
-    let announced = announce(&mut state, Action::Step);
+    let announced = announce(&mut state, Request::Playback(Playback::Step));
     assert!(announced.contains("top") && !announced.contains("The acceptors promise"), "{announced}");
-    assert_eq!(announce(&mut state, Action::Select(None)), "", "only steps are announced");
+    assert_eq!(announce(&mut state, Request::View(ViewChange::Select(None))), "", "only steps are announced");
 }
 
 #[test]
 fn question_is_announced_with_its_choices_then_its_outcome() {
     let mut state = opened("#/lesson/two-proposers/19");
-    let asked = announce(&mut state, Action::Step);
+    let asked = announce(&mut state, Request::Playback(Playback::Step));
     assert!(asked.contains(" Predict: ") && asked.contains(" 1: ") && asked.contains(" 3: "), "{asked}");
-    let outcome = announce(&mut state, Action::Choose(1));
+    let outcome = announce(&mut state, Request::Simulation(Simulation::Choose(1)));
     assert!(outcome.contains("mid ignores accept (8,A)"), "the step is announced: {outcome}");
     assert!(
         outcome.contains(
@@ -81,19 +84,19 @@ fn question_is_announced_with_its_choices_then_its_outcome() {
         ),
         "the feedback is announced: {outcome}"
     );
-    let next = announce(&mut state, Action::Step);
+    let next = announce(&mut state, Request::Playback(Playback::Step));
     assert!(!next.contains("Not quite."), "{next}");
 }
 
 #[test]
 fn step_prediction_is_announced_but_closing_it_is_not() {
     let mut state = opened("#/lesson/duel/1");
-    let asked = announce(&mut state, Action::Guess);
+    let asked = announce(&mut state, Request::Quiz(Quiz::TogglePrediction));
     assert!(asked.starts_with("Predict: What does top do with prepare (8,A) from A? 1: "), "{asked}");
-    assert_eq!(announce(&mut state, Action::Close), "");
-    announce(&mut state, Action::Guess);
+    assert_eq!(announce(&mut state, Request::View(ViewChange::Close)), "");
+    announce(&mut state, Request::Quiz(Quiz::TogglePrediction));
     let right = state.guess.as_ref().expect("a question").prediction.right;
-    let outcome = announce(&mut state, Action::Choose(right + 1));
+    let outcome = announce(&mut state, Request::Simulation(Simulation::Choose(right + 1)));
     // The step's announcement already gives the reason.
     assert!(outcome.contains("prepare (8,A)") && outcome.ends_with(" Right."), "{outcome}");
 }
@@ -102,9 +105,9 @@ fn step_prediction_is_announced_but_closing_it_is_not() {
 fn leaving_the_path_is_announced_once() {
     let mut state = opened("#/lesson/duel/2");
     let event = state.session().expect("a run").history.world().enabled().pop().expect("an enabled event");
-    let announced = announce(&mut state, Action::Do(event));
+    let announced = announce(&mut state, Request::Simulation(Simulation::Do(event)));
     assert!(announced.contains("The lesson makes a different move here."), "{announced}");
-    let announced = announce(&mut state, Action::Step);
+    let announced = announce(&mut state, Request::Playback(Playback::Step));
     assert!(!announced.is_empty() && !announced.contains("different move"), "{announced}");
 }
 
@@ -130,8 +133,8 @@ fn chosen_value_is_hidden_while_a_question_is_open() {
         Medium::Screen,
     );
     assert!(drawn.nodes.iter().all(|placed| placed.card.chose.is_none() && placed.effect.is_none()));
-    state.reduce(Action::Choose(2));
-    state.reduce(Action::Step);
+    state.handle(Simulation::Choose(2));
+    state.handle(Playback::Step);
     let view = state.view().expect("a run");
     assert!(!state.keeps_secret() && safety(&view).chosen_words.contains("bar"));
 }

@@ -1,8 +1,11 @@
 //! The lesson editor: recording, typing, dropping files and sharing links.
 
-use paxoscope::app::{Action, AppState, AuthorAction, Page, Problem, Progress, merge_drafts};
+use paxoscope::app::{
+    AppState, AuthorAction, Jump, Navigation, Page, Playback, Problem, Progress, Route, Section, Transfer,
+    merge_drafts,
+};
 use paxoscope::lesson::{Block, Inline, Item};
-use paxoscope::share::{OWN_LINK, parse_own_link, parse_route, write_own_link};
+use paxoscope::share::{OWN_LINK, parse_own_link, write_own_link};
 use std::rc::Rc;
 
 const SMALL: &str = "---\ntitle: Mine\nsummary: s\nproposers: A wants foo from 8\nacceptors: top mid bot\n---\n\n\
@@ -10,12 +13,12 @@ const SMALL: &str = "---\ntitle: Mine\nsummary: s\nproposers: A wants foo from 8
 
 fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     state
 }
 
 fn write(state: &mut AppState, action: AuthorAction) {
-    state.reduce(Action::Author(action));
+    state.handle(action);
 }
 
 fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
@@ -28,25 +31,25 @@ fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
 #[test]
 fn recorded_run_opens_as_a_lesson_in_the_editor() {
     let mut state = opened("#/sandbox");
-    (0..9).for_each(|_| state.reduce(Action::Step));
+    (0..9).for_each(|_| state.handle(Playback::Step));
     let events: Vec<_> = state.session().expect("a run").history.events().cloned().collect();
     write(&mut state, AuthorAction::Record(Rc::from("My own run")));
     assert_eq!(state.problem, None);
     assert_eq!(lesson(&state).course.lesson.title, "My own run");
     assert_eq!(lesson(&state).course.run.events, events);
     assert!(state.is_writing());
-    assert_eq!(state.route(), parse_route("#/lesson/own/0").expect("an address"));
-    state.reduce(Action::Step);
+    assert_eq!(state.page.route(), "#/lesson/own/0".parse::<Route>().expect("an address"));
+    state.handle(Playback::Step);
     assert_eq!(lesson(&state).stop, 1);
 }
 
 #[test]
 fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
     let mut state = opened("#/");
-    state.reduce(Action::OpenText(Rc::from(SMALL)));
+    state.handle(Transfer::Import(Rc::from(SMALL)));
     assert_eq!(lesson(&state).course.run.events.len(), 2);
     write(&mut state, AuthorAction::Toggle);
-    state.reduce(Action::Last);
+    state.handle(Jump::Last);
     let stop = lesson(&state).stop;
     let longer = SMALL.replace("-> top", "-> top, mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*longer)));
@@ -68,7 +71,7 @@ fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
 #[test]
 fn invalid_dropped_lesson_is_reported_and_the_open_lesson_stays() {
     let mut state = opened("#/lesson/duel/4");
-    state.reduce(Action::OpenText(Rc::from("---\nproposers: A\n---\n")));
+    state.handle(Transfer::Import(Rc::from("---\nproposers: A\n---\n")));
     assert!(
         matches!(&state.problem, Some(Problem::Refused(message)) if message.starts_with("1:1: ")),
         "{:?}",
@@ -80,7 +83,7 @@ fn invalid_dropped_lesson_is_reported_and_the_open_lesson_stays() {
 #[test]
 fn lesson_round_trips_through_a_link() {
     let mut state = opened("#/");
-    state.reduce(Action::OpenText(Rc::from(SMALL)));
+    state.handle(Transfer::Import(Rc::from(SMALL)));
     write(&mut state, AuthorAction::Link);
     let link = state.author.link.clone().expect("a link");
     assert!(link.starts_with(OWN_LINK) && link.len() < 220, "{link}");
@@ -95,7 +98,7 @@ fn lesson_round_trips_through_a_link() {
 fn draft_is_restored_on_the_next_visit() {
     let mut state = AppState::new(Progress::default());
     state.author.kept = Rc::from(SMALL);
-    state.reduce(Action::Go(parse_route("#/lesson/own/2").expect("an address")));
+    state.handle(Navigation::Go("#/lesson/own/2".parse::<Route>().expect("an address")));
     assert_eq!((lesson(&state).course.lesson.title.as_str(), lesson(&state).stop), ("Mine", 2));
     let state = opened("#/lesson/own/0");
     assert_eq!(state.problem, Some(Problem::NoSuchLesson("own".to_owned())), "there is no stored draft");
@@ -107,7 +110,7 @@ fn damaged_and_oversized_lesson_links_are_refused() {
         assert_eq!(parse_own_link(code), None, "{code}");
         let state = opened(&format!("{OWN_LINK}{code}"));
         assert!(state.problem.is_some() || code.is_empty(), "{code}");
-        assert!(matches!(state.page, Page::Home), "{code}");
+        assert!(matches!(state.page, Page::Section(Section::Front)), "{code}");
     }
     let bomb = write_own_link(&"a".repeat(5_000_000)).expect("repetitive text fits in a link");
     assert_eq!(parse_own_link(bomb.trim_start_matches(OWN_LINK)), None);
@@ -124,19 +127,19 @@ fn damaged_and_oversized_lesson_links_are_refused() {
 fn html_and_script_links_in_a_lesson_stay_text() {
     let hostile = SMALL.replace("Ask.", "[x](javascript:alert(1)) & more");
     let mut state = opened("#/");
-    state.reduce(Action::OpenText(Rc::from(&*hostile)));
+    state.handle(Transfer::Import(Rc::from(&*hostile)));
     assert_eq!(state.problem, None);
     let text = Inline::Text("[x](javascript:alert(1)) & more".to_owned());
     assert_eq!(lesson(&state).course.lesson.parts[0].items[0], Item::Prose(Block::Paragraph(vec![text])));
     let hostile = SMALL.replace("title: Mine", "title: <img src=x onerror=alert(1)>");
-    state.reduce(Action::OpenText(Rc::from(&*hostile)));
+    state.handle(Transfer::Import(Rc::from(&*hostile)));
     assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "the title is plain text");
 }
 
 /// Returns a state with one draft, which has the given title.
 fn with_draft(title: &str) -> AppState {
     let mut state = opened("#/");
-    state.reduce(Action::OpenText(Rc::from(SMALL)));
+    state.handle(Transfer::Import(Rc::from(SMALL)));
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", title))));
     state
 }
@@ -152,13 +155,13 @@ fn draft_survives_opening_other_lessons() {
     assert_eq!(drafts(&state), ["Green tea"], "an edit replaces its draft");
     let draft = Rc::clone(&state.author.source);
     for text in ["---\ntitle: x\n---\n", &SMALL.replace("Mine", "A friend's")] {
-        state.reduce(Action::OpenText(Rc::from(text)));
+        state.handle(Transfer::Import(Rc::from(text)));
         assert_eq!(drafts(&state), ["Green tea"]);
     }
     assert_eq!(lesson(&state).course.lesson.title, "A friend's");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", "A friend's, better"))));
-    state.reduce(Action::Go(parse_route("#/sandbox").expect("an address")));
-    state.reduce(Action::Step);
+    state.handle(Navigation::Go("#/sandbox".parse::<Route>().expect("an address")));
+    state.handle(Playback::Step);
     write(&mut state, AuthorAction::Record(Rc::from("Recorded")));
     assert_eq!(drafts(&state), ["Recorded", "A friend's, better", "Green tea"]);
     write(&mut state, AuthorAction::Resume(draft));
@@ -176,7 +179,7 @@ fn invalid_draft_is_restored_on_the_next_visit() {
     let address = state.address();
     let mut next = AppState::new(Progress::default());
     next.author.kept = Rc::clone(&state.author.kept);
-    next.reduce(Action::Go(parse_route(&address).expect("an address")));
+    next.handle(Navigation::Go(address.parse::<Route>().expect("an address")));
     assert!(next.is_writing() && next.problem.is_none(), "{:?}", next.problem);
     assert_eq!((&*next.author.source, &next.author.mistake), (&*broken, &state.author.mistake));
     assert_eq!(next.address(), "#/lesson/own/0", "an invalid draft has no shareable address");
@@ -199,7 +202,7 @@ fn draft_with_invalid_front_matter_opens_in_the_editor() {
     ] {
         let mut state = opened("#/");
         state.author.kept = Rc::from(SMALL.replace(valid, mistake));
-        state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
+        state.handle(Navigation::Go("#/lesson/own/0".parse::<Route>().expect("an address")));
         assert!(state.is_writing() && !state.author.mistake.is_empty(), "{mistake}: {:?}", state.problem);
         assert_eq!(lesson(&state).course.lesson.title, title, "{mistake}");
     }
@@ -209,16 +212,16 @@ fn draft_with_invalid_front_matter_opens_in_the_editor() {
 fn draft_with_an_unknown_key_opens_with_a_warning() {
     let mut state = opened("#/");
     state.author.kept = Rc::from(SMALL.replace("summary: s", "summary: s\nsun: s"));
-    state.reduce(Action::Go(parse_route("#/lesson/own/0").expect("an address")));
+    state.handle(Navigation::Go("#/lesson/own/0".parse::<Route>().expect("an address")));
     assert_eq!(lesson(&state).course.lesson.title, "Mine");
     let warning = "4:1: Unknown front-matter key \"sun\" is ignored";
-    assert_eq!(state.problem, Some(Problem::Refused(warning.into())));
+    assert_eq!(state.problem, Some(Problem::Warning(warning.into())));
 }
 
 #[test]
 fn custom_lesson_address_opens_in_another_browser() {
     let mut state = with_draft("Tea");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let address = state.address();
     let mut other = opened(&address);
     assert_eq!((lesson(&other).course.lesson.title.as_str(), lesson(&other).stop), ("Tea", 1), "{address}");
@@ -229,8 +232,8 @@ fn custom_lesson_address_opens_in_another_browser() {
     );
     // The browser's Back and Forward buttons move between steps, and return from other pages.
     for hash in [address.trim_end_matches("/1"), "#/", &address] {
-        other.reduce(Action::Arrive(hash.to_owned()));
-        assert!(other.errands.waiting().is_empty(), "{hash} needs no worker");
+        other.handle(Navigation::Arrive(hash.to_owned()));
+        assert!(other.requests.waiting().is_empty(), "{hash} needs no worker");
         assert_eq!(other.address(), hash);
     }
 }
@@ -238,25 +241,25 @@ fn custom_lesson_address_opens_in_another_browser() {
 #[test]
 fn sandbox_opened_from_a_custom_lesson_can_be_shared() {
     let mut state = with_draft("Tea");
-    state.reduce(Action::Step);
-    state.reduce(Action::Explore);
+    state.handle(Playback::Step);
+    state.handle(Navigation::Explore);
     let other = opened(&state.address());
     assert_eq!(other.problem, None, "{}", state.address());
     let [here, there] = [&state, &other].map(|state| state.session().expect("a run").history.world().clone());
     assert_eq!(here, there);
-    state.reduce(Action::Return);
-    assert_eq!((lesson(&state).stop, state.errands.waiting().len()), (1, 0));
+    state.handle(Navigation::Return);
+    assert_eq!((lesson(&state).stop, state.requests.waiting().len()), (1, 0));
 }
 
 /// Only one custom lesson is loaded at a time, so its source, its address and the page must stay consistent.
 #[test]
 fn returning_to_a_custom_lesson_restores_its_source() {
     let mut state = with_draft("Tea");
-    state.reduce(Action::Explore);
+    state.handle(Navigation::Explore);
     let sandbox = state.address();
-    state.reduce(Action::OpenText(Rc::from(SMALL)));
-    state.reduce(Action::Arrive(sandbox));
-    state.reduce(Action::Return);
+    state.handle(Transfer::Import(Rc::from(SMALL)));
+    state.handle(Navigation::Arrive(sandbox));
+    state.handle(Navigation::Return);
     assert_eq!(lesson(&state).course.lesson.title, "Tea");
     assert!(state.author.source.contains("Tea"), "{}", state.author.source);
 }

@@ -43,7 +43,7 @@ fn backup_carries_every_kind_of_work_to_another_browser() {
     }
     let notice = "Imported your progress in 2 lessons, your answers, 1 draft, your lab code, your place in 1 construction, \
                   9 runs, the votes of 1 lecture, 1 lecture.";
-    assert_eq!(new.notice(), Some(notice));
+    assert_eq!(new.notice.as_deref(), Some(notice));
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn backup_has_what_another_tab_has_stored_since() {
     let stored = Work::all().map(|kind| (kind, Stored { text: other.work(kind).into(), written: None }));
     idle.handle(Transfer::ExportBackup(stored.collect()));
     let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
-    assert_eq!(json(&idle.errands.finished()[0].text), json(&backup(&other)));
+    assert_eq!(json(&idle.requests.finished()[0].text), json(&backup(&other)));
 }
 
 #[test]

@@ -1,17 +1,20 @@
 //! The "Break it" challenges: each par is the shortest solution, impossible goals are unreachable, hints lead to par,
 //! and runs that exceed the limits do not count.
 
-use paxoscope::app::{Action, AppState, CHALLENGES, ChallengeView, CheckAction, Problem, Progress};
+use paxoscope::app::{
+    AppState, CHALLENGES, ChallengeView, CheckAction, Navigation, Playback, Problem, Progress, Route,
+    Simulation, ViewChange,
+};
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
-use paxoscope::lesson::{decks, index};
+use paxoscope::lesson::{Catalogue, decks};
 use paxoscope::protocol::{Role, Value};
-use paxoscope::share::{Route, parse_packed};
+use paxoscope::share::parse_packed;
 use paxoscope::sim::{Event, World};
-use paxoscope::tools::{Begun, Reply, begin, parse_reply, parse_report};
+use paxoscope::tools::{Begun, Reply, SearchReport, begin, parse_reply};
 use std::rc::Rc;
 
 fn act(state: &mut AppState, action: CheckAction) {
-    state.reduce(Action::Check(action));
+    state.handle(action);
 }
 
 /// Runs the pending search and applies its report. Returns the events of the run found, from the initial state, or an
@@ -23,7 +26,7 @@ fn serve(state: &mut AppState) -> Vec<Event> {
     let reply = job.report(5);
     let Some(Reply::Done(_, report)) = parse_reply(&reply) else { panic!("{reply}") };
     act(state, CheckAction::Report(id, report.into()));
-    let run = parse_packed(parse_report(report).expect("a report").run);
+    let run = parse_packed(SearchReport::parse(report).expect("a report").1);
     run.map(|run| run.line().expect("a line").into_iter().cloned().collect()).unwrap_or_default()
 }
 
@@ -83,7 +86,7 @@ fn every_deck_has_a_challenge() {
         CHALLENGES.iter().map(|challenge| challenge.setup().expect("a cluster").key()).collect();
     assert_eq!(decks().len(), 5);
     for deck in decks() {
-        let mut lessons = index().filter(|entry| entry.deck == deck.key);
+        let mut lessons = Catalogue::default().lessons().filter(|entry| entry.deck == deck.key);
         assert!(lessons.any(|entry| protocols.contains(&entry.protocol)), "{}", deck.key);
     }
 }
@@ -113,7 +116,7 @@ fn following_hints_solves_in_par_in_ci() {
             };
             assert!(hint.contains(&left), "{}: {hint}", challenge.key);
             assert!(state.session().expect("a run").selection.is_some(), "the hint selects its target");
-            state.reduce(Action::Do(events[taken as usize].clone()));
+            state.handle(Simulation::Do(events[taken as usize].clone()));
         }
         assert_eq!(state.progress.solved.get(challenge.key), Some(&par));
         assert_eq!(active(&state).status, format!("Solved in {par} steps. No solution is shorter."));
@@ -128,11 +131,11 @@ fn run_found_by_the_search_does_not_solve_the_challenge() {
     serve(&mut state);
     // The counterexample plays automatically.
     while state.session().expect("a run").is_playing {
-        state.reduce(Action::Tick);
+        state.handle(Playback::Tick);
     }
     assert_eq!(state.progress.solved.get("two-truths"), None);
     assert_eq!(hint(&mut state).0, "The goal is reached.");
-    state.reduce(Action::Highlight(None));
+    state.handle(ViewChange::Highlight(None));
     assert_eq!(state.progress.solved.get("two-truths"), None);
 }
 
@@ -171,21 +174,21 @@ fn narrower_search_does_not_solve_an_impossible_challenge() {
     assert_unsolved(&mut state, FROM_START);
 
     let mut state = start_challenge("two-orders");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_unsolved(&mut state, CheckAction::Begin { is_from_now: true });
 
     let mut state = start_challenge("two-orders");
     let other = CHALLENGES.iter().find(|challenge| challenge.key == "two-orders").expect("the challenge");
     let mut other = other.setup().expect("a cluster");
     other.cluster_mut().set("servers", "1").expect("a setting");
-    state.reduce(Action::Go(Route::Sandbox(other)));
+    state.handle(Navigation::Go(Route::Sandbox(other)));
     assert_unsolved(&mut state, FROM_START);
 }
 
 /// Applies the events as manual steps.
 fn do_all(state: &mut AppState, events: &[Event]) {
     for event in events {
-        state.reduce(Action::Do(event.clone()));
+        state.handle(Simulation::Do(event.clone()));
         assert_eq!(state.problem, None);
     }
 }
@@ -200,11 +203,11 @@ fn moves_beyond_the_limits_are_refused() {
     do_all(&mut state, &[Event::Crash(first)]);
     let no = Event::Request(second, Value::new("no"));
     for event in [Event::Cut(setup.links()[0]), no, Event::Crash(second), Event::Restart(first)] {
-        state.reduce(Action::Do(event));
-        assert!(matches!(&state.problem, Some(Problem::Refused(text)) if text.starts_with("Not allowed")));
+        state.handle(Simulation::Do(event));
+        assert!(matches!(&state.problem, Some(Problem::Forbidden { .. })));
         assert_eq!(state.session().expect("a run").history.position(), 1);
     }
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     do_all(&mut state, &[Event::Crash(second)]);
 }
 
@@ -214,7 +217,7 @@ fn run_beyond_the_limits_does_not_count() {
     let taken = start_challenge("left-waiting");
     let world = World::clone(taken.session().expect("a run").history.world());
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox((**world.setup()).clone())));
+    state.handle(Navigation::Go(Route::Sandbox((**world.setup()).clone())));
     let bounds = Bounds::parse("partitions=1 timers=1").expect("bounds");
     let goal = Goal::parse("non-blocking").expect("a goal");
     let (Outcome::Found(_, events), _) = Finder::new(world, bounds, vec![goal]).run() else {

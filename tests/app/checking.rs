@@ -1,23 +1,23 @@
 //! The model checker in the page: its requests to the worker, the reports, and their effect on the run.
 
-use paxoscope::app::{Action, AppState, CheckAction, Page, Problem, Progress};
+use paxoscope::app::{
+    AppState, CheckAction, Jump, Navigation, Page, Playback, Problem, Progress, Request, Route, Simulation,
+};
 use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
-use paxoscope::share::{Route, default_cluster, parse_packed, write_packed};
-use paxoscope::tools::{
-    Begun, Reply, Report, SearchState, WorkerRequest, begin, parse_reply, parse_request, write_report,
-};
+use paxoscope::share::{default_cluster, parse_packed, write_packed};
+use paxoscope::tools::{Begun, Reply, SearchReport, SearchState, Task, begin, parse_reply};
 
 fn sandbox(key: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox(Setup::usual(key).expect("a protocol"))));
-    state.reduce(Action::Check(CheckAction::Open));
+    state.handle(Navigation::Go(Route::Sandbox(Setup::usual(key).expect("a protocol"))));
+    state.handle(CheckAction::Open);
     state
 }
 
 pub fn act(state: &mut AppState, action: CheckAction) {
-    state.reduce(Action::Check(action));
+    state.handle(action);
 }
 
 /// Runs the pending search in slices of `slice` states. Returns the number of progress reports before the final one.
@@ -43,7 +43,7 @@ pub fn serve(state: &mut AppState, slice: u32) -> usize {
 #[test]
 fn counterexample_becomes_a_branch_and_plays() {
     let mut state = sandbox("attempt-2");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let before = state.session().expect("a run").history.len();
     act(&mut state, CheckAction::Begin { is_from_now: false });
     assert!(state.checker.is_searching());
@@ -62,7 +62,7 @@ fn counterexample_becomes_a_branch_and_plays() {
     // Playback stops at the end of the counterexample, and restarts on request.
     for _ in 0..2 {
         while state.session().expect("a run").is_playing {
-            state.reduce(Action::Tick);
+            state.handle(Playback::Tick);
         }
         assert_eq!(state.session().expect("a run").history.cursor(), end);
         act(&mut state, CheckAction::Play);
@@ -79,7 +79,7 @@ fn empty_counterexample_does_not_play() {
     act(&mut state, CheckAction::Begin { is_from_now: false });
     serve(&mut state, 1_000);
     while state.session().expect("a run").is_playing {
-        state.reduce(Action::Tick);
+        state.handle(Playback::Tick);
     }
     act(&mut state, CheckAction::Begin { is_from_now: true });
     serve(&mut state, 1_000);
@@ -103,7 +103,7 @@ fn repeated_counterexample_is_added_once() {
 #[test]
 fn search_can_start_from_the_current_moment() {
     let mut state = sandbox("attempt-2");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     act(&mut state, CheckAction::Begin { is_from_now: true });
     let at = state.session().expect("a run").history.cursor();
     serve(&mut state, 1_000);
@@ -153,7 +153,9 @@ fn report_of_a_cancelled_search_is_ignored() {
 fn large_worker_is_terminated_after_its_search() {
     let report = |state, bytes| {
         let progress = paxoscope::check::SearchProgress { bytes, ..Default::default() };
-        write_report(&Report { state, progress, ms: 9, run: "" }).into()
+        SearchReport { state, progress, ms: 9, coverage: None, sample: None, is_inaccurate: false }
+            .write("")
+            .into()
     };
     for (peak, is_ended) in [(1_u64 << 20, false), (100 << 20, true)] {
         let mut state = sandbox("attempt-2");
@@ -235,7 +237,7 @@ fn livelock_note_is_specific_to_the_protocol() {
         let mut setup = Setup::usual(key).expect("a protocol");
         setup.cluster_mut().set(setting.0, setting.1).expect("a setting");
         let mut state = AppState::new(Progress::default());
-        state.reduce(Action::Go(Route::Sandbox(setup)));
+        state.handle(Navigation::Go(Route::Sandbox(setup)));
         act(&mut state, CheckAction::Look("livelock".into()));
         act(&mut state, CheckAction::Bound("memory", memory.into()));
         act(&mut state, CheckAction::Begin { is_from_now: false });
@@ -254,7 +256,7 @@ fn livelock_note_is_specific_to_the_protocol() {
 #[test]
 fn no_livelock_verdict_lists_only_depth_and_memory_bounds() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox(Setup::Synod(Config::apart(1, 2, 0)))));
+    state.handle(Navigation::Go(Route::Sandbox(Setup::Synod(Config::apart(1, 2, 0)))));
     act(&mut state, CheckAction::Look("livelock".into()));
     act(&mut state, CheckAction::Bound("crashes", "3".into()));
     act(&mut state, CheckAction::Begin { is_from_now: false });
@@ -269,7 +271,7 @@ fn invalid_bound_is_refused_and_the_old_value_stays() {
     let mut state = sandbox("attempt-2");
     for text in ["", "ten", "-1", "10", "1.5", "<b>9</b>"] {
         act(&mut state, CheckAction::Bound("crashes", text.into()));
-        let Some(Problem::Refused(message)) = &state.problem else { panic!("{text}") };
+        let message = state.problem.as_ref().expect(text).words();
         assert!(message.contains("up to 9"), "{message}");
         assert_eq!(state.checker.bounds.crashes, 0);
     }
@@ -281,12 +283,12 @@ fn invalid_bound_is_refused_and_the_old_value_stays() {
 fn counterexample_for_a_closed_run_opens_as_a_new_run() {
     let mut state = sandbox("attempt-2");
     act(&mut state, CheckAction::Begin { is_from_now: false });
-    state.reduce(Action::Go(Route::Sandbox(default_cluster())));
+    state.handle(Navigation::Go(Route::Sandbox(default_cluster())));
     serve(&mut state, 1_000);
     let Page::Sandbox(sandbox) = &state.page else { panic!("the sandbox") };
     assert_eq!(sandbox.session.history.world().setup().key(), "attempt-2");
     assert_eq!((sandbox.session.history.line().len() - 1, sandbox.session.is_playing), (6, true));
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
 }
 
 /// A search request carries a packed run, which must preserve the disabled rules.
@@ -297,9 +299,7 @@ fn disabled_rule_is_disabled_in_the_search() {
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         let (_, request) = state.checker.waiting().expect("a pending search");
-        let Some((_, Some(WorkerRequest::Check(check)))) = parse_request(&request) else {
-            panic!("{request}")
-        };
+        let Some((_, Some(Task::Check(check)))) = Task::parse(&request) else { panic!("{request}") };
         let searched = parse_packed(check.run).expect("a run").setup;
         assert_eq!(Ok(&*searched), experiment.setup().as_ref(), "{}", experiment.key);
     }
@@ -328,7 +328,7 @@ fn experiment_verdict_follows_from_its_disabled_rule() {
 fn experiment_sets_its_cluster_bounds_and_goal() {
     for experiment in Experiment::all() {
         let mut state = AppState::new(Progress::default());
-        state.reduce(Action::Check(CheckAction::Try(experiment.key)));
+        state.handle(CheckAction::Try(experiment.key));
         assert_eq!(state.problem, None, "{}", experiment.key);
         let session = state.session().expect("a run");
         let setup = experiment.setup().expect("a cluster");
@@ -343,9 +343,9 @@ fn experiment_sets_its_cluster_bounds_and_goal() {
 #[test]
 fn standard_check_opens_its_cluster_and_undo_restores_the_run_in_ci() {
     let mut state = sandbox("paxos");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let before = state.session().expect("a run").run();
-    state.apply(paxoscope::app::Intent::CheckPreset);
+    state.handle(Request::StandardCheck);
     serve(&mut state, 10_000);
     let view = state.finding().expect("a verdict");
     assert!(
@@ -356,7 +356,7 @@ fn standard_check_opens_its_cluster_and_undo_restores_the_run_in_ci() {
         view.note
     );
     assert_eq!(state.checker.bounds.timers, 2);
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(state.session().expect("a run").run(), before);
     assert_eq!(state.checker.bounds.timers, 0);
 }
@@ -364,10 +364,12 @@ fn standard_check_opens_its_cluster_and_undo_restores_the_run_in_ci() {
 #[test]
 fn random_counterexample_opens_on_its_own_cluster_in_ci() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox(crate::common::cases::setup("multi-paxos&executed=overwritten"))));
+    state.handle(Navigation::Go(Route::Sandbox(crate::common::cases::setup(
+        "multi-paxos&executed=overwritten",
+    ))));
     act(&mut state, CheckAction::Open);
     let before = state.session().expect("a run").run();
-    state.apply(paxoscope::app::Intent::CheckPreset);
+    state.handle(Request::StandardCheck);
     serve(&mut state, 10_000);
     let view = state.finding().expect("a verdict");
     assert_eq!((view.is_found, view.can_play), (Some(true), true), "{view:?}");
@@ -376,8 +378,8 @@ fn random_counterexample_opens_on_its_own_cluster_in_ci() {
         state.session().expect("a run").history.world().setup().quorums().expect("quorums").voters.len() > 3
     );
     // The first undo removes the counterexample, and the second restores the cluster.
-    state.reduce(Action::Undo);
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(state.session().expect("a run").run(), before);
 }
 
@@ -401,11 +403,14 @@ fn standard_check_ignores_the_size_of_the_open_cluster() {
 #[test]
 fn counterexample_opens_separately_after_leaving_a_branched_run() {
     let mut state = sandbox("attempt-2");
-    for action in vec![Action::Step; 12].into_iter().chain([Action::First, Action::Choose(2)]) {
-        state.reduce(action);
+    for action in vec![Request::Playback(Playback::Step); 12]
+        .into_iter()
+        .chain([Request::Jump(Jump::First), Request::Simulation(Simulation::Choose(2))])
+    {
+        state.handle(action);
     }
     act(&mut state, CheckAction::Begin { is_from_now: true });
-    state.reduce(Action::Arrive("#/sandbox?protocol=bank".into()));
+    state.handle(Navigation::Arrive("#/sandbox?protocol=bank".into()));
     serve(&mut state, 10_000);
     let history = &state.session().expect("a run").history;
     assert_eq!((history.world().setup().key(), history.position()), ("attempt-2", 1));
@@ -418,9 +423,9 @@ fn counterexample_opens_separately_after_leaving_a_branched_run() {
 fn hint_that_arrives_after_leaving_the_challenge_is_ignored() {
     let mut state = AppState::new(Progress::default());
     act(&mut state, CheckAction::TakeUp("two-truths"));
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     act(&mut state, CheckAction::Hint);
-    state.reduce(Action::Arrive("#/sandbox?protocol=bank".into()));
+    state.handle(Navigation::Arrive("#/sandbox?protocol=bank".into()));
     serve(&mut state, 10_000);
     let session = state.session().expect("a run");
     assert_eq!((session.history.world().setup().key(), session.selection), ("bank", None));

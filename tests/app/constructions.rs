@@ -195,7 +195,7 @@ fn place_is_remembered_across_visits() {
 fn backup_keeps_the_later_place() {
     let mut state = at("#/build/helwer/5/1");
     state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
-    let file = state.errands.finished().last().expect("a download").text.clone();
+    let file = state.requests.finished().last().expect("a download").text.clone();
     for (own, kept) in
         [("#/build/helwer/2/0", "#/build/helwer/5/1"), ("#/build/helwer/7/0", "#/build/helwer/7/0")]
     {

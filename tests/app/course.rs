@@ -1,8 +1,8 @@
 //! The pages under the home page, the Learn Paxos course and search.
 
 use crate::common::student::{at, page};
-use paxoscope::app::{Action, LayoutChange, PlayedLesson, Progress, Scores, Section, home, learning_path};
-use paxoscope::lesson::{Block, Inline, Item, index, library, start_library};
+use paxoscope::app::{LayoutChange, Navigation, PlayedLesson, Progress, Scores, Section};
+use paxoscope::lesson::{Block, Catalogue, Inline, Item, library, start_library};
 use paxoscope::text::{Terms, speak};
 use std::rc::Rc;
 
@@ -26,8 +26,8 @@ fn sections_keep_their_addresses() {
     ] {
         let mut state = at(&format!("#/{path}"));
         assert_eq!(state.address(), format!("#/{path}"));
-        state.reduce(Action::Arrive("#/".to_owned()));
-        assert_eq!(state.section(), Some(&Section::Front));
+        state.handle(Navigation::Arrive("#/".to_owned()));
+        assert_eq!(state.page.section(), Some(&Section::Front));
     }
     for address in [
         "#/deck/nobody",
@@ -54,13 +54,21 @@ fn course() -> Vec<Rc<PlayedLesson>> {
 
 /// Returns the course with its optional part.
 fn slugs() -> Vec<&'static str> {
-    let optional = index().map(|entry| entry.slug).filter(|slug| slug.starts_with("course-raft-"));
-    learning_path(&Progress::default()).iter().map(|lesson| lesson.entry.slug).chain(optional).collect()
+    let optional = Catalogue::default()
+        .lessons()
+        .map(|entry| entry.slug)
+        .filter(|slug| slug.starts_with("course-raft-"));
+    Catalogue::default()
+        .learning_path(&Progress::default())
+        .iter()
+        .map(|lesson| lesson.entry.slug)
+        .chain(optional)
+        .collect()
 }
 
 #[test]
 fn raft_lessons_are_optional() {
-    assert_eq!([learning_path(&Progress::default()).len(), slugs().len()], [24, 30]);
+    assert_eq!([Catalogue::default().learning_path(&Progress::default()).len(), slugs().len()], [24, 30]);
     let next = |slug: &str| {
         let mut state = at(&format!("#/lesson/{slug}"));
         state.handle(paxoscope::app::Jump::Last);
@@ -88,8 +96,13 @@ fn questions(course: &PlayedLesson) -> Vec<(Vec<String>, usize)> {
 
 #[test]
 fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
-    assert!(slugs().into_iter().zip(index().skip(1)).all(|(slug, entry)| slug == entry.slug));
-    let path = learning_path(&Progress::default());
+    assert!(
+        slugs()
+            .into_iter()
+            .zip(Catalogue::default().lessons().skip(1))
+            .all(|(slug, entry)| slug == entry.slug)
+    );
+    let path = Catalogue::default().learning_path(&Progress::default());
     for (at, course) in course().iter().enumerate() {
         let tasks = course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
         let questions = questions(course);
@@ -166,9 +179,10 @@ fn released_course_lessons_keep_their_steps() {
 #[test]
 fn search_matches_prose_synonyms_and_spellings() {
     let found = |text| -> Vec<String> {
-        home(&Progress::default(), text)
+        Catalogue::default()
+            .home(&Progress::default(), text)
             .entries()
-            .filter_map(|it| it.route.text().map(str::to_owned))
+            .filter_map(|it| it.route.slug().map(str::to_owned))
             .collect()
     };
     for (text, slug) in [
@@ -189,7 +203,7 @@ fn search_matches_prose_synonyms_and_spellings() {
 fn deck_lesson_switches_to_standard_terms_and_back() {
     let mut state = at("#/lesson/one-proposer/5");
     for terms in [Terms::Standard, Terms::Marshall] {
-        state.apply(LayoutChange::ToggleTerms);
+        state.handle(LayoutChange::ToggleTerms);
         assert_eq!(state.view().unwrap().terms, terms);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::common::student::{at, page};
 use paxoscope::app::{AppState, BoardPlace, KeyPress, LayoutChange, Navigation, Playback, request_for};
-use paxoscope::lesson::index;
+use paxoscope::lesson::Catalogue;
 use paxoscope::sim::Event;
 
 fn press_v(state: &mut AppState) {
@@ -42,7 +42,7 @@ fn heading_waits_for_its_event() {
 fn no_heading_reports_a_crash_or_a_choice_too_early() {
     let mut faults = Vec::new();
     let mut checked = 0;
-    for entry in index() {
+    for entry in Catalogue::default().lessons() {
         let mut state = at(&format!("#/lesson/{}", entry.slug));
         for stop in 0..page(&state).course.run.stops.len() {
             state.handle(Navigation::Arrive(format!("#/lesson/{}/{stop}", entry.slug)));

@@ -1,6 +1,6 @@
 //! Answers follow their questions when a lecturer edits the course, in `grade` and in the page.
 
-use crate::common::student::{Student, act, at, page};
+use crate::common::student::{Student, act, in_course, page};
 use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn};
 use paxoscope::app::{AppState, CourseAction, Scores};
 use paxoscope::lesson::Syllabus;
@@ -29,8 +29,7 @@ fn course(lessons: Lessons<'_>) -> Syllabus {
 
 /// A student who has answered these questions of `week1` rightly.
 fn student(questions: &[&str]) -> AppState {
-    course(&[("week1", questions)]).install();
-    let mut state = at("#/lesson/week1");
+    let mut state = in_course(course(&[("week1", questions)]), "#/lesson/week1");
     while !state.lesson_score().expect("a score").is_complete() {
         act(&mut state, Student::Diligent);
     }
@@ -40,7 +39,7 @@ fn student(questions: &[&str]) -> AppState {
 fn hand_in(state: &mut AppState) -> Value {
     state.handle(CourseAction::Identify(homework::Student::new("Ada", "1")));
     state.handle(CourseAction::Download("2027-01-15T10:00:00.000Z".to_owned()));
-    serde_json::from_str(&state.errands.finished().last().expect("a download").text).expect("JSON")
+    serde_json::from_str(&state.requests.finished().last().expect("a download").text).expect("JSON")
 }
 
 /// The file as commit b6d5466f would have written it.
@@ -160,8 +159,7 @@ fn page_shows_the_marks_that_grade_gives() {
     let progress = before.progress;
     let edited: Lessons<'_> = &[("week-01", &[NEW, FIVE, TWICE, ADOPT])];
     for lessons in [edited, &[("week1", edited[0].1)]] {
-        course(lessons).install();
-        let mut state = at(&format!("#/lesson/{}", lessons[0].0));
+        let mut state = in_course(course(lessons), &format!("#/lesson/{}", lessons[0].0));
         state.progress = progress.clone();
         state.handle(CourseAction::Restore(stored.clone()));
         assert!(state.progress.lessons.get(lessons[0].0).is_some_and(|reached| !reached.is_done));
@@ -211,8 +209,7 @@ fn point_earned_under_the_first_clock_survives() {
         ```run\nfire election S1\nwait 20 ms\n```\n";
     let mut syllabus = course(&[("week1", &[])]);
     syllabus.sources.insert("week1".to_owned(), SOURCE.to_owned());
-    syllabus.clone().install();
-    let mut state = at("#/lesson/week1");
+    let mut state = in_course(syllabus.clone(), "#/lesson/week1");
     while !state.lesson_score().expect("a score").is_complete() {
         act(&mut state, Student::Diligent);
     }

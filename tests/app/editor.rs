@@ -134,7 +134,7 @@ fn lesson_is_saved_under_the_name_of_its_file_or_else_its_title() {
     state.handle(AuthorAction::Resume(SOURCE.into()));
     state.handle(AuthorAction::Save);
     assert_eq!(
-        state.errands.finished().iter().map(|it| &*it.name).collect::<Vec<_>>(),
+        state.requests.finished().iter().map(|it| &*it.name).collect::<Vec<_>>(),
         ["Week 2.md", "mine.md"]
     );
 }

@@ -1,7 +1,8 @@
 //! The course's final test.
 
 use crate::common::student::at;
-use paxoscope::app::{CourseAction, ExamProblem, Progress, exam, learning_path};
+use paxoscope::app::{CourseAction, ExamProblem, Progress, exam};
+use paxoscope::lesson::Catalogue;
 use paxoscope::text::speak;
 use std::collections::BTreeSet;
 
@@ -11,8 +12,11 @@ fn answer(problem: &ExamProblem) -> &str {
 
 #[test]
 fn problems_have_distinct_answers_a_solution_and_a_lesson() {
-    let lessons: Vec<_> =
-        learning_path(&Progress::default()).iter().map(|lesson| lesson.entry.slug).collect();
+    let lessons: Vec<_> = Catalogue::default()
+        .learning_path(&Progress::default())
+        .iter()
+        .map(|lesson| lesson.entry.slug)
+        .collect();
     for seed in 0..40 {
         let test = exam(seed);
         for problem in &test {

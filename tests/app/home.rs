@@ -1,33 +1,35 @@
 //! The catalogue on the home page: its entries, their details and the search.
 
-use paxoscope::app::{Action, AppState, Home, KeyPress, Progress, Reading, command_for, home};
+use paxoscope::app::{
+    AppState, Home, Jump, KeyPress, Navigation, Progress, Reading, Request, Route, ViewChange, request_for,
+};
 use paxoscope::check::{judge, properties};
-use paxoscope::lesson::{SceneKind, decks, index, library, report, run, scenes, starts};
-use paxoscope::share::{Route, parse_route, write_route};
+use paxoscope::lesson::{Catalogue, SceneKind, decks, library, report, run, scenes};
 use paxoscope::sim::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 fn all() -> Home {
-    home(&Progress::default(), "")
+    Catalogue::default().home(&Progress::default(), "")
 }
 
 /// Returns the titles of the search results: lessons first, then scenarios.
 fn found(text: &str) -> Vec<String> {
-    home(&Progress::default(), text).entries().map(|entry| entry.title.clone()).collect()
+    Catalogue::default().home(&Progress::default(), text).entries().map(|entry| entry.title.clone()).collect()
 }
 
 #[test]
 fn every_lesson_and_scenario_is_listed_once() {
     let listed: Vec<Route> = all().entries().map(|entry| entry.route.clone()).collect();
-    let mut expected: BTreeSet<String> = index().map(|entry| format!("#/lesson/{}/0", entry.slug)).collect();
-    expected.extend(starts().map(|entry| format!("#/start/{}", entry.slug)));
+    let mut expected: BTreeSet<String> =
+        Catalogue::default().lessons().map(|entry| format!("#/lesson/{}/0", entry.slug)).collect();
+    expected.extend(Catalogue::default().scenarios().map(|entry| format!("#/start/{}", entry.slug)));
     let clusters = listed.iter().filter(|route| matches!(route, Route::Sandbox(_))).count();
     let addresses: BTreeSet<String> =
-        listed.iter().map(write_route).filter(|address| !address.starts_with("#/sandbox")).collect();
+        listed.iter().map(Route::to_string).filter(|address| !address.starts_with("#/sandbox")).collect();
     assert_eq!(addresses, expected);
     assert_eq!(listed.len(), expected.len() + clusters);
-    assert!(addresses.iter().all(|address| parse_route(address).is_ok()));
+    assert!(addresses.iter().all(|address| address.parse::<Route>().is_ok()));
 }
 
 #[test]
@@ -50,7 +52,7 @@ fn every_deck_is_listed_with_its_coverage() {
 /// The outlines in the index must match the parsed lessons.
 #[test]
 fn index_lists_chapters_parts_and_scenes() {
-    for (lesson, entry) in library().iter().zip(index()) {
+    for (lesson, entry) in library().iter().zip(Catalogue::default().lessons()) {
         let parts: Vec<&str> = lesson.parts.iter().map(|part| part.title.as_str()).collect();
         assert_eq!(entry.parts().collect::<Vec<_>>(), parts, "{}", lesson.slug);
         assert_eq!(entry.chapter, lesson.chapter.as_deref().unwrap_or_default());
@@ -64,7 +66,7 @@ fn index_lists_chapters_parts_and_scenes() {
 /// The "fails" mark comes from a lesson's expectations, and must match the simulator's verdict on the final state.
 #[test]
 fn properties_violated_at_the_end_of_a_lesson_are_marked() {
-    for (lesson, entry) in library().iter().zip(index()) {
+    for (lesson, entry) in library().iter().zip(Catalogue::default().lessons()) {
         let mut world = World::new(Rc::clone(&lesson.setup));
         for event in run(lesson).expect("the lesson passes").events {
             world.apply(&event).expect("an enabled event");
@@ -85,7 +87,7 @@ fn properties_violated_at_the_end_of_a_lesson_are_marked() {
 
 #[test]
 fn mark_names_the_property_without_its_explanation() {
-    let home = home(&Progress::default(), "attempt 1 minimal split vote");
+    let home = Catalogue::default().home(&Progress::default(), "attempt 1 minimal split vote");
     let fails: Vec<_> = home.entries().flat_map(|entry| entry.fails.clone()).collect();
     assert_eq!(fails, ["3 Durability (liveness)"]);
 }
@@ -106,10 +108,10 @@ fn lessons_are_grouped_by_chapter() {
 fn catalogue_shows_the_reading_progress_of_each_lesson() {
     let mut state = AppState::new(Progress::default());
     for (slug, stop) in [("duel", 3), ("agents", 0), ("one-proposer", 0)] {
-        state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop }));
+        state.handle(Navigation::Go(Route::Lesson { slug: slug.to_owned(), stop }));
     }
-    state.reduce(Action::Last);
-    let home = home(&state.progress, "");
+    state.handle(Jump::Last);
+    let home = Catalogue::default().home(&state.progress, "");
     let reading = |slug: &str| {
         let route = Route::Lesson { slug: slug.to_owned(), stop: 0 };
         home.entries().find(|entry| entry.route == route).and_then(|entry| entry.reading)
@@ -132,7 +134,7 @@ fn search_covers_titles_summaries_decks_chapters_scenes_and_parts() {
     assert!(found("marshall duel").contains(&duel), "words from two fields");
     assert!(found("r-ex2").contains(&competing), "scene");
     assert!(found("paxos by example").contains(&"Phase 2: accept and choose".to_owned()), "deck");
-    let home = home(&Progress::default(), "selecting value ballot");
+    let home = Catalogue::default().home(&Progress::default(), "selecting value ballot");
     let hit = home
         .entries()
         .find(|entry| entry.title == "Phase 2: accept and choose")
@@ -149,22 +151,24 @@ fn search_finds_scenarios_and_clusters() {
 #[test]
 fn search_counts_its_results() {
     assert_eq!(all().found, None);
-    assert_eq!(home(&Progress::default(), "  ").found, None);
-    let hits = home(&Progress::default(), "duel");
+    assert_eq!(Catalogue::default().home(&Progress::default(), "  ").found, None);
+    let hits = Catalogue::default().home(&Progress::default(), "duel");
     let (lessons, starts) = hits.found.expect("an active search");
     assert!(lessons >= 1 && starts >= 2, "{lessons} {starts}");
     assert_eq!((lessons + starts) as usize, hits.entries().count());
-    let nothing = home(&Progress::default(), "zebra");
+    let nothing = Catalogue::default().home(&Progress::default(), "zebra");
     assert_eq!((nothing.found, nothing.decks.len(), nothing.starts.len()), (Some((0, 0)), 0, 0));
 }
 
 #[test]
 fn every_covered_scene_is_found_by_its_id() {
-    let covered: BTreeSet<&str> = index().flat_map(|entry| entry.scenes().collect::<Vec<_>>()).collect();
+    let covered: BTreeSet<&str> =
+        Catalogue::default().lessons().flat_map(|entry| entry.scenes().collect::<Vec<_>>()).collect();
     for scene in scenes().iter().filter(|scene| scene.kind == SceneKind::Executable) {
         assert_eq!(
             covered.contains(scene.id),
-            home(&Progress::default(), scene.id)
+            Catalogue::default()
+                .home(&Progress::default(), scene.id)
                 .decks
                 .iter()
                 .any(|view| { view.deck.is_some_and(|deck| deck.scenes().any(|id| id == scene.id)) }),
@@ -178,13 +182,13 @@ fn every_covered_scene_is_found_by_its_id() {
 fn slash_starts_a_search_and_escape_clears_it() {
     let mut state = AppState::new(Progress::default());
     let slash = KeyPress { key: "/".to_owned(), ..KeyPress::default() };
-    assert_eq!(command_for(&state, &slash, None), Some(Action::AskToSearch));
-    state.reduce(Action::AskToSearch);
+    assert_eq!(request_for(&state, &slash, None), Some(Request::View(ViewChange::FocusSearch)));
+    state.handle(ViewChange::FocusSearch);
     assert_eq!(state.asked_to_search, 1);
-    state.reduce(Action::Search("duel".to_owned()));
-    state.reduce(Action::Close);
-    assert_eq!(state.wanted, "");
+    state.handle(ViewChange::Search("duel".to_owned()));
+    state.handle(ViewChange::Close);
+    assert_eq!(state.search_query, "");
     let mut lesson = AppState::new(Progress::default());
-    lesson.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 0 }));
-    assert_eq!(command_for(&lesson, &slash, None), None, "the key is unbound in a lesson");
+    lesson.handle(Navigation::Go(Route::Lesson { slug: "duel".to_owned(), stop: 0 }));
+    assert_eq!(request_for(&lesson, &slash, None), None, "the key is unbound in a lesson");
 }

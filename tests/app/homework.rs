@@ -1,7 +1,7 @@
 //! The hand-in file, and its marking.
 
-use crate::common::student::hear;
 use crate::common::student::{Student, act, at, at_task, page, take_course};
+use crate::common::student::{hear, in_course};
 use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn, HandInError, ItemMark, Marks};
 use paxoscope::app::{
     AppState, CourseAction, LabAction, LabRecord, LocaleSource, Navigation, PreferenceChange, Scores,
@@ -32,7 +32,7 @@ fn key(course: Option<Syllabus>) -> AnswerKey {
 fn hand_in(state: &mut AppState) -> Value {
     state.handle(CourseAction::Identify(homework::Student::new(" Zoë ", "s-007")));
     state.handle(CourseAction::Download("2027-01-15T10:00:00.000Z".to_owned()));
-    let download = state.errands.finished().last().expect("a download");
+    let download = state.requests.finished().last().expect("a download");
     assert_eq!(download.name, "paxoscope-s007.json");
     serde_json::from_str(&download.text).expect("JSON")
 }
@@ -56,8 +56,7 @@ fn take_lesson(state: &mut AppState, student: Student) {
 }
 
 fn finished_course() -> (AnswerKey, Value) {
-    course(&[QUESTION, TASK]).install();
-    let mut state = at("#/lesson/tea");
+    let mut state = in_course(course(&[QUESTION, TASK]), "#/lesson/tea");
     take_lesson(&mut state, Student::Diligent);
     (key(Some(course(&[QUESTION, TASK]))), hand_in(&mut state))
 }
@@ -77,8 +76,7 @@ fn marks_agree_with_the_page_in_every_lesson_and_language() {
 
 #[test]
 fn review_in_a_course_changes_only_the_latest_answers() {
-    course(&[QUESTION, TASK]).install();
-    let mut state = at("#/lesson/tea");
+    let mut state = in_course(course(&[QUESTION, TASK]), "#/lesson/tea");
     take_lesson(&mut state, Student::Careless);
     assert_eq!(state.lesson_score().map(|score| (score.missed, score.total)), Some((2, 2)));
     state.handle(CourseAction::Review);
@@ -127,8 +125,7 @@ fn stored_scores_and_repeated_answers_earn_nothing() {
 
 #[test]
 fn miss_from_an_earlier_release_stays_the_first_attempt() {
-    course(&[QUESTION, TASK]).install();
-    let mut state = at("#/lesson/tea");
+    let mut state = in_course(course(&[QUESTION, TASK]), "#/lesson/tea");
     state.handle(CourseAction::Restore(Scores::from_json(
         r#"{"lessons":{"tea":{"0":"missed","1":"passed"}}}"#,
     )));
@@ -177,13 +174,12 @@ fn personal_test_counts_only_the_seed_of_the_students_number() {
 fn course_can_withhold_the_labs_solutions() {
     let mut syllabus = course(&[QUESTION]);
     syllabus.hides_solutions = true;
-    syllabus.install();
-    let mut state = at("#/lab/promise");
+    let mut state = in_course(syllabus, "#/lab/promise");
     state.handle(LabAction::Solve);
     assert_eq!(&*state.lab_view().expect("the lab").source, Stage::Promise.starting_code());
     for (asked, opened) in [("crash", Stage::Promise), ("decide", Stage::Choose), ("whole", Stage::Whole)] {
         state.handle(Navigation::Arrive(format!("#/lab/{asked}")));
-        assert_eq!((state.lab_stage(), state.notice().is_some()), (Some(opened), asked != "whole"));
+        assert_eq!((state.lab_stage(), state.notice.is_some()), (Some(opened), asked != "whole"));
     }
     state.handle(LabAction::Load(LabRecord::from_json(r#"{"promise":{"code":"","passed":true}}"#)));
     state.handle(Navigation::Arrive("#/lab/accept".to_owned()));

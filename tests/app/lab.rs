@@ -32,7 +32,7 @@ fn go(state: &mut AppState, address: &str) {
 /// Starts a check and serves at most this many slices of it.
 fn check(state: &mut AppState, slices: usize) {
     state.handle(LabAction::Check);
-    let (id, request) = state.lab_request().unwrap();
+    let (id, request) = state.lab.request().unwrap();
     let Begun::Job(mut job) = begin(&request) else { panic!("expected a job") };
     for _ in 0..slices {
         let is_running = job.advance(20_000);
@@ -136,7 +136,7 @@ fn pass_is_saved_and_leads_to_the_next_stage_in_ci() {
     check(&mut state, usize::MAX);
     assert!(state.lab_verdicts().unwrap().has_passed);
     let mut later = at("#/");
-    later.handle(LabAction::Load(LabRecord::from_json(&state.lab_record().to_json())));
+    later.handle(LabAction::Load(LabRecord::from_json(&state.lab.record().to_json())));
     go(&mut later, "#/lab");
     assert_eq!((view(&later).stage, view(&later).passed), (Stage::Accept, vec![Stage::Promise]));
     go(&mut later, "#/lab/promise");
@@ -153,7 +153,7 @@ fn cancelled_check_never_passes() {
         check(&mut state, 1);
         assert!(state.lab_verdicts().unwrap().percent.is_some());
         leave(&mut state);
-        assert_eq!((state.lab_request(), state.lab_worker_generation()), (None, 1));
+        assert_eq!((state.lab.request(), state.lab.worker_generation()), (None, 1));
         go(&mut state, "#/lab/promise");
         let verdicts = state.lab_verdicts().unwrap();
         assert!(!verdicts.has_passed && verdicts.others.iter().any(|(status, _)| *status == Status::Skipped));
@@ -170,11 +170,11 @@ fn linked_code_never_replaces_the_students_own() {
     go(&mut state, &link);
     assert!(!view(&state).is_own && *view(&state).source == faulty() && chosen_at_end(&state) == 2);
     edit(&mut state, &Stage::Accept.solution());
-    assert_eq!(state.lab_record().code(Stage::Accept), "// mine");
+    assert_eq!(state.lab.record().code(state.catalogue, Stage::Accept), "// mine");
     assert_eq!(view(&at(&state.address())).source, view(&state).source, "the address carries the edit");
     state.handle(LabAction::Keep);
     assert_eq!(
-        (state.address().as_str(), state.lab_record().code(Stage::Accept)),
+        (state.address().as_str(), state.lab.record().code(state.catalogue, Stage::Accept)),
         ("#/lab/accept", &*Stage::Accept.solution())
     );
     state.handle(LabAction::RestoreEarlier);
@@ -223,7 +223,7 @@ fn every_replaced_version_can_be_restored() {
 fn edit_in_another_tab_reaches_the_editor() {
     let [mut first, mut second] = ["#/lab/whole"; 2].map(at);
     edit(&mut second, "// new");
-    first.handle(LabAction::Load(LabRecord::clone(second.lab_record())));
+    first.handle(LabAction::Load(LabRecord::clone(second.lab.record())));
     assert_eq!(&*view(&first).source, "// new");
 }
 
@@ -233,7 +233,7 @@ fn downloaded_file_and_backup_bring_the_code_back() {
     edit(&mut state, "// mine\n");
     state.handle(LabAction::Download);
     state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
-    let [code, backup] = state.errands.finished() else { panic!("expected two files") };
+    let [code, backup] = state.requests.finished() else { panic!("expected two files") };
     let mut other = at("#/");
     other.handle(Transfer::ImportFile {
         name: code.name.clone(),
@@ -252,7 +252,8 @@ fn downloaded_file_and_backup_bring_the_code_back() {
 fn course_supplies_its_own_starting_code() {
     let mut syllabus = Syllabus::default();
     syllabus.lab.insert(Stage::Whole, "// ours".to_owned());
-    serde_json::from_value::<Syllabus>(serde_json::json!(syllabus)).unwrap().install();
+    let syllabus: Syllabus = serde_json::from_value(serde_json::json!(syllabus)).unwrap();
+    let at = |address| crate::common::student::in_course(syllabus.clone(), address);
     assert_eq!((&*view(&at("#/lab/whole")).source, view(&at("#/lab/whole")).is_changed), ("// ours", false));
     assert_eq!(&*view(&at("#/lab/promise")).source, Stage::Promise.starting_code());
 }
@@ -296,7 +297,7 @@ fn showing_the_solution_is_recorded() {
     state.handle(LabAction::Solve);
     state.handle(LabAction::Reset);
     let mut later = at("#/lab/promise");
-    later.handle(LabAction::Load(LabRecord::from_json(&state.lab_record().to_json())));
+    later.handle(LabAction::Load(LabRecord::from_json(&state.lab.record().to_json())));
     assert_eq!(view(&later).solutions_shown, [Stage::Choose]);
 }
 

@@ -1,13 +1,13 @@
 //! Visibility of the page's panels.
 
 use super::presentation::opened;
-use paxoscope::app::{Action, CheckAction, PresentationAction};
+use paxoscope::app::{CheckAction, Navigation, PresentationAction, ViewChange};
 
 #[test]
 fn escape_closes_the_checker() {
     let mut state = opened("#/sandbox");
-    state.apply(Action::Check(CheckAction::Open));
-    state.apply(Action::Close);
+    state.handle(CheckAction::Open);
+    state.handle(ViewChange::Close);
     assert!(!state.checker.is_open);
 }
 
@@ -24,10 +24,10 @@ fn lesson_picks_its_companion_view() {
         ("two-proposers", true, false),
         ("three-phase-commit", false, false),
     ] {
-        state.apply(Action::Arrive(format!("#/lesson/{slug}/0")));
+        state.handle(Navigation::Arrive(format!("#/lesson/{slug}/0")));
         for expected in [on_page, presented] {
             assert_eq!(state.shows_grid(), expected, "{slug}");
-            state.apply(Action::Hall(PresentationAction::Present));
+            state.handle(PresentationAction::Present);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Parsing and printing the page's addresses.
 
-use paxoscope::app::{AppState, Location, Navigation, Problem, Progress, Request, Section};
+use paxoscope::app::{AppState, Navigation, Problem, Progress, Request, Route, Section};
 
 #[test]
 fn every_kind_of_address_round_trips() {
@@ -14,23 +14,23 @@ fn every_kind_of_address_round_trips() {
         "#/lesson/duel/3",
         "#/glossary/quorum",
     ] {
-        let location: Location = address.parse().expect(address);
+        let location: Route = address.parse().expect(address);
         assert_eq!(location.to_string(), address);
         assert_eq!(location.is_redirect(), address.contains("s/"), "{address}");
     }
-    assert!("#/challenges/nonsense".parse::<Location>().is_err());
+    assert!("#/challenges/nonsense".parse::<Route>().is_err());
 }
 
 #[test]
 fn location_tells_the_sections_apart() {
     let mut state = AppState::new(Progress::default());
     state.handle(Navigation::Arrive("#/scenarios".into()));
-    assert_eq!(state.location(), Location::Section(Section::Scenarios));
+    assert_eq!(state.route(), Route::Section(Section::Scenarios));
 }
 
 #[test]
 fn opening_a_page_or_a_standard_check_dismisses_an_error() {
-    for request in [Navigation::Go(Location::Section(Section::Learn)).into(), Request::StandardCheck] {
+    for request in [Navigation::Go(Route::Section(Section::Learn)).into(), Request::StandardCheck] {
         let mut state = AppState::new(Progress::default());
         state.problem = Some(Problem::NoDuel);
         state.handle(request);

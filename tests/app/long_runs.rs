@@ -1,7 +1,7 @@
 //! Opening and exporting long runs.
 
 use crate::common::runs::scheduled_events;
-use paxoscope::app::{Action, AppState, ExportFormat, Intent, Problem, Progress, ToolsAction};
+use paxoscope::app::{AppState, ExportFormat, Problem, Progress, Request, ToolsAction, Transfer};
 use paxoscope::share::{
     FILE_MAX, Run, can_reopen_itf, itf_warning, parse_cluster, parse_itf, write_file, write_itf,
 };
@@ -19,22 +19,22 @@ fn run(steps: usize) -> Run {
     Run::of_line(&history, Terms::Standard, None)
 }
 
-fn serve(state: &mut AppState, action: Action) {
-    state.reduce(action);
-    let reply = answer(&state.errands.waiting()[0].request).expect("a reply");
+fn serve(state: &mut AppState, action: Request) {
+    state.handle(action);
+    let reply = answer(&state.requests.waiting()[0].request).expect("a reply");
     let Some(Reply::Done(id, text)) = parse_reply(&reply) else { panic!("{reply}") };
-    state.reduce(Action::Tools(ToolsAction::Reply(id, Ok(text.into()))));
+    state.handle(ToolsAction::Reply(id, Ok(text.into())));
 }
 
 #[test]
 fn long_run_opens_in_slices_and_shows_progress() {
     let (run, mut state) = (run(12_000), AppState::new(Progress::default()));
-    serve(&mut state, Action::OpenText(write_file(&run).into()));
+    serve(&mut state, Request::Transfer(Transfer::Import(write_file(&run).into())));
     for status in ["Replaying the run … 40%", "Replaying the run … 80%"] {
-        assert_eq!(state.errands.words().as_deref(), Some(status));
-        state.apply(Intent::ContinueImport);
+        assert_eq!(state.requests.words().as_deref(), Some(status));
+        state.handle(Transfer::ContinueImport);
     }
-    assert_eq!(state.import_progress(), None);
+    assert_eq!(state.requests.import_progress(), None);
     assert_eq!(state.session().expect("a run").run().events, run.events);
 }
 
@@ -44,8 +44,8 @@ fn trace_that_cannot_be_reopened_is_saved_with_a_warning() {
     assert!(can_reopen_itf(&short) && parse_itf(&write_itf(&short)).is_ok());
     assert!(!can_reopen_itf(&long));
     let mut state = AppState::new(Progress::default());
-    serve(&mut state, Action::OpenText(write_file(&long).into()));
-    serve(&mut state, Action::Tools(ToolsAction::Take(ExportFormat::Itf, "run".into())));
-    assert!(state.errands.finished()[0].text.len() > FILE_MAX);
-    assert_eq!(state.problem, Some(Problem::Refused(itf_warning().into())));
+    serve(&mut state, Request::Transfer(Transfer::Import(write_file(&long).into())));
+    serve(&mut state, Request::Tools(ToolsAction::Take(ExportFormat::Itf, "run".into())));
+    assert!(state.requests.finished()[0].text.len() > FILE_MAX);
+    assert_eq!(state.problem, Some(Problem::LargeTrace));
 }

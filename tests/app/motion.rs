@@ -151,11 +151,9 @@ fn command_without_a_quorum_stops_instead_of_retrying_forever() {
 }
 
 #[test]
-#[expect(deprecated, reason = "it gives the number of slots that slides show")]
 fn presented_grid_shows_every_slot_of_a_short_log() {
     for (lesson, slots) in [("course-multi-paxos/12", 2), ("all-to-all/6", 1)] {
         let state = opened(&format!("#/lesson/{lesson}"));
-        assert_eq!(state.presented_slots(), slots, "{lesson}");
         let mut window = GridWindow::default();
         (window.length, window.is_tight) = (Some(slots), true);
         let grid = grid(&state.session().expect("a run").history, &state.view().expect("a run"), window);

@@ -6,8 +6,9 @@ use crate::common::student::{Student, act, at, at_task, make, page};
 use paxoscope::app::homework::{self, AnswerKey, HandIn};
 use paxoscope::app::{
     AppState, CourseAction, Jump, Navigation, Playback, Progress, Quiz, Reading, Request, Scores, Simulation,
-    TaskAction, TaskStatus, Work, learning_path,
+    TaskAction, TaskStatus, Work,
 };
+use paxoscope::lesson::Catalogue;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
@@ -89,7 +90,7 @@ fn graded(key: &AnswerKey, state: &mut AppState, slug: &str) -> [usize; 2] {
     state.handle(CourseAction::Identify(homework::Student::new("Ada", "1")));
     state.handle(CourseAction::Download("2027-01-15T10:00:00.000Z".to_owned()));
     let file =
-        HandIn::parse(&state.errands.finished().last().expect("a download").text).expect("a hand-in file");
+        HandIn::parse(&state.requests.finished().last().expect("a download").text).expect("a hand-in file");
     let index = key.lessons().iter().position(|lesson| lesson.slug == slug).expect("a graded lesson");
     let marks: Vec<_> = key.mark(&file).lessons.remove(index).into_iter().flatten().collect();
     [marks.iter().filter(|mark| mark.first).count(), marks.iter().filter(|mark| mark.latest).count()]
@@ -142,12 +143,15 @@ fn stepping_stops_at_an_untried_question_or_task_and_says_why() {
         for request in &forward {
             state.handle_input(request.clone());
             state.handle_input(Playback::Tick);
-            assert!(state.notice().is_some_and(|notice| notice.contains("counts as missed")), "{request:?}");
+            assert!(
+                state.notice.as_deref().is_some_and(|notice| notice.contains("counts as missed")),
+                "{request:?}"
+            );
             assert_eq!((state.address(), state.lesson_score().unwrap().missed), (address.clone(), 0));
         }
         state.handle_input(Quiz::Skip);
         assert_eq!(state.lesson_score().unwrap().missed, 1);
-        assert!(!state.has_point_at_stake() && state.notice().is_none());
+        assert!(!state.has_point_at_stake() && state.notice.is_none());
     }
 }
 
@@ -191,6 +195,9 @@ fn stored_full_marks_finish_a_lesson() {
     let mut state = at("#/learn");
     let stored = r#"{"lessons":{"course-phases":{"0":"passed","1":"passed","2":"passed","3":"passed"},"course-duel":{"0":"passed"}}}"#;
     state.handle(CourseAction::Restore(Scores::from_json(stored)));
-    let done = learning_path(&state.progress).into_iter().filter(|lesson| lesson.reading == Reading::Done);
+    let done = Catalogue::default()
+        .learning_path(&state.progress)
+        .into_iter()
+        .filter(|lesson| lesson.reading == Reading::Done);
     assert_eq!(done.map(|lesson| lesson.entry.slug).collect::<Vec<_>>(), ["course-phases"]);
 }

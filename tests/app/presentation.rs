@@ -1,24 +1,24 @@
 //! Presentation mode: the lecturer's actions, control by a remote alone, and reports to the speaker's window.
 
 use paxoscope::app::{
-    Action, AppState, KeyPress, LessonPage, Page, PlayedLesson, Pointer, PresentationAction,
-    PresentationView, PresenterReport, Progress, TimeTab, command_for,
+    AppState, Jump, KeyPress, LessonPage, Navigation, Page, Playback, PlayedLesson, Pointer,
+    PresentationAction, PresentationView, PresenterReport, Progress, Quiz, Request, Route, Simulation,
+    TimeTab, request_for,
 };
-use paxoscope::lesson::{index, parse, run};
-use paxoscope::share::parse_route;
+use paxoscope::lesson::{Catalogue, parse, run};
 use std::rc::Rc;
 
 pub fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
 
 pub fn press(state: &mut AppState, key: &str) {
     let press = KeyPress { key: key.to_owned(), ..KeyPress::default() };
-    if let Some(action) = command_for(state, &press, None) {
-        state.reduce(action);
+    if let Some(action) = request_for(state, &press, None) {
+        state.handle(action);
     }
 }
 
@@ -60,7 +60,7 @@ fn step_at_a_question_reveals_the_answer_and_the_next_step_advances() {
     let (mut state, item) = at_a_question();
     assert_eq!(next(&state), "show the answer");
     for command in ["next", "key"] {
-        state.reduce(state.asked_for(command, None, Some("PageDown")).expect("a step"));
+        state.handle(state.remote_request(command, None, Some("PageDown")).expect("a step"));
         assert_eq!((stop(&state), state.current_question()), (1, Some(item)), "{command}");
         let page = lesson(&state);
         assert!(page.is_settled(item) && !page.waits_for_answer(), "the answer is revealed");
@@ -75,7 +75,7 @@ fn step_at_a_question_reveals_the_answer_and_the_next_step_advances() {
     assert_eq!(stop(&state), 2);
     assert!(lesson(&state).is_settled(item), "the revealed answer stays visible");
     press(&mut state, "PageUp");
-    state.reduce(Action::Choose(2));
+    state.handle(Simulation::Choose(2));
     assert_eq!(lesson(&state).answer(item), Some(1), "the question can be answered after going back");
     press(&mut state, "PageDown");
     assert_eq!(stop(&state), 2, "an answered question needs no reveal step");
@@ -93,18 +93,18 @@ fn question_followed_by_prose_is_presented() {
 fn next_step_settles_a_question_that_the_run_answers() {
     let mut state = opened("#/lesson/phase-two/0");
     while !lesson(&state).waits_for_answer() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     let (at, item) = (stop(&state), state.current_question().expect("a question"));
     assert_eq!(next(&state), "see what happens");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!((stop(&state), state.current_question()), (at + 1, Some(item)));
     assert!(lesson(&state).is_settled(item));
 }
 
 fn at_end(slug: &str) -> AppState {
     let mut state = opened(&format!("#/lesson/{slug}/0"));
-    state.reduce(Action::Last);
+    state.handle(Jump::Last);
     state
 }
 
@@ -117,12 +117,12 @@ fn slug(state: &AppState) -> String {
 fn embedded_lesson_and_last_lesson_have_no_successor() {
     let mut state = at_end("duel");
     assert!(state.neighbour(true).is_some() && state.neighbour(false).is_none());
-    state.reduce(Action::Hall(PresentationAction::Frame));
+    state.handle(PresentationAction::Frame);
     assert_eq!(state.neighbour(true), None);
-    let last = index().last().expect("a lesson").slug;
+    let last = Catalogue::default().lessons().last().expect("a lesson").slug;
     let mut state = at_end(last);
     let at = stop(&state);
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!((stop(&state), next(&state)), (at, "nothing left to do".to_owned()));
 }
 
@@ -149,17 +149,17 @@ fn consequence_run_returns_to_the_question() {
     let at = stop(&state);
     // The page gets such addresses from the lesson cache (see `consequences.rs`).
     let watched = state.session().expect("a run").link().expect("the run fits in a link");
-    state.reduce(Action::Arrive(watched.clone()));
+    state.handle(Navigation::Arrive(watched.clone()));
     assert!(matches!(state.page, Page::Sandbox(_)), "{watched}");
     press(&mut state, "r");
-    assert_eq!((stop(&state), state.hall.is_on), (at, true));
+    assert_eq!((stop(&state), state.presentation.is_on), (at, true));
 }
 
 #[test]
 fn remote_steps_through_a_whole_lesson_and_back() {
     let mut state = opened("#/lesson/duel/0");
     press(&mut state, "f");
-    assert!(state.hall.is_on);
+    assert!(state.presentation.is_on);
     let last = lesson(&state).course.last_stop();
     let (mut stops, mut revealed) = (vec![0], 0);
     while stop(&state) < last {
@@ -192,20 +192,20 @@ fn remote_steps_through_a_whole_lesson_and_back() {
 fn blank_screen_is_restored_by_its_key_or_a_step_key_without_stepping() {
     let mut state = opened("#/lesson/duel/3");
     press(&mut state, ".");
-    assert!(!state.hall.is_blank, "blanking needs presentation mode");
+    assert!(!state.presentation.is_blank, "blanking needs presentation mode");
     press(&mut state, "f");
     for key in [".", "b"] {
         press(&mut state, key);
-        assert!(state.hall.is_blank);
+        assert!(state.presentation.is_blank);
         press(&mut state, key);
-        assert!(!state.hall.is_blank);
+        assert!(!state.presentation.is_blank);
     }
     for key in ["PageDown", "PageUp", "Escape"] {
         press(&mut state, ".");
         press(&mut state, key);
-        assert!(!state.hall.is_blank, "{key}");
+        assert!(!state.presentation.is_blank, "{key}");
         assert_eq!(stop(&state), 3, "{key}: no step is taken while the screen is blank");
-        assert!(state.hall.is_on, "{key}");
+        assert!(state.presentation.is_on, "{key}");
     }
 }
 
@@ -214,31 +214,31 @@ fn escape_resets_the_pointer_before_ending_the_presentation() {
     let mut state = opened("#/lesson/duel/3");
     press(&mut state, "f");
     press(&mut state, "i");
-    assert_eq!(state.hall.pointer, Pointer::Pen);
+    assert_eq!(state.presentation.pointer, Pointer::Pen);
     press(&mut state, "w");
-    assert_eq!(state.hall.pointer, Pointer::Spotlight);
+    assert_eq!(state.presentation.pointer, Pointer::Spotlight);
     press(&mut state, "Escape");
-    assert_eq!((state.hall.pointer, state.hall.is_on), (Pointer::Hand, true));
+    assert_eq!((state.presentation.pointer, state.presentation.is_on), (Pointer::Hand, true));
     press(&mut state, "Escape");
-    assert!(!state.hall.is_on);
+    assert!(!state.presentation.is_on);
 }
 
 #[test]
 fn f5_is_intercepted_only_in_presentation_mode() {
     let mut state = opened("#/lesson/duel/3");
     let f5 = KeyPress { key: "F5".to_owned(), ..KeyPress::default() };
-    assert_eq!(command_for(&state, &f5, None), None);
+    assert_eq!(request_for(&state, &f5, None), None);
     press(&mut state, "f");
-    assert_eq!(command_for(&state, &f5, None), Some(Action::Hall(PresentationAction::Stay)));
+    assert_eq!(request_for(&state, &f5, None), Some(Request::Presentation(PresentationAction::Stay)));
     // One button of a remote sends Escape and F5 in turn.
     press(&mut state, "Escape");
-    assert!(!state.hall.is_on);
+    assert!(!state.presentation.is_on);
     press(&mut state, "F5");
-    assert!(state.hall.is_on);
+    assert!(state.presentation.is_on);
     // Leaving presentation mode explicitly gives F5 back to the browser.
     press(&mut state, "f");
-    state.reduce(Action::Hall(PresentationAction::Leave));
-    assert_eq!(command_for(&state, &f5, None), None);
+    state.handle(PresentationAction::Leave);
+    assert_eq!(request_for(&state, &f5, None), None);
 }
 
 #[test]
@@ -249,7 +249,11 @@ fn presentation_views_cycle_and_override_the_open_tab() {
     press(&mut state, "f");
     let mut seen = Vec::new();
     for _ in 0..4 {
-        seen.push((state.hall.view, state.hall.has_stage(), state.hall.has_diagram()));
+        seen.push((
+            state.presentation.view,
+            state.presentation.has_stage(),
+            state.presentation.has_diagram(),
+        ));
         press(&mut state, "v");
     }
     assert_eq!(
@@ -272,8 +276,8 @@ fn presentation_views_cycle_and_override_the_open_tab() {
 fn presentation_starts_with_the_given_view() {
     for view in [PresentationView::Both, PresentationView::Diagram, PresentationView::Stage] {
         let mut state = AppState::new(Progress::default());
-        state.reduce(Action::Hall(PresentationAction::Begin(PresentationView::of_key(view.key()))));
-        assert!(state.hall.is_on && state.hall.view == view);
+        state.handle(PresentationAction::Begin(PresentationView::of_key(view.key())));
+        assert!(state.presentation.is_on && state.presentation.view == view);
     }
     assert_eq!(PresentationView::of_key(""), PresentationView::Stage);
 }
@@ -281,21 +285,21 @@ fn presentation_starts_with_the_given_view() {
 #[test]
 fn leaving_full_screen_ends_presenting_but_not_embedding() {
     let mut state = opened("#/lesson/duel/3");
-    state.reduce(Action::Hall(PresentationAction::Frame));
+    state.handle(PresentationAction::Frame);
     press(&mut state, "f");
-    state.reduce(Action::Hall(PresentationAction::Leave));
-    assert!(!state.hall.is_on && state.hall.is_seen());
+    state.handle(PresentationAction::Leave);
+    assert!(!state.presentation.is_on && state.presentation.is_seen());
 }
 
 #[test]
 fn hand_counts_are_per_answer_and_never_negative() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     let item = state.current_question().expect("a question");
     for (choice, by) in [(0, 1), (0, 1), (1, 1), (1, -1), (1, -1)] {
-        state.reduce(Action::Hands { item: Some(item), choice, by });
+        state.handle(Quiz::Hands { item: Some(item), choice, by });
     }
     let asked = PresenterReport::of(&state).expect("a run").question.expect("a question");
     let hands: Vec<u16> = asked.answers.iter().map(|answer| answer.1).collect();
@@ -308,12 +312,12 @@ fn hand_counts_are_per_answer_and_never_negative() {
 fn explained_mistake_is_the_given_answer_or_the_most_popular_wrong_one() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     let item = state.current_question().expect("a question");
     let mistake = |state: &AppState| lesson(state).mistake(item);
     let raise = |state: &mut AppState, choice: usize, by: i16| {
-        state.reduce(Action::Hands { item: Some(item), choice, by });
+        state.handle(Quiz::Hands { item: Some(item), choice, by });
     };
     assert_eq!(mistake(&state), None);
     raise(&mut state, 0, 30);
@@ -322,9 +326,9 @@ fn explained_mistake_is_the_given_answer_or_the_most_popular_wrong_one() {
     raise(&mut state, 2, 5);
     assert_eq!(mistake(&state), Some(2));
     let mut right = state.clone();
-    right.reduce(Action::Answer { item, choice: 0 });
+    right.handle(Quiz::Answer { item, choice: 0 });
     assert_eq!(mistake(&right), Some(2), "a right answer does not hide the audience's mistake");
-    state.reduce(Action::Answer { item, choice: 1 });
+    state.handle(Quiz::Answer { item, choice: 1 });
     assert_eq!(mistake(&state), Some(1));
     let asked = PresenterReport::of(&state).expect("a run").question.expect("a question");
     assert_eq!(asked.consequences[0], "", "{:?}", asked.consequences);
@@ -335,16 +339,16 @@ fn explained_mistake_is_the_given_answer_or_the_most_popular_wrong_one() {
 fn question_stays_visible_until_the_lesson_advances() {
     let mut state = opened("#/lesson/duel/0");
     while state.current_question().is_none() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     let item = state.current_question().expect("a question");
-    state.reduce(Action::Choose(2));
+    state.handle(Simulation::Choose(2));
     while lesson(&state).is_undecided(item) {
         assert!(state.current_question().is_some(), "the run has not answered yet");
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     assert!(state.current_question().is_some(), "the answer is still shown");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!(state.current_question(), None);
 }
 
@@ -368,22 +372,22 @@ fn report_has_the_current_step_its_notes_and_the_next_step() {
 #[test]
 fn external_commands_allow_only_steps_and_trusted_keys() {
     let state = opened("#/lesson/duel/4");
-    assert_eq!(state.asked_for("next", None, None), Some(Action::Step));
-    assert_eq!(state.asked_for("goto", Some(7.0), None), Some(Action::Seek(7)));
+    assert_eq!(state.remote_request("next", None, None), Some(Request::Playback(Playback::Step)));
+    assert_eq!(state.remote_request("goto", Some(7.0), None), Some(Request::Jump(Jump::Seek(7))));
     for at in [None, Some(1.5), Some(-1.0), Some(f64::NAN), Some(f64::INFINITY)] {
-        assert_eq!(state.asked_for("goto", at, None), None, "{at:?} is not a step");
+        assert_eq!(state.remote_request("goto", at, None), None, "{at:?} is not a step");
     }
-    assert_eq!(state.asked_for("key", None, None), None);
-    assert_eq!(state.asked_for("key", None, Some("PageUp")), Some(Action::Back));
+    assert_eq!(state.remote_request("key", None, None), None);
+    assert_eq!(state.remote_request("key", None, Some("PageUp")), Some(Request::Jump(Jump::Back)));
     for command in ["", "rebuild", "<b>", "Next"] {
-        assert_eq!(state.asked_for(command, None, Some("n")), None, "{command}");
+        assert_eq!(state.remote_request(command, None, Some("n")), None, "{command}");
     }
 }
 
 #[test]
 fn external_goto_past_the_end_stops_at_the_last_step() {
     let mut state = opened("#/lesson/duel/0");
-    state.reduce(state.asked_for("goto", Some(1e9), None).expect("a step"));
+    state.handle(state.remote_request("goto", Some(1e9), None).expect("a step"));
     let report = PresenterReport::of(&state).expect("a run");
     assert_eq!(report.at, report.last);
 }

@@ -1,17 +1,17 @@
 //! The reducer's effect on the application state, tested without the interface.
 
 use paxoscope::app::{
-    Action, AppState, Goal, LaneChange, Page, Progress, TimeChange, first_sandbox, is_enabled,
+    AppState, Goal, Jump, LaneChange, Navigation, Page, Playback, Progress, Quiz, Request, Route, Simulation,
+    TimeChange, ViewChange, first_sandbox, is_enabled,
 };
-use paxoscope::lesson::{Item, index};
+use paxoscope::lesson::{Catalogue, Item};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::{self, Stretch, Target, Verb};
-use paxoscope::share::{Route, parse_route};
+use paxoscope::scene::{Target, Verb};
 use paxoscope::sim::{Event, MsgId, Schedule};
 
 fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -28,21 +28,21 @@ fn steps(state: &AppState) -> usize {
 }
 
 fn step(state: &mut AppState, times: usize) {
-    (0..times).for_each(|_| state.reduce(Action::Step));
+    (0..times).for_each(|_| state.handle(Playback::Step));
 }
 
 #[test]
 fn digit_answers_a_question_and_the_answer_is_final() {
     let mut state = opened("#/lesson/agents/0");
     while !lesson(&state).waits_for_answer() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     // This question is about reasons, so answering it does not advance the run.
     let (item, stop) = (lesson(&state).open_question().expect("a question").0, lesson(&state).stop);
-    state.reduce(Action::Choose(2));
+    state.handle(Simulation::Choose(2));
     assert_eq!(lesson(&state).answer(item), Some(1), "the digit selects an answer, not an event");
     assert_eq!(lesson(&state).stop, stop);
-    state.reduce(Action::Answer { item, choice: 0 });
+    state.handle(Quiz::Answer { item, choice: 0 });
     assert_eq!(lesson(&state).answer(item), Some(1), "the answer is final");
     assert!(matches!(lesson(&state).visible()[item], Item::Ask(_)));
 }
@@ -50,8 +50,8 @@ fn digit_answers_a_question_and_the_answer_is_final() {
 #[test]
 fn playback_waits_at_a_question() {
     let mut state = opened("#/lesson/two-proposers/0");
-    state.reduce(Action::Play);
-    (0..100).for_each(|_| state.reduce(Action::Tick));
+    state.handle(Playback::Play);
+    (0..100).for_each(|_| state.handle(Playback::Tick));
     assert!(lesson(&state).waits_for_answer());
     assert!(!state.session().expect("a run").is_playing);
 }
@@ -59,7 +59,7 @@ fn playback_waits_at_a_question() {
 /// Sends ticks, as the page's clock does, until playback stops.
 fn tick(state: &mut AppState) {
     while state.session().expect("a run").is_playing {
-        state.reduce(Action::Tick);
+        state.handle(Playback::Tick);
     }
 }
 
@@ -67,7 +67,7 @@ fn tick(state: &mut AppState) {
 fn at_computed_question() -> (AppState, usize) {
     let mut state = opened("#/lesson/phase-two/0");
     while !lesson(&state).waits_for_answer() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     let item = lesson(&state).open_question().expect("a question").0;
     (state, item)
@@ -87,13 +87,13 @@ fn answering_plays_the_deciding_event() {
         let (mut state, item) = at_computed_question();
         let before = lesson(&state).stop;
         assert_eq!(question_status(&state, item), (None, false));
-        state.reduce(Action::Choose(answer));
+        state.handle(Simulation::Choose(answer));
         assert_eq!(question_status(&state, item), (Some(given), true));
         assert_eq!(lesson(&state).stop, before + 1);
         assert!(!state.session().expect("a run").is_playing, "one event decides it");
-        state.reduce(Action::Back);
+        state.handle(Jump::Back);
         assert_eq!(question_status(&state, item), (Some(given), false), "going back keeps the answer");
-        state.reduce(Action::Answer { item, choice: 1 });
+        state.handle(Quiz::Answer { item, choice: 1 });
         assert_eq!(
             (question_status(&state, item).0, lesson(&state).stop),
             (Some(given), before),
@@ -105,16 +105,16 @@ fn answering_plays_the_deciding_event() {
 #[test]
 fn stepping_reveals_the_answer_and_going_back_allows_answering() {
     let (mut state, item) = at_computed_question();
-    state.reduce(Action::Choose(4));
+    state.handle(Simulation::Choose(4));
     assert_eq!(question_status(&state, item), (None, false), "there is no fourth answer");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!(question_status(&state, item), (None, true));
     assert!(lesson(&state).open_question().is_none());
-    state.reduce(Action::Answer { item, choice: 2 });
+    state.handle(Quiz::Answer { item, choice: 2 });
     assert_eq!(question_status(&state, item), (None, true), "a settled question takes no answer");
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert!(lesson(&state).waits_for_answer());
-    state.reduce(Action::Answer { item, choice: 2 });
+    state.handle(Quiz::Answer { item, choice: 2 });
     assert_eq!(question_status(&state, item), (Some(2), true));
 }
 
@@ -122,10 +122,10 @@ fn stepping_reveals_the_answer_and_going_back_allows_answering() {
 fn answering_plays_until_the_question_is_decided() {
     let mut state = opened("#/lesson/numbers/0");
     let last = lesson(&state).course.lesson.parts.len() - 1;
-    state.reduce(Action::Part(last));
+    state.handle(Jump::Part(last));
     let item = lesson(&state).open_question().expect("a question").0;
     let before = lesson(&state).stop;
-    state.reduce(Action::Answer { item, choice: 0 });
+    state.handle(Quiz::Answer { item, choice: 0 });
     assert!(state.session().expect("a run").is_playing && lesson(&state).is_undecided(item));
     tick(&mut state);
     assert!(lesson(&state).is_settled(item));
@@ -139,11 +139,11 @@ fn playback_waits_at_every_question_and_resumes_after_each() {
     let mut state = opened("#/lesson/phase-two/0");
     let mut waits = 0;
     for _ in 0..40 {
-        state.reduce(Action::Play);
+        state.handle(Playback::Play);
         tick(&mut state);
         if lesson(&state).waits_for_answer() {
             waits += 1;
-            state.reduce(Action::Choose(1));
+            state.handle(Simulation::Choose(1));
         }
     }
     assert_eq!(waits, 2);
@@ -154,12 +154,12 @@ fn playback_waits_at_every_question_and_resumes_after_each() {
 fn question_stays_unsettled_off_the_path() {
     let (mut state, item) = at_computed_question();
     let event = state.session().expect("a run").history.world().progress().last().cloned().expect("an event");
-    state.reduce(Action::Do(event));
+    state.handle(Simulation::Do(event));
     assert!(!lesson(&state).is_on_path());
     let stop = lesson(&state).stop;
-    state.reduce(Action::Answer { item, choice: 2 });
+    state.handle(Quiz::Answer { item, choice: 2 });
     assert_eq!(lesson(&state).stop, stop, "the lesson does not advance off its path");
-    state.reduce(Action::Return);
+    state.handle(Navigation::Return);
     assert_eq!(question_status(&state, item), (Some(2), false));
 }
 
@@ -167,23 +167,23 @@ fn question_stays_unsettled_off_the_path() {
 fn sandbox_run_is_restored_after_navigating_away() {
     let mut state = opened("#/sandbox?acceptors=5");
     step(&mut state, 4);
-    state.reduce(Action::Go(Route::Home));
-    state.reduce(Action::Go(first_sandbox()));
+    state.handle(Navigation::Go(Route::HOME));
+    state.handle(Navigation::Go(first_sandbox()));
     assert_eq!(steps(&state), 0, "each cluster has its own run");
-    state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
+    state.handle(Navigation::Go("#/sandbox?acceptors=5".parse::<Route>().expect("a cluster")));
     assert_eq!(steps(&state), 4);
 }
 
 #[test]
 fn lesson_branch_survives_a_visit_to_the_home_page() {
     let mut state = opened("#/lesson/two-proposers/3");
-    state.reduce(Action::Do(Event::Drop(MsgId(2))));
+    state.handle(Simulation::Do(Event::Drop(MsgId(2))));
     assert!(!lesson(&state).is_on_path());
     let moments = state.session().expect("a run").history.len();
-    state.reduce(Action::Go(Route::Home));
-    state.reduce(Action::Go(Route::Lesson { slug: "two-proposers".to_owned(), stop: 3 }));
+    state.handle(Navigation::Go(Route::HOME));
+    state.handle(Navigation::Go(Route::Lesson { slug: "two-proposers".to_owned(), stop: 3 }));
     assert_eq!(state.session().expect("a run").history.len(), moments);
-    state.reduce(Action::Return);
+    state.handle(Navigation::Return);
     assert!(lesson(&state).is_on_path());
 }
 
@@ -192,33 +192,36 @@ fn new_run_can_be_undone_and_redone() {
     let mut state = opened("#/explore/duel/5");
     let before = steps(&state);
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
-    state.reduce(Action::Rebuild(setup));
+    state.handle(Simulation::Rebuild(setup));
     assert_eq!(steps(&state), 0);
     step(&mut state, 2);
-    (0..3).for_each(|_| state.reduce(Action::Undo));
+    (0..3).for_each(|_| state.handle(Playback::Undo));
     assert_eq!(steps(&state), before);
     assert!(matches!(&state.page, Page::Sandbox(sandbox) if sandbox.origin.is_some()), "R still leads back");
-    (0..3).for_each(|_| state.reduce(Action::Redo));
+    (0..3).for_each(|_| state.handle(Playback::Redo));
     assert_eq!(steps(&state), 2);
 }
 
 #[test]
 fn manual_steps_are_undone_one_at_a_time() {
-    for (hash, first) in [("#/sandbox", Action::Choose(1)), ("#/lesson/two-proposers/2", Action::Step)] {
+    for (hash, first) in [
+        ("#/sandbox", Request::Simulation(Simulation::Choose(1))),
+        ("#/lesson/two-proposers/2", Request::Playback(Playback::Step)),
+    ] {
         let mut state = opened(hash);
         let start = steps(&state);
-        state.reduce(first);
+        state.handle(first);
         step(&mut state, 3);
-        state.reduce(Action::Back);
+        state.handle(Jump::Back);
         let undone: Vec<usize> = (0..5)
             .map(|_| {
-                state.reduce(Action::Undo);
+                state.handle(Playback::Undo);
                 steps(&state) - start
             })
             .collect();
         assert_eq!(undone, [4, 3, 2, 1, 0], "{hash}");
         assert!(!is_enabled(&state, "undo"), "{hash}: nothing is left to undo");
-        state.reduce(Action::Redo);
+        state.handle(Playback::Redo);
         assert_eq!(steps(&state), start + 1, "{hash}");
     }
 }
@@ -233,17 +236,17 @@ fn undo_returns_to_the_part_in_which_the_step_was_taken() {
     };
     for _ in 0..20 {
         let before = stop(&state);
-        state.reduce(Action::Step);
-        state.reduce(Action::Undo);
+        state.handle(Playback::Step);
+        state.handle(Playback::Undo);
         assert_eq!(stop(&state).1, before.1, "after {before:?}");
-        state.reduce(Action::Redo);
+        state.handle(Playback::Redo);
     }
 }
 
 /// Recording a step that changes nothing would add an undo that does nothing.
 #[test]
 fn step_past_the_end_adds_no_undo_entry() {
-    let last = index().last().expect("a lesson").slug;
+    let last = Catalogue::default().lessons().last().expect("a lesson").slug;
     let Page::Lesson(page) = opened(&format!("#/lesson/{last}/0")).page else { panic!("a lesson") };
     let mut state = opened(&format!("#/lesson/{last}/{}", page.course.last_stop()));
     step(&mut state, 2);
@@ -254,10 +257,10 @@ fn step_past_the_end_adds_no_undo_entry() {
 fn next_action_clears_the_problem() {
     let mut state = opened("#/lesson/duel/2");
     let before = steps(&state);
-    state.reduce(Action::Do(Event::Heal));
+    state.handle(Simulation::Do(Event::Heal));
     assert!(state.problem.is_some());
     assert_eq!(steps(&state), before, "an event that is not enabled changes nothing");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!(state.problem, None);
 }
 
@@ -269,7 +272,7 @@ fn invalid_address_leaves_the_page_unchanged() {
         Route::Explore { slug: "duel".to_owned(), stop: 9_999 },
     ] {
         let mut state = opened("#/lesson/duel/7");
-        state.reduce(Action::Go(route));
+        state.handle(Navigation::Go(route));
         assert!(
             state
                 .problem
@@ -283,11 +286,11 @@ fn invalid_address_leaves_the_page_unchanged() {
 #[test]
 fn run_to_an_unreachable_decision_reports_a_problem() {
     let mut state = opened("#/sandbox");
-    state.reduce(Action::SetPlayer(Schedule::Duel));
-    state.reduce(Action::RunTo(Goal::Decision));
+    state.handle(Playback::SetSchedule(Schedule::Duel));
+    state.handle(Playback::RunTo(Goal::Decision));
     assert!(state.problem.is_some());
     let mut state = opened("#/sandbox");
-    state.reduce(Action::RunTo(Goal::Decision));
+    state.handle(Playback::RunTo(Goal::Decision));
     assert_eq!(state.problem, None);
     assert_eq!(state.session().expect("a run").history.world().ledger().chosen.len(), 1);
 }
@@ -295,20 +298,20 @@ fn run_to_an_unreachable_decision_reports_a_problem() {
 #[test]
 fn exploring_keeps_past_steps_and_drops_the_script() {
     let mut state = opened("#/lesson/one-proposer/6");
-    state.reduce(Action::Explore);
+    state.handle(Navigation::Explore);
     let session = state.session().expect("a run");
     assert_eq!(session.history.position() + 1, session.history.line().len());
     assert!(session.history.position() > 0);
-    state.reduce(Action::Return);
+    state.handle(Navigation::Return);
     assert_eq!(lesson(&state).stop, 6);
 }
 
 #[test]
 fn duel_can_be_continued_from_its_lesson() {
     let mut state = opened("#/lesson/duel/4");
-    state.reduce(Action::KeepDuelling);
+    state.handle(Playback::KeepDuelling);
     assert!(state.session().expect("a run").is_playing);
-    (0..300).for_each(|_| state.reduce(Action::Tick));
+    (0..300).for_each(|_| state.handle(Playback::Tick));
     let world = state.session().expect("a run").history.world();
     assert!(world.steps() > 300);
     assert!(world.ledger().acceptances.is_empty(), "nothing is ever accepted");
@@ -320,13 +323,13 @@ fn redoing_a_new_run_keeps_the_steps_taken_since() {
     let mut state = opened("#/sandbox");
     step(&mut state, 2);
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
-    state.reduce(Action::Rebuild(setup));
-    state.reduce(Action::Undo);
+    state.handle(Simulation::Rebuild(setup));
+    state.handle(Playback::Undo);
     step(&mut state, 3);
     assert_eq!(steps(&state), 5);
-    state.reduce(Action::Redo);
+    state.handle(Playback::Redo);
     assert_eq!(steps(&state), 0, "the new run");
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(steps(&state), 5);
 }
 
@@ -336,22 +339,19 @@ fn actions_on_a_node_of_another_run_are_ignored() {
     let mut state = opened("#/sandbox");
     let gone = NodeId(20);
     for action in [
-        Action::Select(Some(Target::Node(gone))),
-        Action::SelectInDiagram(Target::Node(gone)),
-        Action::Act(Verb::Crash, Some(Target::Node(gone))),
-        Action::Act(Verb::Crash, None),
-        Action::Do(Event::Crash(gone)),
-        Action::Know(Some(gone)),
-        Action::Highlight(Some(Target::Node(gone))),
-        Action::Time(TimeChange::Lane(gone, LaneChange::Toggle)),
-        Action::Time(TimeChange::Lane(gone, LaneChange::Up)),
+        Request::View(ViewChange::Select(Some(Target::Node(gone)))),
+        Request::View(ViewChange::SelectInDiagram(Target::Node(gone))),
+        Request::Simulation(Simulation::Act(Verb::Crash, Some(Target::Node(gone)))),
+        Request::Simulation(Simulation::Act(Verb::Crash, None)),
+        Request::Simulation(Simulation::Do(Event::Crash(gone))),
+        Request::View(ViewChange::ShowKnowledge(Some(gone))),
+        Request::View(ViewChange::Highlight(Some(Target::Node(gone)))),
+        Request::Time(TimeChange::Lane(gone, LaneChange::Toggle)),
+        Request::Time(TimeChange::Lane(gone, LaneChange::Up)),
     ] {
-        state.reduce(action);
+        state.handle(action);
         let session = state.session().expect("a run");
         assert_eq!((session.selection, session.knower, steps(&state)), (None, None, 0));
-        let lanes =
-            scene::diagram(&session.history, session.terms, &session.lanes, Stretch::all(&session.history))
-                .lanes;
-        assert_eq!(lanes.len(), session.history.world().setup().size());
+        assert!(session.lanes.all(session.history.world().setup()).iter().all(|(_, is_shown)| *is_shown));
     }
 }

@@ -1,12 +1,12 @@
 //! Worker requests: sending them, applying the responses, and recovering from failures.
 
 use paxoscope::app::{
-    Action, AppState, DialogKind, ExportFormat, Page, Problem, Progress, RunsAction, ToolsAction, Transfer,
-    first_sandbox, merge_changed,
+    AppState, DialogKind, ExportFormat, Jump, Navigation, Page, Playback, Problem, Progress, Request, Route,
+    RunsAction, Section, Simulation, ToolsAction, Transfer, ViewChange, first_sandbox, merge_changed,
 };
 use paxoscope::check::spec::TlcFile;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export_grid};
-use paxoscope::share::{Route, parse_route, write_file, write_route};
+use paxoscope::share::write_file;
 use paxoscope::sim::MomentId;
 use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
@@ -14,14 +14,14 @@ use std::rc::Rc;
 /// Returns a sandbox after two steps.
 fn sandbox() -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(first_sandbox()));
-    state.reduce(Action::Choose(1));
-    state.reduce(Action::Step);
+    state.handle(Navigation::Go(first_sandbox()));
+    state.handle(Simulation::Choose(1));
+    state.handle(Playback::Step);
     state
 }
 
 fn tools(state: &mut AppState, action: ToolsAction) {
-    state.reduce(Action::Tools(action));
+    state.handle(action);
 }
 
 fn export(state: &mut AppState, format: ExportFormat) {
@@ -30,7 +30,7 @@ fn export(state: &mut AppState, format: ExportFormat) {
 
 /// Answers all pending requests, as the worker would. Returns their number.
 pub(super) fn work(state: &mut AppState) -> usize {
-    let waiting = state.errands.waiting().to_vec();
+    let waiting = state.requests.waiting().to_vec();
     for request in &waiting {
         let reply = answer(&request.request).expect("an answer");
         let (id, result) = match parse_reply(&reply) {
@@ -55,18 +55,18 @@ fn qr_code_is_requested_once_and_matches_its_link() {
     let (link, other): (Rc<str>, Rc<str>) = (Rc::from("https://x.example/#/run/1"), Rc::from("another"));
     tools(&mut state, ToolsAction::Code(Rc::clone(&link)));
     tools(&mut state, ToolsAction::Code(Rc::clone(&link)));
-    assert_eq!(state.errands.words().as_deref(), Some("Generating the QR code…"));
-    assert!(state.errands.code(&link).is_none());
+    assert_eq!(state.requests.words().as_deref(), Some("Generating the QR code…"));
+    assert!(state.requests.code(&link).is_none());
     assert_eq!(work(&mut state), 1);
-    assert!(state.errands.code(&link).is_some() && state.errands.code(&other).is_none());
-    assert_eq!(state.errands.words(), None);
+    assert!(state.requests.code(&link).is_some() && state.requests.code(&other).is_none());
+    assert_eq!(state.requests.words(), None);
     tools(&mut state, ToolsAction::Code(link));
     assert_eq!(work(&mut state), 0, "the code is cached");
     // If the link changes before its code is generated, only the new code is requested.
     tools(&mut state, ToolsAction::Code(Rc::from("third")));
     tools(&mut state, ToolsAction::Code(Rc::clone(&other)));
     assert_eq!(work(&mut state), 1);
-    assert!(state.errands.code(&other).is_some());
+    assert!(state.requests.code(&other).is_some());
 }
 
 #[test]
@@ -93,18 +93,18 @@ fn exports_are_prepared_and_offered_once() {
     for (format, ..) in formats {
         export(&mut state, format);
     }
-    assert_eq!(state.errands.words().as_deref(), Some("Preparing “two-proposers.mmd”…"));
+    assert_eq!(state.requests.words().as_deref(), Some("Preparing “two-proposers.mmd”…"));
     assert_eq!(work(&mut state), formats.len());
-    assert_eq!(state.errands.finished().len(), formats.len());
-    for (finished, (format, name, start)) in state.errands.finished().iter().zip(formats) {
-        assert_eq!((finished.parcel, finished.name.as_str()), (format, name));
+    assert_eq!(state.requests.finished().len(), formats.len());
+    for (finished, (format, name, start)) in state.requests.finished().iter().zip(formats) {
+        assert_eq!((finished.format, finished.name.as_str()), (Some(format), name));
         assert!(finished.text.starts_with(start), "{name}: {}", finished.text);
     }
     let session = state.session().expect("a run");
-    assert_eq!(*state.errands.finished()[0].text, *write_file(&session.run()));
-    let second = state.errands.finished()[1].id;
+    assert_eq!(*state.requests.finished()[0].text, *write_file(&session.run()));
+    let second = state.requests.finished()[1].id;
     tools(&mut state, ToolsAction::Offered(second));
-    assert_eq!(state.errands.finished().len(), formats.len() - 2);
+    assert_eq!(state.requests.finished().len(), formats.len() - 2);
     assert_eq!((position(&state), state.problem.clone()), (before, None));
 }
 
@@ -113,18 +113,18 @@ fn imported_run_opens_and_undo_restores_the_previous_run() {
     let mut state = sandbox();
     export(&mut state, ExportFormat::Run);
     work(&mut state);
-    let file = Rc::clone(&state.errands.finished()[0].text);
+    let file = Rc::clone(&state.requests.finished()[0].text);
     let exported = position(&state);
-    state.reduce(Action::Step);
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
+    state.handle(Playback::Step);
     let before = position(&state);
-    state.reduce(Action::Toggle(DialogKind::Share));
-    state.reduce(Action::OpenText(file));
+    state.handle(ViewChange::ToggleDialog(DialogKind::Share));
+    state.handle(Transfer::Import(file));
     assert_eq!(position(&state), before, "nothing changes until the file is read");
-    assert_eq!(state.errands.words().as_deref(), Some("Reading the file…"));
+    assert_eq!(state.requests.words().as_deref(), Some("Reading the file…"));
     work(&mut state);
-    assert_eq!((position(&state), state.sheet, state.problem.clone()), (exported, None, None));
-    state.reduce(Action::Undo);
+    assert_eq!((position(&state), state.dialog, state.problem.clone()), (exported, None, None));
+    state.handle(Playback::Undo);
     assert_eq!(position(&state), before);
 }
 
@@ -132,7 +132,7 @@ fn imported_run_opens_and_undo_restores_the_previous_run() {
 fn invalid_file_is_reported_and_the_run_stays() {
     let mut state = sandbox();
     let before = position(&state);
-    state.reduce(Action::OpenText(Rc::from("<html>")));
+    state.handle(Transfer::Import(Rc::from("<html>")));
     work(&mut state);
     let problem = state.problem.clone().expect("a problem");
     assert!(
@@ -140,7 +140,7 @@ fn invalid_file_is_reported_and_the_run_stays() {
     );
     assert!(!problem.can_be_tried_again());
     assert_eq!(position(&state), before);
-    state.reduce(Action::Close);
+    state.handle(ViewChange::Close);
     assert_eq!(state.problem, None);
 }
 
@@ -153,27 +153,27 @@ fn lost_worker_is_reported_and_can_be_retried() {
     let problem = state.problem.clone().expect("a problem");
     assert_eq!(problem, Problem::ToolsLost);
     assert!(problem.can_be_tried_again() && problem.words().contains("has stopped"));
-    assert_eq!((position(&state), work(&mut state), state.errands.words()), (before, 0, None));
+    assert_eq!((position(&state), work(&mut state), state.requests.words()), (before, 0, None));
     // Moving the pointer does not dismiss the problem.
-    state.reduce(Action::Highlight(None));
-    let calls = state.errands.calls();
+    state.handle(ViewChange::Highlight(None));
+    let calls = state.requests.calls();
     tools(&mut state, ToolsAction::Again);
-    assert_eq!((state.problem.clone(), state.errands.calls()), (None, calls + 1));
+    assert_eq!((state.problem.clone(), state.requests.calls()), (None, calls + 1));
     assert_eq!(work(&mut state), 1, "the request is sent again");
-    assert_eq!(state.errands.finished().len(), 1);
+    assert_eq!(state.requests.finished().len(), 1);
 }
 
 #[test]
 fn continuing_after_a_lost_worker_discards_its_requests() {
-    for next_action in [Action::Close, Action::Step] {
+    for next_action in [Request::View(ViewChange::Close), Request::Playback(Playback::Step)] {
         let mut state = sandbox();
-        state.reduce(Action::OpenText(Rc::from("#/run/1Hmee6YOAAA")));
+        state.handle(Transfer::Import(Rc::from("#/run/1Hmee6YOAAA")));
         tools(&mut state, ToolsAction::Lost);
-        state.reduce(next_action);
+        state.handle(next_action);
         assert_eq!(state.problem, None);
-        let calls = state.errands.calls();
+        let calls = state.requests.calls();
         export(&mut state, ExportFormat::Itf);
-        assert_eq!(state.errands.calls(), calls + 1, "a new request restarts the worker");
+        assert_eq!(state.requests.calls(), calls + 1, "a new request restarts the worker");
         assert_eq!(work(&mut state), 1, "the import is discarded");
     }
     // An export that is repeated while the problem is shown runs once. The QR code is still visible, so its request is
@@ -183,7 +183,7 @@ fn continuing_after_a_lost_worker_discards_its_requests() {
     export(&mut state, ExportFormat::Itf);
     tools(&mut state, ToolsAction::Lost);
     export(&mut state, ExportFormat::Itf);
-    assert_eq!((work(&mut state), state.errands.finished().len()), (2, 1));
+    assert_eq!((work(&mut state), state.requests.finished().len()), (2, 1));
 }
 
 #[test]
@@ -196,9 +196,9 @@ fn worker_of_another_build_is_rejected() {
     // A reply to no pending request changes nothing.
     tools(&mut state, ToolsAction::Reply(1, Ok(Rc::from("text"))));
     tools(&mut state, ToolsAction::Reply(99, Ok(Rc::from("text"))));
-    assert!(state.errands.finished().is_empty());
-    state.reduce(Action::OpenText(Rc::from("x")));
-    let id = state.errands.waiting()[0].id;
+    assert!(state.requests.finished().is_empty());
+    state.handle(Transfer::Import(Rc::from("x")));
+    let id = state.requests.waiting()[0].id;
     tools(&mut state, ToolsAction::Reply(id, Ok(Rc::from("no run"))));
     assert_eq!(state.problem, Some(Problem::OtherTools));
 }
@@ -207,26 +207,26 @@ fn worker_of_another_build_is_rejected() {
 #[test]
 fn unmodified_imported_run_is_not_stored() {
     let mut friend = sandbox();
-    friend.reduce(Action::Step);
+    friend.handle(Playback::Step);
     let start = friend.session().expect("a run").history.line()[0];
-    friend.reduce(Action::Runs(RunsAction::Name(start, "before all".to_owned())));
+    friend.handle(RunsAction::Name(start, "before all".to_owned()));
     let file: Rc<str> = write_file(&friend.session().expect("a run").run()).into();
     let own = sandbox();
     let (stored, at_own) = (own.to_save(), position(&own));
     let at_home = AppState::new(Progress::default());
     for (mut state, expected) in [(own, stored), (at_home, None)] {
-        state.reduce(Action::OpenText(Rc::clone(&file)));
+        state.handle(Transfer::Import(Rc::clone(&file)));
         work(&mut state);
         assert_eq!(position(&state), position(&friend));
-        state.reduce(Action::Back);
+        state.handle(Jump::Back);
         assert_eq!(state.to_save(), expected);
         let mut renamed = state.clone();
-        renamed.reduce(Action::Runs(RunsAction::Name(start, "at first".to_owned())));
-        state.reduce(Action::Choose(1));
+        renamed.handle(RunsAction::Name(start, "at first".to_owned()));
+        state.handle(Simulation::Choose(1));
         for state in [renamed, state] {
             let mut later = AppState::new(Progress::default());
             later.take_up(&state.to_save().expect("a modified run is stored"));
-            later.reduce(Action::Go(first_sandbox()));
+            later.handle(Navigation::Go(first_sandbox()));
             assert!(position(&later) == position(&state) && position(&later) != at_own);
         }
     }
@@ -239,20 +239,20 @@ fn continuing_an_imported_run_keeps_the_users_own_run() {
     for goes_home in [false, true] {
         let mut state = sandbox();
         let here = state.session().expect("a run").history.cursor();
-        state.reduce(Action::Runs(RunsAction::Name(here, "mine".to_owned())));
+        state.handle(RunsAction::Name(here, "mine".to_owned()));
         if goes_home {
-            state.reduce(Action::Go(Route::Home));
+            state.handle(Navigation::Go(Route::HOME));
         }
-        state.reduce(Action::OpenText(Rc::clone(&file)));
+        state.handle(Transfer::Import(Rc::clone(&file)));
         work(&mut state);
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
         let mut later = AppState::new(Progress::default());
         later.take_up(&state.to_save().expect("two runs"));
-        later.reduce(Action::Go(first_sandbox()));
+        later.handle(Navigation::Go(first_sandbox()));
         assert_eq!(later.session().expect("a run").history.names().next(), Some((here, "mine")));
         // The same tab also shows the user's run after navigating back.
-        state.reduce(Action::Go(Route::Home));
-        state.reduce(Action::Go(first_sandbox()));
+        state.handle(Navigation::Go(Route::HOME));
+        state.handle(Navigation::Go(first_sandbox()));
         assert_eq!(state.session().expect("a run").history.names().next(), Some((here, "mine")));
     }
 }
@@ -262,24 +262,24 @@ fn continuing_an_imported_run_keeps_the_users_own_run() {
 fn run_stored_by_an_earlier_version_is_restored() {
     let before = sandbox();
     let session = before.session().expect("a run");
-    let saved = format!("{}\n{}", write_route(&first_sandbox()), write_file(&session.run()));
+    let saved = format!("{}\n{}", first_sandbox().to_string(), write_file(&session.run()));
     let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
-    assert_eq!((state.kept.latest_run(), state.errands.words()), (None, None));
+    assert_eq!((state.kept.latest_run(), state.requests.words()), (None, None));
     assert_eq!(work(&mut state), 1);
     assert_eq!(state.kept.latest_run().map(|(_, steps)| steps), Some(2));
-    state.reduce(Action::Go(first_sandbox()));
+    state.handle(Navigation::Go(first_sandbox()));
     assert_eq!(position(&state), position(&before));
     // The run is stored again in packed form, beside later runs, even if it is never opened.
     let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
     work(&mut state);
-    state.reduce(Action::Go(parse_route("#/sandbox?acceptors=5").expect("a cluster")));
-    state.reduce(Action::Choose(1));
+    state.handle(Navigation::Go("#/sandbox?acceptors=5".parse::<Route>().expect("a cluster")));
+    state.handle(Simulation::Choose(1));
     let stored = merge_changed(&state.to_save().expect("two runs"), "", &saved);
     let mut later = AppState::new(Progress::default());
     later.take_up(&stored);
-    later.reduce(Action::Go(first_sandbox()));
+    later.handle(Navigation::Go(first_sandbox()));
     assert_eq!(position(&later), position(&before));
     // If the worker fails or the run is unreadable, the visit starts normally.
     for fails in [true, false] {
@@ -290,14 +290,14 @@ fn run_stored_by_an_earlier_version_is_restored() {
         } else {
             work(&mut state);
         }
-        assert!(state.problem.is_none() && matches!(state.page, Page::Home));
+        assert!(state.problem.is_none() && matches!(state.page, Page::Section(Section::Front)));
     }
 }
 
 #[test]
 fn export_without_a_run_does_nothing() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Home));
+    state.handle(Navigation::Go(Route::HOME));
     export(&mut state, ExportFormat::Run);
     assert_eq!(work(&mut state), 0);
 }
@@ -305,8 +305,8 @@ fn export_without_a_run_does_nothing() {
 #[test]
 fn worker_exports_the_grid_at_the_current_step() {
     let mut state = sandbox();
-    state.reduce(Action::Step);
-    state.reduce(Action::Back);
+    state.handle(Playback::Step);
+    state.handle(Jump::Back);
     let wanted = Wanted { motif: Motif::Stage(0), form: Form::Svg, theme: Theme::Light };
     state.handle(Transfer::ExportGrid(ExportFormat::Picture(wanted), Rc::from("T")));
     assert_eq!(work(&mut state), 1);
@@ -315,5 +315,5 @@ fn worker_exports_the_grid_at_the_current_step() {
         Subject { history: &session.history, terms: session.terms, lanes: &session.lanes, title: "T" };
     let at = |step| export_grid(subject, step, Form::Svg, Theme::Light).expect("a grid");
     assert_ne!(at(2), at(3));
-    assert_eq!(*state.errands.finished()[0].text, *at(2));
+    assert_eq!(*state.requests.finished()[0].text, *at(2));
 }

@@ -4,15 +4,17 @@ use super::presentation::opened;
 use crate::common::runs::tree;
 use crate::common::student::make;
 use paxoscope::app::{
-    Action, AppState, Fate, Intent, LayoutChange, PresentationAction, Simulation, TimeChange, ViewChange,
+    AppState, Fate, Jump, LayoutChange, Playback, PresentationAction, Request, Simulation, TimeChange,
+    ViewChange,
 };
+use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::{NodeId, Setup};
 use paxoscope::scene::{Round, Size, Target, Verb, next_action, rounds};
 use paxoscope::sim::MomentId;
 
 fn press_card(state: &mut AppState, node: u8) {
     let offer = next_action(&state.view().expect("a run"), NodeId(node)).expect("a button");
-    state.apply(Action::Do(offer.event));
+    state.handle(Simulation::Do(offer.event));
 }
 
 fn in_flight(state: &AppState) -> Vec<Round> {
@@ -27,13 +29,13 @@ fn step(state: &AppState) -> usize {
 fn five_acceptors_decide_in_five_gestures() {
     let mut state = opened("#/sandbox?acceptors=5");
     press_card(&mut state, 0);
-    state.apply(Intent::Round(Fate::Deliver, None));
-    state.apply(Intent::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
     press_card(&mut state, 0);
-    state.apply(Intent::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
     assert_eq!(state.view().expect("a run").world.ledger().chosen.len(), 1);
     assert_eq!(step(&state), 17);
-    state.apply(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(step(&state), 12);
 }
 
@@ -41,24 +43,28 @@ fn five_acceptors_decide_in_five_gestures() {
 fn promises_and_rejections_of_one_prepare_are_one_round() {
     let mut state = opened("#/sandbox?rejections=answered");
     press_card(&mut state, 1);
-    state.apply(Intent::Messages(Fate::Deliver, in_flight(&state)[0].nodes[0].1.clone()));
+    state.handle(Simulation::Messages(Fate::Deliver, in_flight(&state)[0].nodes[0].1.clone()));
     press_card(&mut state, 0);
-    state.apply(Intent::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
     let labels: Vec<_> =
         in_flight(&state).iter().map(|it| format!("{} ×{}", it.label, it.nodes.len())).collect();
     assert_eq!(labels, ["replies to A ×3", "promise (2,B) to B ×1", "prepare (2,B) from B ×2"]);
-    state.apply(Intent::Round(Fate::Drop, None));
+    state.handle(Simulation::Round(Fate::Drop, None));
     assert_eq!(in_flight(&state).len(), 2);
 }
 
 #[test]
 fn stepping_by_round_goes_forward_and_back() {
     let mut state = opened("#/sandbox");
-    state.apply(LayoutChange::ToggleStepSize);
-    for (action, expected) in
-        [(Action::Step, 1), (Action::Step, 4), (Action::Step, 7), (Action::Undo, 4), (Action::Back, 1)]
-    {
-        state.apply(action);
+    state.handle(LayoutChange::ToggleStepSize);
+    for (action, expected) in [
+        (Request::Playback(Playback::Step), 1),
+        (Request::Playback(Playback::Step), 4),
+        (Request::Playback(Playback::Step), 7),
+        (Request::Playback(Playback::Undo), 4),
+        (Request::Jump(Jump::Back), 1),
+    ] {
+        state.handle(action);
         assert_eq!(step(&state), expected);
     }
     assert_eq!(state.next_words(), "all of prepare (1,A) from A");
@@ -75,13 +81,13 @@ fn stepping_by_round_skips_no_text_or_question() {
                 seen.dedup_by(|next, before| next.0 == before.0 && !next.1);
                 return (presses, seen);
             }
-            state.apply(Action::Step);
+            state.handle(Playback::Step);
         }
     };
-    for lesson in paxoscope::lesson::index() {
+    for lesson in Catalogue::default().lessons() {
         let mut state = opened(&format!("#/lesson/{}/0", lesson.slug));
         let by_message = read(state.clone());
-        state.apply(LayoutChange::ToggleStepSize);
+        state.handle(LayoutChange::ToggleStepSize);
         let by_round = read(state);
         assert_eq!(by_round.1, by_message.1, "{}", lesson.slug);
         assert!(lesson.slug != "duel" || by_round.0 < by_message.0 * 2 / 3, "{}", by_round.0);
@@ -122,8 +128,8 @@ fn each_proposer_keeps_its_row_and_reaches_its_older_rounds() {
 fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
     let mut state = opened("#/sandbox?protocol=textbook-multi-paxos&servers=5");
     make(&mut state, "fire S2");
-    state.apply(Intent::Round(Fate::Deliver, None));
-    state.apply(Intent::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(Fate::Deliver, None));
     assert_eq!(
         state.caption(40.0),
         "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over (likewise from S₅)."
@@ -158,7 +164,7 @@ fn presented_diagram_shows_the_whole_run_while_it_is_legible() {
     state.handle(PresentationAction::Present);
     state.handle(TimeChange::Resize(Size { width: 512.0, height: 560.0 }));
     for steps in 1..=30_usize {
-        state.apply(Action::Step);
+        state.handle(Playback::Step);
         assert_eq!(state.time.first, steps.saturating_sub(24));
     }
     assert!(24.0 * state.time.column() < 400.0);

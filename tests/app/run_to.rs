@@ -1,18 +1,20 @@
 //! Running to a goal and back, typed goals, and editing the tree of runs.
 
 use crate::common::two;
-use paxoscope::app::{Action, AppState, Goal, Page, Problem, Progress, RunsAction};
+use paxoscope::app::{
+    AppState, Goal, Jump, Navigation, Page, Playback, Problem, Progress, Route, RunsAction, Simulation,
+    ViewChange,
+};
 use paxoscope::lesson::{Comparison, Predicate};
 use paxoscope::protocol::{MessageKind, NodeId, Phase, Setup, Value};
 use paxoscope::scene::{runs, side_by_side};
-use paxoscope::share::parse_route;
 use paxoscope::sim::{Event, History, MomentId, MsgId, Schedule, World};
 use paxoscope::text::{Notation, Terms};
 use std::rc::Rc;
 
 fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -44,7 +46,7 @@ fn every_goal_stops_where_it_is_first_reached() {
     ];
     for (goal, steps) in goals {
         let mut state = opened("#/sandbox");
-        state.reduce(Action::RunTo(goal.clone()));
+        state.handle(Playback::RunTo(goal.clone()));
         assert_eq!(state.problem, None, "{goal:?}");
         let (history, reached) = (history(&state), at(&state));
         assert!(steps == 0 || reached == steps, "{goal:?}: {reached}");
@@ -60,44 +62,44 @@ fn every_goal_stops_where_it_is_first_reached() {
 #[test]
 fn back_reverts_a_whole_run_to_a_goal_only_immediately_after_it() {
     let mut state = opened("#/sandbox");
-    state.reduce(Action::Step);
-    state.reduce(Action::RunTo(Goal::Decision));
+    state.handle(Playback::Step);
+    state.handle(Playback::RunTo(Goal::Decision));
     let reached = at(&state);
     assert!(reached > 5);
-    state.reduce(Action::Toggle(paxoscope::app::DialogKind::Help));
-    state.reduce(Action::Close);
-    state.reduce(Action::Back);
+    state.handle(ViewChange::ToggleDialog(paxoscope::app::DialogKind::Help));
+    state.handle(ViewChange::Close);
+    state.handle(Jump::Back);
     assert_eq!((at(&state), history(&state).line().len()), (1, reached + 1), "the steps are kept");
-    state.reduce(Action::Last);
-    state.reduce(Action::Back);
+    state.handle(Jump::Last);
+    state.handle(Jump::Back);
     assert_eq!(at(&state), reached - 1, "later, Back reverts a single step");
-    state.reduce(Action::First);
-    state.reduce(Action::RunTo(Goal::Phase));
-    state.reduce(Action::Step);
-    state.reduce(Action::Back);
-    state.reduce(Action::Back);
+    state.handle(Jump::First);
+    state.handle(Playback::RunTo(Goal::Phase));
+    state.handle(Playback::Step);
+    state.handle(Jump::Back);
+    state.handle(Jump::Back);
     assert_eq!(at(&state), 0, "one step each");
-    state.reduce(Action::Step);
-    state.reduce(Action::RunTo(Goal::Decision));
-    state.reduce(Action::Undo);
+    state.handle(Playback::Step);
+    state.handle(Playback::RunTo(Goal::Decision));
+    state.handle(Playback::Undo);
     assert_eq!(at(&state), 1, "one undo does the same");
-    state.reduce(Action::Redo);
+    state.handle(Playback::Redo);
     assert_eq!(at(&state), reached);
 }
 
 #[test]
 fn lesson_runs_to_a_goal_along_its_path_and_back() {
     let mut state = opened("#/lesson/two-proposers/3");
-    state.reduce(Action::RunTo(Goal::Message(MessageKind::Promise)));
+    state.handle(Playback::RunTo(Goal::Message(MessageKind::Promise)));
     let reached = stop(&state);
     assert!(reached > 3);
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert_eq!(stop(&state), 3);
-    state.reduce(Action::Step);
-    state.reduce(Action::Back);
+    state.handle(Playback::Step);
+    state.handle(Jump::Back);
     assert_eq!(stop(&state), 3);
     // The run stops at a question, whatever the goal.
-    state.reduce(Action::RunTo(Goal::PropertyBreaks));
+    state.handle(Playback::RunTo(Goal::PropertyBreaks));
     let Page::Lesson(page) = &state.page else { panic!("a lesson") };
     assert!(page.waits_for_answer() && state.problem.is_none());
 }
@@ -105,31 +107,31 @@ fn lesson_runs_to_a_goal_along_its_path_and_back() {
 #[test]
 fn typed_goal_that_already_holds_takes_no_step() {
     let mut state = opened("#/sandbox");
-    state.reduce(Action::Step);
-    state.reduce(Action::RunToTyped("B.state = idle".to_owned()));
+    state.handle(Playback::Step);
+    state.handle(Playback::RunToTyped("B.state = idle".to_owned()));
     assert_eq!((at(&state), problem_text(&state).as_str()), (1, "B.state = idle: this is already true."));
-    state.reduce(Action::RunToTyped("A1.promised = (1,A)".to_owned()));
+    state.handle(Playback::RunToTyped("A1.promised = (1,A)".to_owned()));
     assert_eq!((at(&state) > 1, &state.problem), (true, &None));
 }
 
 #[test]
 fn unreached_goal_is_reported() {
     let mut state = opened("#/sandbox");
-    state.reduce(Action::SetPlayer(Schedule::Duel));
-    state.reduce(Action::RunTo(Goal::Decision));
+    state.handle(Playback::SetSchedule(Schedule::Duel));
+    state.handle(Playback::RunTo(Goal::Decision));
     assert_eq!(
         problem_text(&state),
         "The next decision: not reached in 5,000 steps. Press Back to return to where you were."
     );
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert_eq!((at(&state), problem_text(&state)), (0, String::new()));
     let mut state = opened("#/sandbox");
-    state.reduce(Action::RunTo(Goal::PropertyBreaks));
+    state.handle(Playback::RunTo(Goal::PropertyBreaks));
     assert!(
         problem_text(&state).starts_with("Until a property is violated: not reached before the run ended")
     );
     let end = at(&state);
-    state.reduce(Action::RunTo(Goal::Phase));
+    state.handle(Playback::RunTo(Goal::Phase));
     assert!(problem_text(&state).ends_with("there is nothing left to do."), "{}", problem_text(&state));
     assert_eq!(at(&state), end);
 }
@@ -139,9 +141,9 @@ fn run_to_finds_a_violated_property() {
     let mut state = opened("#/sandbox?acceptors=4&quorums=1,1&eager=yes");
     let storm = paxoscope::sim::RandomSchedule::stormy;
     let broken = (0..40).any(|seed| {
-        state.reduce(Action::First);
-        state.reduce(Action::SetPlayer(Schedule::Random(storm(seed))));
-        state.reduce(Action::RunTo(Goal::PropertyBreaks));
+        state.handle(Jump::First);
+        state.handle(Playback::SetSchedule(Schedule::Random(storm(seed))));
+        state.handle(Playback::RunTo(Goal::PropertyBreaks));
         state.problem.is_none()
     });
     assert!(broken, "one of four is not a majority");
@@ -151,7 +153,7 @@ fn run_to_finds_a_violated_property() {
 #[test]
 fn growing_log_violates_no_property() {
     let mut state = opened("#/sandbox?protocol=pmmc");
-    state.reduce(Action::RunTo(Goal::PropertyBreaks));
+    state.handle(Playback::RunTo(Goal::PropertyBreaks));
     assert!(
         problem_text(&state).starts_with("Until a property is violated: not"),
         "{}",
@@ -232,10 +234,10 @@ fn invalid_predicate_is_explained() {
         assert!(found.contains(why), "{text}: {found}");
     }
     let mut state = opened("#/sandbox");
-    state.reduce(Action::RunToTyped("A₁.promised".to_owned()));
+    state.handle(Playback::RunToTyped("A₁.promised".to_owned()));
     assert!(problem_text(&state).contains("NODE.FIELD"), "{}", problem_text(&state));
     assert_eq!(at(&state), 0);
-    state.reduce(Action::RunToTyped("A₁.promised >= (2,B)".to_owned()));
+    state.handle(Playback::RunToTyped("A₁.promised >= (2,B)".to_owned()));
     assert_eq!(problem_text(&state), "");
     let holds = parse("A.phase = idle")
         .expect("valid input")
@@ -247,11 +249,11 @@ fn invalid_predicate_is_explained() {
 #[test]
 fn branch_can_be_named_deleted_and_restored() {
     let mut state = opened("#/sandbox");
-    (0..3).for_each(|_| state.reduce(Action::Step));
-    state.reduce(Action::Seek(1));
-    state.reduce(Action::Do(Event::Drop(MsgId(0))));
+    (0..3).for_each(|_| state.handle(Playback::Step));
+    state.handle(Jump::Seek(1));
+    state.handle(Simulation::Do(Event::Drop(MsgId(0))));
     let lost = history(&state).cursor();
-    state.reduce(Action::Runs(RunsAction::Name(lost, "lost".to_owned())));
+    state.handle(RunsAction::Name(lost, "lost".to_owned()));
     let rows = |state: &AppState| runs(history(state), Terms::Standard).rows;
     let found = rows(&state);
     assert_eq!(found.len(), 2);
@@ -261,31 +263,31 @@ fn branch_can_be_named_deleted_and_restored() {
         ("one step from step 2", 1, true)
     );
     assert_eq!(found[0].extent, "3 steps");
-    state.reduce(Action::Runs(RunsAction::Delete(lost)));
+    state.handle(RunsAction::Delete(lost));
     assert_eq!((rows(&state).len(), at(&state)), (1, 1));
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!((rows(&state).len(), history(&state).cursor()), (2, lost));
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(rows(&state)[1].name, "");
     // The common prefix stays, and the other branch continues from it.
-    state.reduce(Action::Runs(RunsAction::Delete(MomentId(0))));
+    state.handle(RunsAction::Delete(MomentId(0)));
     let left = rows(&state);
     assert_eq!((left.len(), left[0].leaf, left[0].can_delete, &state.problem), (1, lost, false, &None));
-    state.reduce(Action::Runs(RunsAction::Delete(MomentId(0))));
+    state.handle(RunsAction::Delete(MomentId(0)));
     assert_eq!(state.problem, Some(Problem::FirstBranch));
-    state.reduce(Action::Close);
-    state.reduce(Action::Undo);
+    state.handle(ViewChange::Close);
+    state.handle(Playback::Undo);
     assert_eq!(rows(&state)[0].extent, "3 steps", "the branch is restored");
 }
 
 #[test]
 fn lesson_path_cannot_be_deleted_but_branches_can() {
     let mut state = opened("#/lesson/two-proposers/3");
-    state.reduce(Action::Runs(RunsAction::Delete(MomentId(2))));
+    state.handle(RunsAction::Delete(MomentId(2)));
     assert_eq!(state.problem, Some(Problem::LessonBranch));
-    state.reduce(Action::Do(Event::Drop(MsgId(2))));
+    state.handle(Simulation::Do(Event::Drop(MsgId(2))));
     let branch = history(&state).cursor();
-    state.reduce(Action::Runs(RunsAction::Delete(branch)));
+    state.handle(RunsAction::Delete(branch));
     assert_eq!((state.problem.clone(), stop(&state)), (None, 3));
     assert!(history(&state).glance(branch).is_hidden);
 }
@@ -293,25 +295,25 @@ fn lesson_path_cannot_be_deleted_but_branches_can() {
 #[test]
 fn two_selected_runs_are_shown_side_by_side() {
     let mut state = opened("#/sandbox");
-    (0..4).for_each(|_| state.reduce(Action::Step));
+    (0..4).for_each(|_| state.handle(Playback::Step));
     let one = history(&state).cursor();
-    state.reduce(Action::Seek(2));
-    state.reduce(Action::Do(Event::Drop(MsgId(1))));
+    state.handle(Jump::Seek(2));
+    state.handle(Simulation::Do(Event::Drop(MsgId(1))));
     let other = history(&state).cursor();
     let compared = |state: &AppState| state.session().and_then(paxoscope::app::Session::compared);
-    state.reduce(Action::Runs(RunsAction::Compare(one)));
+    state.handle(RunsAction::Compare(one));
     assert_eq!(compared(&state), None);
-    state.reduce(Action::Runs(RunsAction::Compare(other)));
+    state.handle(RunsAction::Compare(other));
     assert_eq!(compared(&state), Some((one, other)));
     let pair = side_by_side(history(&state), Terms::Standard, one, other);
     assert_eq!(pair.common, "The first 2 steps are the same.");
     assert_eq!((pair.rows.len(), pair.rows[0].step, pair.rows[0].is_first), (2, 3, true));
     assert_eq!(pair.rows[1].sides[1], None, "this run has ended");
     assert_eq!(pair.agreement, "The runs never converge.");
-    state.reduce(Action::Runs(RunsAction::Delete(other)));
+    state.handle(RunsAction::Delete(other));
     assert_eq!(compared(&state), None, "a deleted run is not compared");
-    state.reduce(Action::Undo);
-    state.reduce(Action::Runs(RunsAction::Compare(one)));
+    state.handle(Playback::Undo);
+    state.handle(RunsAction::Compare(one));
     assert_eq!(compared(&state), None, "selecting a run again deselects it");
 }
 
@@ -319,11 +321,11 @@ fn two_selected_runs_are_shown_side_by_side() {
 #[test]
 fn list_of_hundreds_of_branches_is_truncated() {
     let mut state = opened("#/sandbox?acceptors=9");
-    state.reduce(Action::SetPlayer(Schedule::Random(paxoscope::sim::RandomSchedule::calm(4))));
+    state.handle(Playback::SetSchedule(Schedule::Random(paxoscope::sim::RandomSchedule::calm(4))));
     for turn in 0..300 {
-        state.reduce(Action::Seek(turn % 5 + 1));
+        state.handle(Jump::Seek(turn % 5 + 1));
         let enabled = history(&state).world().enabled();
-        state.reduce(Action::Do(enabled[turn * 7919 % enabled.len()].clone()));
+        state.handle(Simulation::Do(enabled[turn * 7919 % enabled.len()].clone()));
     }
     let found = runs(history(&state), Terms::Standard);
     assert!(found.rows.len() <= 40 && found.hidden > 10, "{} and {}", found.rows.len(), found.hidden);
@@ -335,9 +337,9 @@ fn list_of_hundreds_of_branches_is_truncated() {
 #[test]
 fn seed_plays_the_same_run_regardless_of_existing_branches() {
     let run = |state: &mut AppState, seed| {
-        state.reduce(Action::First);
-        state.reduce(Action::SetPlayer(Schedule::Random(paxoscope::sim::RandomSchedule::stormy(seed))));
-        (0..40).for_each(|_| state.reduce(Action::Step));
+        state.handle(Jump::First);
+        state.handle(Playback::SetSchedule(Schedule::Random(paxoscope::sim::RandomSchedule::stormy(seed))));
+        (0..40).for_each(|_| state.handle(Playback::Step));
         history(state).events().cloned().collect::<Vec<Event>>()
     };
     let alone = |seed| run(&mut opened("#/sandbox"), seed);
@@ -355,7 +357,7 @@ fn every_protocol_reaches_its_next_decision_and_phase() {
             let mut state = opened(&format!("#/sandbox?protocol={key}"));
             if key == "bank" {
                 let request = Event::Request(NodeId(1), Value::new("Deposit $50"));
-                state.reduce(Action::Do(request));
+                state.handle(Simulation::Do(request));
             }
             state
         };
@@ -370,7 +372,7 @@ fn every_protocol_reaches_its_next_decision_and_phase() {
         for (goal, name) in choices {
             if matches!(goal, Goal::Decision | Goal::Phase) {
                 let mut state = open();
-                state.reduce(Action::RunTo(goal));
+                state.handle(Playback::RunTo(goal));
                 assert_eq!(state.problem, None, "{key}: {name}");
             }
         }
@@ -381,7 +383,7 @@ fn every_protocol_reaches_its_next_decision_and_phase() {
 fn each_executed_ladder_request_counts_as_a_decision() {
     let mut state = opened("#/sandbox?protocol=multi-paxos");
     for served in 1..=2 {
-        state.reduce(Action::RunTo(Goal::Decision));
+        state.handle(Playback::RunTo(Goal::Decision));
         assert_eq!((state.problem.clone(), history(&state).world().served()), (None, served));
     }
 }

@@ -1,19 +1,22 @@
 //! Saving runs in the browser's storage, and restoring them.
 
-use paxoscope::app::{Action, AppState, Progress, RunsAction, first_sandbox, merge_changed};
+use paxoscope::app::{
+    AppState, Jump, Navigation, Playback, Progress, Request, Route, RunsAction, Simulation, Transfer,
+    first_sandbox, merge_changed,
+};
 use paxoscope::protocol::{NodeId, Setup};
-use paxoscope::share::{Route, escaped, parse_route};
+use paxoscope::share::escaped;
 use paxoscope::sim::Event;
 
 fn at(route: Route) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(route));
+    state.handle(Navigation::Go(route));
     state
 }
 
-fn play(state: &mut AppState, actions: &[Action]) {
+fn play(state: &mut AppState, actions: &[Request]) {
     for action in actions {
-        state.reduce(action.clone());
+        state.handle(action.clone());
         assert_eq!(state.problem, None, "{action:?}");
     }
 }
@@ -22,7 +25,7 @@ fn play(state: &mut AppState, actions: &[Action]) {
 fn next_visit(saved: &str, route: Route) -> AppState {
     let mut state = AppState::new(Progress::default());
     state.take_up(saved);
-    state.reduce(Action::Go(route));
+    state.handle(Navigation::Go(route));
     state
 }
 
@@ -30,7 +33,15 @@ fn next_visit(saved: &str, route: Route) -> AppState {
 fn run_is_restored_with_its_branches_and_cursor() {
     let mut state = at(first_sandbox());
     assert_eq!(state.to_save(), None, "nothing has happened yet");
-    play(&mut state, &[Action::Choose(1), Action::Step, Action::Back, Action::Choose(4)]);
+    play(
+        &mut state,
+        &[
+            Request::Simulation(Simulation::Choose(1)),
+            Request::Playback(Playback::Step),
+            Request::Jump(Jump::Back),
+            Request::Simulation(Simulation::Choose(4)),
+        ],
+    );
     let saved = state.to_save().expect("a run to store");
     let (before, after) = (state, next_visit(&saved, first_sandbox()));
     let (was, is) = (&before.session().expect("a run").history, &after.session().expect("a run").history);
@@ -44,7 +55,7 @@ fn lesson_branch_is_stored_but_its_scripted_steps_are_not() {
     let mut state = at(lesson());
     assert_eq!(state.to_save(), None, "scripted steps are not stored");
     let drop = state.session().expect("a run").history.world().in_flight()[0].id;
-    play(&mut state, &[Action::Do(Event::Drop(drop))]);
+    play(&mut state, &[Request::Simulation(Simulation::Do(Event::Drop(drop)))]);
     let saved = state.to_save().expect("a branch to store");
     let after = next_visit(&saved, lesson());
     assert_eq!(after.session().expect("a run").history.len(), state.session().expect("a run").history.len());
@@ -55,7 +66,7 @@ fn lesson_branch_is_stored_but_its_scripted_steps_are_not() {
 fn run_stored_under_a_longer_address_is_restored() {
     let route = Route::Sandbox(Setup::usual("attempt-2").expect("a protocol"));
     let mut state = at(route.clone());
-    play(&mut state, &[Action::Step, Action::Step]);
+    play(&mut state, &[Request::Playback(Playback::Step), Request::Playback(Playback::Step)]);
     let saved = state.to_save().expect("a run to store");
     let servers = state.session().expect("a run").history.world().setup().cluster().settings()[0].1.clone();
     let longer = saved.replacen("attempt-2", &format!("attempt-2&servers={}", escaped(&servers)), 1);
@@ -67,12 +78,12 @@ fn run_stored_under_a_longer_address_is_restored() {
 #[test]
 fn unmodified_linked_run_is_not_stored() {
     let mut state = at(first_sandbox());
-    play(&mut state, &[Action::Choose(1), Action::Step]);
+    play(&mut state, &[Request::Simulation(Simulation::Choose(1)), Request::Playback(Playback::Step)]);
     let link = state.session().expect("a run").link().expect("the run fits in a link");
-    let mut friend = at(parse_route(&link).expect("a link"));
-    play(&mut friend, &[Action::Back, Action::Step]);
+    let mut friend = at(link.parse::<Route>().expect("a link"));
+    play(&mut friend, &[Request::Jump(Jump::Back), Request::Playback(Playback::Step)]);
     assert_eq!(friend.to_save(), None);
-    play(&mut friend, &[Action::Step]);
+    play(&mut friend, &[Request::Playback(Playback::Step)]);
     assert!(friend.to_save().is_some(), "a modified run is stored");
 }
 
@@ -82,12 +93,13 @@ fn several_runs() -> (AppState, Vec<(Route, usize)>) {
     let mut left = Vec::new();
     let pages =
         ["#/sandbox?acceptors=5", "#/lesson/duel/3", "#/explore/two-proposers/4", "#/start/duel-begins"];
-    for page in [first_sandbox()].into_iter().chain(pages.map(|hash| parse_route(hash).expect("a route"))) {
-        play(&mut state, &[Action::Go(page.clone())]);
+    for page in [first_sandbox()].into_iter().chain(pages.map(|hash| hash.parse::<Route>().expect("a route")))
+    {
+        play(&mut state, &[Request::Navigation(Navigation::Go(page.clone()))]);
         let crash = Event::Crash(
             state.session().expect("a run").history.world().setup().nodes().next().expect("a node"),
         );
-        play(&mut state, &[Action::Do(crash)]);
+        play(&mut state, &[Request::Simulation(Simulation::Do(crash))]);
         left.push((page, state.session().expect("a run").history.len()));
     }
     (state, left)
@@ -101,10 +113,10 @@ fn recent_runs_are_restored_on_their_pages() {
         let state = next_visit(&saved, page.clone());
         assert_eq!(state.session().expect("a run").history.len(), moments, "{page:?}");
     }
-    let later = next_visit(&saved, Route::Home);
+    let later = next_visit(&saved, Route::HOME);
     assert_eq!(
         later.kept.latest_run().map(|(route, _)| route),
-        Some(state.route()),
+        Some(state.page.route()),
         "the home page offers the latest run"
     );
     assert_eq!(later.to_save(), Some(saved), "a visit without steps changes nothing");
@@ -114,21 +126,30 @@ fn recent_runs_are_restored_on_their_pages() {
 #[test]
 fn home_offers_the_sandbox_run_even_after_a_later_lesson() {
     let mut state = at(first_sandbox());
-    play(&mut state, &[Action::Choose(1), Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 })]);
+    play(
+        &mut state,
+        &[
+            Request::Simulation(Simulation::Choose(1)),
+            Request::Navigation(Navigation::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 })),
+        ],
+    );
     let drop = state.session().expect("a run").history.world().in_flight()[0].id;
-    play(&mut state, &[Action::Do(Event::Drop(drop))]);
-    let later = next_visit(&state.to_save().expect("two runs"), Route::Home);
+    play(&mut state, &[Request::Simulation(Simulation::Do(Event::Drop(drop)))]);
+    let later = next_visit(&state.to_save().expect("two runs"), Route::HOME);
     assert_eq!(later.kept.latest_run(), Some((first_sandbox(), 1)));
 }
 
 #[test]
 fn changing_the_cluster_keeps_the_previous_run() {
     let mut state = at(first_sandbox());
-    play(&mut state, &[Action::Choose(1), Action::Step]);
-    let Route::Sandbox(other) = parse_route("#/sandbox?acceptors=5").expect("a cluster") else {
+    play(&mut state, &[Request::Simulation(Simulation::Choose(1)), Request::Playback(Playback::Step)]);
+    let Route::Sandbox(other) = "#/sandbox?acceptors=5".parse::<Route>().expect("a cluster") else {
         panic!("a sandbox")
     };
-    play(&mut state, &[Action::Rebuild(other), Action::Choose(1)]);
+    play(
+        &mut state,
+        &[Request::Simulation(Simulation::Rebuild(other)), Request::Simulation(Simulation::Choose(1))],
+    );
     let later = next_visit(&state.to_save().expect("two runs"), first_sandbox());
     assert_eq!(later.session().expect("a run").history.len(), 3);
 }
@@ -136,10 +157,24 @@ fn changing_the_cluster_keeps_the_previous_run() {
 #[test]
 fn continued_link_is_stored_beside_the_users_own_run() {
     let mut state = at(first_sandbox());
-    play(&mut state, &[Action::Choose(1), Action::Step]);
-    let link = parse_route(&state.session().expect("a run").link().expect("the run fits in a link"))
+    play(&mut state, &[Request::Simulation(Simulation::Choose(1)), Request::Playback(Playback::Step)]);
+    let link = state
+        .session()
+        .expect("a run")
+        .link()
+        .expect("the run fits in a link")
+        .parse::<Route>()
         .expect("a link");
-    play(&mut state, &[Action::Step, Action::Go(link.clone()), Action::Step, Action::Step, Action::Step]);
+    play(
+        &mut state,
+        &[
+            Request::Playback(Playback::Step),
+            Request::Navigation(Navigation::Go(link.clone())),
+            Request::Playback(Playback::Step),
+            Request::Playback(Playback::Step),
+            Request::Playback(Playback::Step),
+        ],
+    );
     let saved = state.to_save().expect("two runs");
     for (route, moments) in [(first_sandbox(), 4), (link, 6)] {
         assert_eq!(next_visit(&saved, route).session().expect("a run").history.len(), moments);
@@ -157,7 +192,7 @@ fn merging_drops_no_run_however_many_or_large() {
 
 /// Loads a tab again, as the page does.
 fn reloaded(state: &AppState) -> AppState {
-    let mut next = next_visit(&state.to_save().unwrap_or_default(), state.route());
+    let mut next = next_visit(&state.to_save().unwrap_or_default(), state.page.route());
     next.restore_open_run(&state.tab_state());
     next
 }
@@ -169,7 +204,16 @@ fn shape(state: &AppState) -> (usize, usize, usize) {
 
 fn with_two_branches(route: Route) -> AppState {
     let mut state = at(route);
-    play(&mut state, &[Action::Choose(1), Action::Step, Action::Back, Action::Choose(4), Action::Step]);
+    play(
+        &mut state,
+        &[
+            Request::Simulation(Simulation::Choose(1)),
+            Request::Playback(Playback::Step),
+            Request::Jump(Jump::Back),
+            Request::Simulation(Simulation::Choose(4)),
+            Request::Playback(Playback::Step),
+        ],
+    );
     state
 }
 
@@ -177,11 +221,11 @@ fn with_two_branches(route: Route) -> AppState {
 fn reload_keeps_a_run_from_a_file_and_the_place_in_a_run_from_a_link() {
     let made = with_two_branches(first_sandbox());
     let session = made.session().expect("a run");
-    let mut from_file = at(Route::Home);
+    let mut from_file = at(Route::HOME);
     let file = paxoscope::share::write_file(&session.run());
-    from_file.reduce(Action::OpenText(file.into()));
+    from_file.handle(Transfer::Import(file.into()));
     super::requests::work(&mut from_file);
-    let from_link = with_two_branches(parse_route(&session.link().expect("a link")).expect("a route"));
+    let from_link = with_two_branches(session.link().expect("a link").parse::<Route>().expect("a route"));
     assert_eq!(shape(&from_file), shape(&made));
     for state in [from_file, from_link] {
         assert_eq!(shape(&reloaded(&reloaded(&state))), shape(&state));
@@ -193,7 +237,9 @@ fn change_of_settings_keeps_every_branch() {
     let mut state = with_two_branches(first_sandbox());
     let before = shape(&state);
     for query in ["rejections=answered", "rejections=answered&learners=2"] {
-        let Ok(Route::Sandbox(setup)) = parse_route(&format!("#/sandbox?{query}")) else { panic!("{query}") };
+        let Ok(Route::Sandbox(setup)) = format!("#/sandbox?{query}").parse::<Route>() else {
+            panic!("{query}")
+        };
         state.handle(paxoscope::app::Simulation::Reconfigure(setup));
         assert_eq!(shape(&state), before, "{query}");
         assert_eq!(shape(&reloaded(&state)), before, "{query}");
@@ -225,12 +271,12 @@ fn run_continued_in_another_tab_is_kept() {
 #[test]
 fn link_always_opens_its_own_moment() {
     let mut state = at(first_sandbox());
-    play(&mut state, &[Action::Choose(1), Action::Step]);
+    play(&mut state, &[Request::Simulation(Simulation::Choose(1)), Request::Playback(Playback::Step)]);
     let link = state.session().expect("a run").link().expect("the run fits in a link");
-    let mut rehearsal = at(parse_route(&link).expect("a link"));
-    play(&mut rehearsal, &[Action::Step, Action::Step]);
+    let mut rehearsal = at(link.parse::<Route>().expect("a link"));
+    play(&mut rehearsal, &[Request::Playback(Playback::Step), Request::Playback(Playback::Step)]);
     let saved = rehearsal.to_save().expect("two steps");
-    let again = next_visit(&saved, parse_route(&link).expect("a link"));
+    let again = next_visit(&saved, link.parse::<Route>().expect("a link"));
     let (then, now) =
         (&rehearsal.session().expect("a run").history, &again.session().expect("a run").history);
     assert_eq!((now.position(), now.line().len()), (2, 3));
@@ -251,9 +297,12 @@ impl Tab {
 
     /// Starts a branch that crashes `node`, and names the new moment.
     fn act(&mut self, node: u8, name: &str) {
-        play(&mut self.state, &[Action::First, Action::Do(Event::Crash(NodeId(node)))]);
+        play(
+            &mut self.state,
+            &[Request::Jump(Jump::First), Request::Simulation(Simulation::Do(Event::Crash(NodeId(node))))],
+        );
         let here = self.state.session().expect("a run").history.cursor();
-        play(&mut self.state, &[Action::Runs(RunsAction::Name(here, name.to_owned()))]);
+        play(&mut self.state, &[Request::Runs(RunsAction::Name(here, name.to_owned()))]);
     }
 
     fn save(&mut self, stored: &mut String) {
@@ -287,7 +336,7 @@ fn two_tabs_with_one_cluster_lose_nothing() {
         assert_eq!(stored.matches('#').count(), 2, "one run per tab, however often it saves");
     }
     let mut third = Tab::open(&stored);
-    play(&mut third.state, &[Action::Step]);
+    play(&mut third.state, &[Request::Playback(Playback::Step)]);
     third.save(&mut stored);
     assert_eq!(stored.matches('#').count(), 1, "the runs merge once the tabs are closed");
     let found = names(&stored);
@@ -302,20 +351,29 @@ fn two_tabs_with_one_cluster_lose_nothing() {
 fn repeated_new_runs_of_one_cluster_lose_nothing_and_leave_room_for_others() {
     let mut stored = String::new();
     let mut tab = Tab::open(&stored);
-    play(&mut tab.state, &[Action::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 })]);
-    play(&mut tab.state, &[Action::Do(Event::Crash(NodeId(0))), Action::Go(first_sandbox())]);
+    play(
+        &mut tab.state,
+        &[Request::Navigation(Navigation::Go(Route::Lesson { slug: "duel".to_owned(), stop: 3 }))],
+    );
+    play(
+        &mut tab.state,
+        &[
+            Request::Simulation(Simulation::Do(Event::Crash(NodeId(0)))),
+            Request::Navigation(Navigation::Go(first_sandbox())),
+        ],
+    );
     for turn in 0..6 {
         tab.act(turn, &format!("run {turn}"));
         tab.save(&mut stored);
         let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
-        play(&mut tab.state, &[Action::Rebuild(setup)]);
+        play(&mut tab.state, &[Request::Simulation(Simulation::Rebuild(setup))]);
     }
     // Undo returns to the previous run, and no earlier run is lost.
     tab.act(0, "the last one");
     while tab.state.session().expect("a run").history.can_undo() {
-        play(&mut tab.state, &[Action::Undo]);
+        play(&mut tab.state, &[Request::Playback(Playback::Undo)]);
     }
-    play(&mut tab.state, &[Action::Undo]);
+    play(&mut tab.state, &[Request::Playback(Playback::Undo)]);
     tab.save(&mut stored);
     assert_eq!(names(&stored), ["run 0", "run 1", "run 2", "run 3", "run 4", "run 5"]);
     assert!(stored.contains("#/lesson/duel/"), "{stored}");
@@ -327,9 +385,15 @@ fn replaced_run_becomes_a_branch_on_return() {
     let mut tab = Tab::open("");
     tab.act(0, "mine");
     let Route::Sandbox(setup) = first_sandbox() else { panic!("a sandbox") };
-    play(&mut tab.state, &[Action::Rebuild(setup)]);
+    play(&mut tab.state, &[Request::Simulation(Simulation::Rebuild(setup))]);
     tab.act(1, "new");
-    play(&mut tab.state, &[Action::Go(Route::Home), Action::Go(first_sandbox())]);
+    play(
+        &mut tab.state,
+        &[
+            Request::Navigation(Navigation::Go(Route::HOME)),
+            Request::Navigation(Navigation::Go(first_sandbox())),
+        ],
+    );
     let history = &tab.state.session().expect("a run").history;
     assert_eq!(history.names().map(|(_, name)| name).collect::<Vec<_>>(), ["new", "mine"]);
     assert_eq!(history.name(history.cursor()), Some("new"), "the cursor is restored");
@@ -338,8 +402,18 @@ fn replaced_run_becomes_a_branch_on_return() {
 #[test]
 fn reload_returns_to_this_tabs_branch_although_another_tab_saved_later() {
     let (mut ours, mut other) = (at(first_sandbox()), at(first_sandbox()));
-    play(&mut ours, &[Action::Choose(1), Action::Step, Action::Step]);
-    play(&mut other, &[Action::Choose(1), Action::Choose(4)]);
+    play(
+        &mut ours,
+        &[
+            Request::Simulation(Simulation::Choose(1)),
+            Request::Playback(Playback::Step),
+            Request::Playback(Playback::Step),
+        ],
+    );
+    play(
+        &mut other,
+        &[Request::Simulation(Simulation::Choose(1)), Request::Simulation(Simulation::Choose(4))],
+    );
     let stored = merge_changed(&other.to_save().expect("a run"), "", &ours.to_save().expect("a run"));
     let mut next = next_visit(&stored, ours.route());
     next.restore_open_run(&ours.tab_state());

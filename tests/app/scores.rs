@@ -3,20 +3,27 @@
 use crate::common::student::{Student, act, at, page, take_course};
 use paxoscope::app::{
     AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Quiz, Reading,
-    Request, Scores, Section, Simulation, TaskAction, TaskStatus, learning_path,
+    Request, Scores, Section, Simulation, TaskAction, TaskStatus,
 };
 use paxoscope::check::{Property, judge};
-use paxoscope::lesson::{Item, PracticeRole};
+use paxoscope::lesson::{Catalogue, Item, PracticeRole};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
 fn finished(state: &AppState) -> usize {
-    learning_path(&state.progress).iter().filter(|lesson| lesson.reading == Reading::Done).count()
+    Catalogue::default()
+        .learning_path(&state.progress)
+        .iter()
+        .filter(|lesson| lesson.reading == Reading::Done)
+        .count()
 }
 
 fn total(state: &AppState) -> (u32, u32, u32) {
-    let score: paxoscope::app::Score =
-        learning_path(&state.progress).iter().map(|lesson| lesson.score(state.scores())).sum();
+    let score: paxoscope::app::Score = Catalogue::default()
+        .learning_path(&state.progress)
+        .iter()
+        .map(|lesson| lesson.score(state.scores()))
+        .sum();
     (score.passed, score.missed, score.total)
 }
 
@@ -25,7 +32,7 @@ fn correct_answers_finish_every_lesson_and_lead_to_the_test() {
     let state = take_course(Student::Diligent);
     let (passed, missed, all) = total(&state);
     assert_eq!((finished(&state), passed, missed), (24, all, 0));
-    assert_eq!(state.section(), Some(&Section::Test(1)));
+    assert_eq!(state.page.section(), Some(&Section::Test(1)));
 }
 
 #[test]
@@ -33,7 +40,12 @@ fn wrong_answers_finish_nothing_and_all_come_back() {
     let mut state = take_course(Student::Careless);
     let (passed, missed, all) = total(&state);
     assert_eq!((finished(&state), passed, missed), (0, 0, all));
-    assert!(learning_path(&state.progress).iter().all(|lesson| !lesson.is_ahead(state.scores())));
+    assert!(
+        Catalogue::default()
+            .learning_path(&state.progress)
+            .iter()
+            .all(|lesson| !lesson.is_ahead(state.scores()))
+    );
     state.handle(CourseAction::Review);
     assert_eq!(state.review_left(), Some(all as usize));
     while state.session().is_some() {
@@ -41,7 +53,7 @@ fn wrong_answers_finish_nothing_and_all_come_back() {
         act(&mut state, Student::Diligent);
     }
     assert_eq!((finished(&state), total(&state)), (24, (all, 0, all)));
-    assert_eq!(state.section(), Some(&Section::Learn));
+    assert_eq!(state.page.section(), Some(&Section::Learn));
 }
 
 #[test]
@@ -74,9 +86,9 @@ fn lessons_finished_in_an_earlier_version_stay_finished() {
                    ["course-phases",{"stop":7,"done":false}]]}"#;
     let mut state = AppState::new(Progress::from_storage(json, ""));
     state.handle(Navigation::Arrive("#/lesson/course-problem/9".to_owned()));
-    let path = learning_path(&state.progress);
+    let path = Catalogue::default().learning_path(&state.progress);
     assert_eq!(finished(&state), 4, "three lessons replace course-attempts");
-    assert_eq!(paxoscope::share::write_route(&path[5].route), "#/lesson/course-phases/7");
+    assert_eq!(path[5].route.to_string(), "#/lesson/course-phases/7");
 }
 
 #[test]
@@ -166,7 +178,9 @@ fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
 #[test]
 fn item_is_missed_only_if_it_was_open_and_answered_or_skipped() {
     let (mut rng, mut misses) = (TestRng::deterministic_rng(RngAlgorithm::ChaCha), 0);
-    for slug in learning_path(&Progress::default()).iter().flat_map(|it| [it.entry.slug; 4]) {
+    for slug in
+        Catalogue::default().learning_path(&Progress::default()).iter().flat_map(|it| [it.entry.slug; 4])
+    {
         let mut state = at(&format!("#/lesson/{slug}"));
         for _ in 0..80 {
             let (request, before) = (gesture(&state, &mut rng), state.lesson_score().unwrap().missed);
@@ -207,7 +221,7 @@ fn gesture_that_solves_a_task_stops_there() {
 #[test]
 fn retry_shuffles_the_options_and_keeps_the_first_attempt() {
     let mut state = after_wrong_answer();
-    state.handle(Navigation::Go(paxoscope::app::Location::Section(Section::Learn)));
+    state.handle(Navigation::Go(paxoscope::app::Route::Section(Section::Learn)));
     state.handle(CourseAction::Review);
     let (item, question) = page(&state).open_question().unwrap();
     let order = state.option_order().of(item, question.choices.len());

@@ -1,9 +1,8 @@
 //! Which controls the stage offers, and what the header's and the home page's buttons do.
 
 use crate::common::student::{at, at_task, make};
-use paxoscope::app::{
-    AppState, DuelHint, Fate, LayoutChange, Navigation, Playback, Progress, Simulation, home,
-};
+use paxoscope::app::{AppState, DuelHint, Fate, LayoutChange, Navigation, Playback, Progress, Simulation};
+use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::scene::{BallotPhase, next_action, step_phase};
 use paxoscope::sim::Event;
@@ -130,7 +129,7 @@ fn multi_paxos_servers_work_by_themselves_until_that_is_turned_off() {
 #[test]
 fn search_finds_the_constructions_of_all_five_decks() {
     for query in ["slides", "Construction"] {
-        let decks = home(&Progress::default(), query).decks;
+        let decks = Catalogue::default().home(&Progress::default(), query).decks;
         assert_eq!(decks.iter().filter(|found| found.deck.is_some()).count(), 5, "{query}");
     }
 }

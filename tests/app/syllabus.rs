@@ -1,12 +1,9 @@
 //! A site with a lecturer's own course.
 
-use super::presentation::{opened, press};
-use paxoscope::app::{
-    Jump, LocaleSource, Page, Playback, PreferenceChange, Progress, deck_lessons, home, learning_path,
-    syllabus_view,
-};
-use paxoscope::lesson::{Entry, Syllabus, decks, index};
-use paxoscope::share::write_route;
+use super::presentation::press;
+use crate::common::student::in_course;
+use paxoscope::app::{Jump, LocaleSource, Page, Playback, PreferenceChange, Progress};
+use paxoscope::lesson::{Catalogue, Syllabus, decks};
 
 fn source(title: &str) -> String {
     format!(
@@ -14,21 +11,21 @@ fn source(title: &str) -> String {
     )
 }
 
-/// Installs `week1`, the built-in `bank`, and a lesson that replaces the built-in `duel`.
-fn install(built_in: Option<&[&str]>) {
+/// A course of `week1`, the built-in `bank`, and a lesson that replaces the built-in `duel`.
+fn course(built_in: Option<&[&str]>) -> Syllabus {
     let mut syllabus = Syllabus::default();
     syllabus.order = ["week1", "bank", "duel"].map(str::to_owned).into();
     syllabus.sources = [("week1", "Paxos: week 1"), ("duel", "My duel")]
         .map(|(slug, title)| (slug.to_owned(), source(title)))
         .into();
     syllabus.built_in = built_in.map(|slugs| slugs.iter().map(|slug| (*slug).to_owned()).collect());
-    syllabus.install();
+    syllabus
 }
 
 #[test]
 fn catalogue_reads_front_matter_as_the_parser_does() {
-    install(None);
-    let entry = Entry::find("week1").expect("an entry");
+    let catalogue = Catalogue::new(course(None));
+    let entry = catalogue.find("week1").expect("an entry");
     assert_eq!(
         (entry.title, entry.summary, entry.parts().collect::<Vec<_>>()),
         ("Paxos: week 1", "", vec!["Zebras"])
@@ -37,62 +34,67 @@ fn catalogue_reads_front_matter_as_the_parser_does() {
 
 #[test]
 fn lessons_follow_each_other_in_the_order_of_the_course() {
-    install(None);
-    let mut state = opened("#/lesson/week1");
+    let mut state = in_course(course(None), "#/lesson/week1");
     for next in ["#/lesson/bank/0", "#/lesson/duel/0", "#/lesson/duel/1"] {
         state.handle(Jump::Last);
         state.handle(Playback::Step);
         assert_eq!(state.address(), next);
     }
-    let view = syllabus_view(&state.progress).expect("a course");
+    let view = state.catalogue.syllabus_view(&state.progress).expect("a course");
     // `bank` has questions, which were not answered.
     assert_eq!(
-        (view.read, view.next.map(|next| write_route(&next))),
+        (view.read, view.next.map(|next| next.to_string())),
         ((2, 3), Some("#/lesson/bank/25".to_owned()))
     );
 }
 
 #[test]
 fn own_lesson_replaces_a_built_in_one_in_every_language() {
-    install(None);
-    let mut state = opened("#/lesson/duel/0");
+    let mut state = in_course(course(None), "#/lesson/duel/0");
     state.handle(PreferenceChange::Language("de".to_owned(), LocaleSource::Person));
     assert_eq!(state.narration()[0].plain(), "A quorum of zebras.");
     assert_eq!(
-        index().filter(|entry| entry.slug == "duel").map(|entry| entry.title).collect::<Vec<_>>(),
+        state
+            .catalogue
+            .lessons()
+            .filter(|entry| entry.slug == "duel")
+            .map(|entry| entry.title)
+            .collect::<Vec<_>>(),
         ["My duel"]
     );
 }
 
 #[test]
 fn search_lists_the_course_first() {
-    install(None);
-    let results = home(&Progress::default(), "quorum");
+    let catalogue = Catalogue::new(course(None));
+    let results = catalogue.home(&Progress::default(), "quorum");
     let routes: Vec<String> =
-        results.ranked("quorum").iter().map(|entry| write_route(&entry.route)).collect();
+        results.ranked(catalogue, "quorum").iter().map(|entry| entry.route.to_string()).collect();
     assert_eq!(routes[..2], ["#/lesson/week1/0", "#/lesson/duel/0"]);
     assert!(routes.contains(&"#/lesson/quorums/0".to_owned()));
 }
 
 #[test]
 fn lessons_that_are_left_out_are_not_listed_but_still_open() {
-    install(Some(&["agents"]));
+    let catalogue = Catalogue::new(course(Some(&["agents"])));
     let progress = Progress::default();
-    assert_eq!(index().map(|entry| entry.slug).collect::<Vec<_>>(), ["week1", "duel", "agents", "bank"]);
+    assert_eq!(
+        catalogue.lessons().map(|entry| entry.slug).collect::<Vec<_>>(),
+        ["week1", "duel", "agents", "bank"]
+    );
     let listed: usize = decks()
         .iter()
         .map(Some)
         .chain([None])
-        .map(|deck| deck_lessons(deck, &progress).lessons().count())
+        .map(|deck| catalogue.deck_lessons(deck, &progress).lessons().count())
         .sum();
-    assert_eq!((listed, learning_path(&progress).len()), (1, 0));
-    assert_eq!(opened("#/lesson/quorums/1").problem, None);
+    assert_eq!((listed, catalogue.learning_path(&progress).len()), (1, 0));
+    assert_eq!(in_course(course(Some(&["agents"])), "#/lesson/quorums/1").problem, None);
 }
 
 #[test]
 fn address_beyond_a_shortened_lesson_opens_its_end() {
-    install(None);
-    assert_eq!(opened("#/lesson/week1/9").address(), "#/lesson/week1/1");
+    assert_eq!(in_course(course(None), "#/lesson/week1/9").address(), "#/lesson/week1/1");
 }
 
 #[test]
@@ -101,8 +103,7 @@ fn note_with_a_question_takes_answers_but_has_no_cluster_to_act_on() {
     syllabus.order = vec!["quiz".to_owned()];
     let source = "# Quiz\n\n## A\n\nText.\n\n## B\n\n```ask\nWhich?\n+ this\n- that\n= Because.\n```\n";
     syllabus.sources.insert("quiz".to_owned(), source.to_owned());
-    syllabus.install();
-    let mut state = opened("#/lesson/quiz");
+    let mut state = in_course(syllabus, "#/lesson/quiz");
     for key in ["1", "e", "q", "ArrowRight", "1"] {
         assert_eq!(state.describe_step(), "");
         press(&mut state, key);

@@ -1,7 +1,7 @@
 //! Tab state that survives a reload.
 
 use super::presentation::opened;
-use paxoscope::app::{Action, AppState, CHALLENGES, CheckAction, PresenterReport};
+use paxoscope::app::{AppState, CHALLENGES, CheckAction, PresenterReport, Quiz};
 
 fn reloaded(state: &AppState) -> AppState {
     let mut after = opened(&state.address());
@@ -12,7 +12,7 @@ fn reloaded(state: &AppState) -> AppState {
 #[test]
 fn counted_hands_survive_a_reload() {
     let mut state = opened("#/lesson/duel/17");
-    state.reduce(Action::Hands { item: state.current_question(), choice: 1, by: 7 });
+    state.handle(Quiz::Hands { item: state.current_question(), choice: 1, by: 7 });
     let question =
         PresenterReport::of(&reloaded(&state)).and_then(|report| report.question).expect("a question");
     assert_eq!(question.answers.iter().map(|answer| answer.1).collect::<Vec<_>>(), [0, 7, 0]);
@@ -22,7 +22,7 @@ fn counted_hands_survive_a_reload() {
 fn every_challenge_survives_a_reload() {
     for challenge in CHALLENGES {
         let mut state = opened("#/sandbox");
-        state.reduce(Action::Check(CheckAction::TakeUp(challenge.key)));
+        state.handle(CheckAction::TakeUp(challenge.key));
         let after = reloaded(&state);
         assert!(after.challenges().iter().any(|view| view.is_taken_up), "{}", challenge.key);
         assert_eq!(after.challenges(), state.challenges());

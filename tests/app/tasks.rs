@@ -5,6 +5,7 @@ use paxoscope::app::{
     AppState, CourseAction, Fate, Jump, Playback, Problem, Scores, Simulation, TaskAction, TaskStatus,
     is_enabled,
 };
+use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::Act;
 use paxoscope::sim::{Event, World};
 use std::rc::Rc;
@@ -37,7 +38,7 @@ fn any_route_to_the_goal_solves_a_task() {
 
 #[test]
 fn move_after_any_scripted_solution_keeps_the_task_solved() {
-    for lesson in paxoscope::app::learning_path(&paxoscope::app::Progress::default()) {
+    for lesson in Catalogue::default().learning_path(&paxoscope::app::Progress::default()) {
         let mut state = at_task(lesson.entry.slug.trim_start_matches("course-"));
         while status(&state) != TaskStatus::Solved {
             let page = page(&state);
@@ -71,10 +72,7 @@ fn forbidden_moves_are_refused_until_the_task_is_solved() {
     let cursor = page(&state).session.history.cursor();
     for command in ["crash A2", "drop P1>A2 accept", "ask P1 z"] {
         make(&mut state, command);
-        assert!(
-            matches!(&state.problem, Some(Problem::Refused(text)) if text.starts_with("Not allowed")),
-            "{command}"
-        );
+        assert!(matches!(&state.problem, Some(Problem::Forbidden { .. })), "{command}");
     }
     state.handle(Simulation::Round(Fate::Drop, None));
     assert_eq!(page(&state).session.history.cursor(), cursor);
@@ -201,7 +199,7 @@ fn world(state: &AppState) -> Rc<World> {
 fn task_starts(skipped: usize) -> Vec<AppState> {
     const LESSONS: usize = 30;
     let mut starts = Vec::new();
-    for entry in paxoscope::lesson::index().skip(1).take(LESSONS).skip(skipped) {
+    for entry in Catalogue::default().lessons().skip(1).take(LESSONS).skip(skipped) {
         let mut state = at(&format!("#/lesson/{}", entry.slug));
         while page(&state).stop < page(&state).course.last_stop() {
             if state.task().is_some_and(|task| task.status == TaskStatus::New) {

@@ -105,7 +105,7 @@ fn wait_stops_where_the_task_ends() {
 
 /// Lets a worker play some runs of the pending request, and returns its report.
 fn work(state: &AppState, runs: u32) -> MeasurementAction {
-    let (_, request) = state.measurement_request().expect("a request");
+    let (_, request) = state.measuring.request().expect("a request");
     let Begun::Job(mut job) = begin(&request) else { panic!("a job") };
     for _ in 0..runs {
         job.advance(1);
@@ -125,13 +125,13 @@ fn runs(state: &AppState) -> Vec<u32> {
 #[test]
 fn cancelled_measurement_keeps_its_runs_and_ignores_late_reports() {
     let mut state = at("#/simulate/election");
-    assert_eq!(state.measurement_request(), None, "a slide shows its settings first");
+    assert_eq!(state.measuring.request(), None, "a slide shows its settings first");
     state.handle(Playback::Step);
     let (early, late) = (work(&state, 1), work(&state, 2));
     state.handle(early);
     state.handle(MeasurementAction::Cancel);
     state.handle(late);
-    assert_eq!((runs(&state), state.measurement_request()), (vec![1; 3], None));
+    assert_eq!((runs(&state), state.measuring.request()), (vec![1; 3], None));
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn watched_run_ends_at_its_time_and_the_results_wait_for_the_return() {
     assert_eq!(world(&state).time(), slowest.time);
     state.handle(Navigation::Arrive(address.clone()));
     assert_eq!((state.address(), &state.problem), (address, &None));
-    assert_eq!((runs(&state), state.measurement_request()), (vec![Measurement::RUNS], None));
+    assert_eq!((runs(&state), state.measuring.request()), (vec![Measurement::RUNS], None));
 }
 
 #[test]

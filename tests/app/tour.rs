@@ -1,13 +1,15 @@
 //! The first-visit tour: following its hints completes it, and it is shown only once.
 
-use paxoscope::app::{Action, AppState, DialogKind, LessonPage, Page, Progress, TourStop};
+use paxoscope::app::{
+    AppState, DialogKind, Jump, LessonPage, Navigation, Page, Playback, Progress, Request, Route, Simulation,
+    TourStop, ViewChange,
+};
 use paxoscope::scene::{Target, Verb};
-use paxoscope::share::parse_route;
 use paxoscope::sim::Event;
 
 fn opened(hash: &str, progress: Progress) -> AppState {
     let mut state = AppState::new(progress);
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -17,12 +19,14 @@ fn first_visit() -> AppState {
 }
 
 /// Returns the action of the control that the hint points to.
-fn press(stop: TourStop) -> Action {
+fn press(stop: TourStop) -> Request {
     match stop {
-        TourStop::Begin | TourStop::GoOn => Action::Step,
-        TourStop::Message(id) | TourStop::Doomed(id) => Action::Select(Some(Target::Message(id))),
-        TourStop::Deliver => Action::Act(Verb::Deliver, None),
-        TourStop::Drop => Action::Act(Verb::Drop, None),
+        TourStop::Begin | TourStop::GoOn => Request::Playback(Playback::Step),
+        TourStop::Message(id) | TourStop::Doomed(id) => {
+            Request::View(ViewChange::Select(Some(Target::Message(id))))
+        }
+        TourStop::Deliver => Request::Simulation(Simulation::Act(Verb::Deliver, None)),
+        TourStop::Drop => Request::Simulation(Simulation::Act(Verb::Drop, None)),
     }
 }
 
@@ -41,7 +45,7 @@ fn following_the_hints_shows_a_reply_and_a_drop_on_the_lessons_path() {
     while let Some(stop) = state.tour() {
         hints.push(stop.key());
         assert!(hints.len() < 20, "{hints:?}");
-        state.reduce(press(stop));
+        state.handle(press(stop));
     }
     assert_eq!(hints, ["begin", "message", "deliver", "doomed", "drop", "go-on"]);
     let Page::Lesson(page) = &state.page else { panic!("a lesson") };
@@ -61,7 +65,7 @@ fn stepping_alone_completes_the_tour() {
     let mut state = first_visit();
     let mut steps = 0;
     while state.tour().is_some() {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
         steps += 1;
         assert!(steps < 10);
     }
@@ -71,32 +75,32 @@ fn stepping_alone_completes_the_tour() {
 #[test]
 fn stepping_back_restores_the_previous_hint() {
     let mut state = first_visit();
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let second = state.tour();
     assert!(matches!(second, Some(TourStop::Message(_))));
-    state.reduce(press(second.expect("a hint")));
+    state.handle(press(second.expect("a hint")));
     assert_eq!(state.tour(), Some(TourStop::Deliver));
-    state.reduce(Action::Select(None));
+    state.handle(ViewChange::Select(None));
     assert_eq!(state.tour(), second);
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert_eq!(state.tour(), Some(TourStop::Begin));
 }
 
 #[test]
 fn escape_ends_the_tour_permanently_and_help_restarts_it() {
     let mut state = first_visit();
-    state.reduce(Action::Step);
-    state.reduce(Action::Close);
+    state.handle(Playback::Step);
+    state.handle(ViewChange::Close);
     assert_eq!(state.tour(), None);
-    state.reduce(Action::First);
+    state.handle(Jump::First);
     assert_eq!(state.tour(), None);
     let stored = Progress::from_text(&state.progress.to_text()).expect("valid progress");
     let mut next = opened("#/lesson/first-minute/0", stored);
     assert_eq!(next.tour(), None, "the tour stays off on the next visit");
-    next.reduce(Action::Go(parse_route("#/sandbox").expect("an address")));
-    next.reduce(Action::Toggle(DialogKind::Help));
-    next.reduce(Action::Tour(true));
-    assert_eq!((next.tour(), next.sheet), (Some(TourStop::Begin), None));
+    next.handle(Navigation::Go("#/sandbox".parse::<Route>().expect("an address")));
+    next.handle(ViewChange::ToggleDialog(DialogKind::Help));
+    next.handle(ViewChange::Tour(true));
+    assert_eq!((next.tour(), next.dialog), (Some(TourStop::Begin), None));
 }
 
 #[test]
@@ -109,13 +113,13 @@ fn tour_starts_only_at_the_first_step_of_the_first_lesson() {
 #[test]
 fn tour_completes_off_the_lessons_path() {
     let mut state = first_visit();
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     // Deliver the last message instead of the first.
     let last = state.session().expect("a run").history.world().in_flight().last().expect("a message").id;
-    state.reduce(Action::Do(Event::Deliver(last)));
+    state.handle(Simulation::Do(Event::Deliver(last)));
     let mut presses = 0;
     while let Some(stop) = state.tour() {
-        state.reduce(press(stop));
+        state.handle(press(stop));
         presses += 1;
         assert!(presses < 10, "{stop:?}");
     }

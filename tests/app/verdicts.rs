@@ -3,7 +3,7 @@
 use super::checking::{act, serve};
 use super::presentation::opened;
 use crate::common::Run;
-use paxoscope::app::{Action, AppState, CheckAction, goals};
+use paxoscope::app::{AppState, CheckAction, Simulation, goals};
 use paxoscope::check::{Bounds, Experiment, Goal, Property, properties};
 use paxoscope::protocol::{Act, NodeId, Setup};
 use paxoscope::scene::changed_rules;
@@ -36,7 +36,7 @@ fn lost_storage_is_checked_with_crashes_in_ci() {
     for rule in ["keep-promise", "keep-acceptance", "keep-number"] {
         let mut state = checked(&format!("#/sandbox?{rule}=no"));
         assert!(matches!(outcome(&state), SearchState::Found(_)), "{rule}: {:?}", state.finding());
-        state.reduce(Action::Rebuild(default_cluster()));
+        state.handle(Simulation::Rebuild(default_cluster()));
         assert_eq!(state.checker.bounds, Bounds::default());
     }
 }
@@ -46,12 +46,12 @@ fn search_continues_from_p2c_to_two_chosen_values() {
     let mut state = checked("#/sandbox?adoption=own");
     assert_eq!(outcome(&state), SearchState::Found(Goal::Breaks(Property::SafeProposals)));
     assert!(state.finding().expect("a verdict").note.contains("(P2c)”.\nSwitched off: Adopt"));
-    for action in state.search_continuation().expect("an offer") {
-        state.reduce(action);
+    for action in state.continue_search_requests().expect("an offer") {
+        state.handle(action);
     }
     serve(&mut state, 100_000);
     assert_eq!(outcome(&state), SearchState::Found(Goal::Breaks(Property::Agreement)));
-    assert!(state.search_continuation().is_none());
+    assert!(state.continue_search_requests().is_none());
 }
 
 #[test]
@@ -79,11 +79,11 @@ fn shared_value_is_one_goal() {
 #[test]
 fn offered_ballot_differs_from_those_of_other_proposers() {
     let mut state = opened("#/sandbox?numbers=plain");
-    state.reduce(Action::Do(Event::Act(NodeId(0), Act::Prepare { round: 2 })));
+    state.handle(Simulation::Do(Event::Act(NodeId(0), Act::Prepare { round: 2 })));
     let steps = state.session().expect("a run").history.world().progress();
     let of_b =
         steps.iter().position(|event| matches!(event, Event::Act(NodeId(1), _))).expect("B can prepare");
-    state.reduce(Action::Choose(of_b + 1));
+    state.handle(Simulation::Choose(of_b + 1));
     let last = state.session().expect("a run").history.events().last();
     assert_eq!(last, Some(&Event::Act(NodeId(1), Act::Prepare { round: 4 })));
 }

@@ -5,12 +5,12 @@ use crate::common::stage::DUEL;
 use crate::common::student::{at, make};
 use crate::common::{lessons::played, seeds};
 use paxoscope::app::{
-    AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Simulation,
-    ViewChange, WhatIfAction,
+    AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Route,
+    Simulation, ViewChange, WhatIfAction,
 };
 use paxoscope::protocol::{Act, Setup};
 use paxoscope::scene::what_if::{Answer, Change, Changes, Topic, Verdict};
-use paxoscope::share::{Route, Run};
+use paxoscope::share::Run;
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ const ADOPTION: &str = "A prepares 1; deliver prepare A -> X; deliver prepare A 
 pub(super) fn opened(history: &History) -> AppState {
     let mut state = at("#/");
     let run = Run::of_line(history, Terms::Standard, None);
-    state.handle(Navigation::Go(Route::Run(Box::new(run)).into()));
+    state.handle(Navigation::Go(Route::Run(Box::new(run))));
     state
 }
 
@@ -203,7 +203,7 @@ fn escape_returns_to_the_very_slide() {
     let mut state = at("#/lesson/course-adoption/17");
     state.handle(PresentationAction::Present);
     let slide = |state: &AppState| {
-        (state.address(), state.slide_and_count(), state.tab_state(), state.aloud(), state.hall)
+        (state.address(), state.slide_and_count(), state.tab_state(), state.aloud(), state.presentation)
     };
     let escapes: [Request; 2] = [ViewChange::Close.into(), PresentationAction::Leave.into()];
     for escape in escapes.into_iter().cycle().take(8) {

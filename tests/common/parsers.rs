@@ -1,15 +1,14 @@
 //! What must hold for any input to a parser. The property tests and `tests/fuzz` share these checks. Each returns whether
 //! the input was accepted.
 
+use paxoscope::app::Route;
 use paxoscope::check::VoteTable;
 use paxoscope::check::lab::first_error;
-use paxoscope::lesson::{Markup, examine, mathml, parse, record, references, run, warnings};
+use paxoscope::lesson::{MathStyle, examine, parse, record, references, run, typeset, warnings};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::{Config, Stage, limits};
 use paxoscope::scene::{View, spoken};
-use paxoscope::share::{
-    Route, Run, parse_file, parse_link, parse_own_link, parse_route, write_file, write_link, write_route,
-};
+use paxoscope::share::{Run, parse_file, parse_link, parse_own_link, write_file, write_link};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::{Terms, script_error};
 
@@ -62,13 +61,13 @@ pub fn table(text: &str) -> bool {
 
 /// A link is written back to the same route. If it holds a run or a lesson, that opens or is refused.
 pub fn link(text: &str) -> bool {
-    let Ok(route) = parse_route(text) else { return false };
+    let Ok(route) = text.parse::<Route>() else { return false };
     match &route {
         Route::Run(run) => return run.history().is_ok(),
         Route::Own(place) => return parse_own_link(&place.code).is_some(),
         _ => {}
     }
-    assert_eq!(parse_route(&write_route(&route)).as_ref(), Ok(&route));
+    assert_eq!(route.to_string().parse::<Route>().as_ref(), Ok(&route));
     true
 }
 
@@ -81,7 +80,7 @@ pub fn run_file(text: &str) -> bool {
 
 /// A formula is typeset or refused.
 pub fn formula(tex: &str) -> bool {
-    mathml(tex, Markup::Math).is_some()
+    typeset(tex, MathStyle::Inline).is_some()
 }
 
 /// A student's code runs or fails with an error inside its source, and every step can be shown and shared.

@@ -5,6 +5,7 @@ use paxoscope::app::{
     AppState, ClockAction, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation,
     Stored, TaskStatus, Transfer, Work,
 };
+use paxoscope::lesson::{Catalogue, Syllabus};
 use paxoscope::sim::World;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -90,5 +91,13 @@ pub fn hear(state: &mut AppState, kind: Work, text: &str) {
 pub fn backup(state: &AppState) -> Rc<str> {
     let mut state = state.clone();
     state.handle(Transfer::ExportBackup(BTreeMap::new()));
-    Rc::clone(&state.errands.finished().last().expect("a download").text)
+    Rc::clone(&state.requests.finished().last().expect("a download").text)
+}
+
+/// Opens an address on a site that has a course.
+pub fn in_course(syllabus: Syllabus, address: &str) -> AppState {
+    let mut state = AppState::new(Progress::default());
+    state.catalogue = Catalogue::new(syllabus);
+    state.handle(Navigation::Arrive(address.to_owned()));
+    state
 }

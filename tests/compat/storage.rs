@@ -1,7 +1,8 @@
 //! Local storage and backups.
 
 use crate::common::student::{backup, hear};
-use paxoscope::app::{Action, AppState, Page, Progress, Transfer, Work, first_sandbox};
+use paxoscope::app::{AppState, Navigation, Page, Progress, Transfer, Work, first_sandbox};
+use paxoscope::lesson::{self, Inline, Item};
 use serde_json::Value;
 
 fn stored(key: &str) -> String {
@@ -30,7 +31,7 @@ fn run_opens_whole() {
     let text = stored("paxoscope.run.1");
     let mut state = AppState::new(Progress::default());
     state.take_up(&text);
-    state.reduce(Action::Go(first_sandbox()));
+    state.handle(Navigation::Go(first_sandbox().into()));
     assert!(state.session().expect("a run").history.position() > 0);
     assert_eq!(state.to_save(), Some(text));
 }
@@ -41,7 +42,7 @@ fn lesson_drafts_open_whole() {
     let drafts = format!("{draft}\u{1e}---\ntitle: Unfinished");
     let mut state = AppState::new(Progress::default());
     state.author.kept = drafts.as_str().into();
-    state.reduce(Action::Arrive("#/lesson/own/2".to_owned()));
+    state.handle(Navigation::Arrive("#/lesson/own/2".to_owned()));
     let Page::Lesson(page) = &state.page else { panic!("{:?}", state.problem) };
     assert_eq!((page.stop, page.course.run.events.len()), (2, 3));
     let lesson = &page.course.lesson;
@@ -72,7 +73,7 @@ fn scores_places_and_runs_stay_unchanged() {
 fn stored_runs_open_with_all_their_steps() {
     let (mut state, _) = tab_with_storage();
     let mut steps_at = |address: &str| {
-        state.reduce(Action::Arrive(address.to_owned()));
+        state.handle(Navigation::Arrive(address.to_owned()));
         let history = &state.session().expect("a run").history;
         let steps = history.line().iter().filter_map(|&id| history.moment(id).step.as_ref());
         (history.len() - 1, steps.filter(|step| step.is_unsent()).count())
@@ -91,4 +92,15 @@ fn backup_opens_whole() {
     for field in ["progress", "scores", "constructions"] {
         assert_eq!(written[field], released[field], "{field}");
     }
+}
+
+/// Stored answers identify a question by a checksum of this text.
+#[test]
+fn plain_text_of_a_question_never_changes() {
+    let question = "*Is* $n^2$ ~~not~~ `a`<sub>1</sub> or [**b**](#/learn), as $$x$$ says?";
+    let source =
+        format!("---\nproposers: A\nacceptors: x\n---\n```ask\n{question}\n+ Yes\n- No\n= So.\n```\n");
+    let lesson = lesson::parse("test", &source).expect("a lesson");
+    let Item::Ask(question) = &lesson.parts[0].items[0] else { panic!("{lesson:?}") };
+    assert_eq!(Inline::plain(&question.text), "Is n^2 not a1 or b, as x  says?");
 }

@@ -102,7 +102,8 @@ fn sandbox_warns_when_a_typed_ballot_belongs_to_another_proposer() {
         let mut state = at(&format!("#/sandbox?numbers={settings}"));
         state.handle(Simulation::Do(Event::Act(NodeId(0), Act::Prepare { round })));
         assert_eq!(state.problem, None);
-        let is_warned = state.notice().is_some_and(|text| text.starts_with("Ballot 2 also belongs to B."));
-        assert_eq!((is_warned, state.notice().is_some()), (is_shared, is_shared), "{settings} {round}");
+        let is_warned =
+            state.notice.as_deref().is_some_and(|text| text.starts_with("Ballot 2 also belongs to B."));
+        assert_eq!((is_warned, state.notice.is_some()), (is_shared, is_shared), "{settings} {round}");
     }
 }

@@ -1,8 +1,8 @@
 //! Every wrong answer explains what would follow if it were right, with a run that shows this where possible.
 
+use paxoscope::app::Route;
 use paxoscope::lesson::{Inline, Item, Lesson, Question, Run, library, parse, run};
 use paxoscope::scene::invitation;
-use paxoscope::share::{Route, parse_route};
 
 /// Returns the questions of a lesson, each with its part index and item index.
 fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, &Question)> {
@@ -83,7 +83,9 @@ fn trial_address_opens_its_run() {
                     assert_eq!(address, "");
                     continue;
                 };
-                let Ok(Route::Run(run)) = parse_route(address) else { panic!("{}: {address}", lesson.slug) };
+                let Ok(Route::Run(run)) = address.parse::<Route>() else {
+                    panic!("{}: {address}", lesson.slug)
+                };
                 assert_eq!(run.setup, trial.setup, "{}", lesson.slug);
                 assert_ne!(run.setup, lesson.setup);
                 assert!(run.cursor < run.end, "{}", lesson.slug);

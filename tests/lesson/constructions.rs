@@ -3,7 +3,7 @@
 use paxoscope::check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
 use paxoscope::check::{Property, judge, properties};
 use paxoscope::lesson::construction::{Beat, BeatKind, Construction, Script};
-use paxoscope::lesson::{Deck, index};
+use paxoscope::lesson::{Catalogue, Deck};
 use paxoscope::protocol::{Act, MessageKind, Role, Setup, Timer};
 use paxoscope::sim::{Event, History, RandomSchedule, Schedule, Step, World};
 use std::collections::BTreeSet;
@@ -104,8 +104,11 @@ fn paths_are_short_and_have_an_ending() {
 fn every_lesson_of_a_deck_is_a_case_of_one_stage() {
     for construction in constructions() {
         let mut cases: Vec<&str> = construction.stages.iter().flat_map(|stage| stage.cases.clone()).collect();
-        let mut lessons: Vec<&str> =
-            index().filter(|entry| entry.deck == construction.deck.key).map(|entry| entry.slug).collect();
+        let mut lessons: Vec<&str> = Catalogue::default()
+            .lessons()
+            .filter(|entry| entry.deck == construction.deck.key)
+            .map(|entry| entry.slug)
+            .collect();
         cases.sort_unstable();
         lessons.sort_unstable();
         assert_eq!(cases, lessons);

@@ -184,19 +184,3 @@ fn partition_may_omit_clients_but_no_other_node() {
     assert_fails(script(cluster, "partition C1 R1 L0 a1 a2 | R2 L1"), "exactly one");
     assert_fails(script(cluster, "partition C1 R1 L0 a1 a2 | C1 R2 L1 a3"), "exactly one");
 }
-
-/// Without the feature, parsing the library would panic on any other lesson that used an addition.
-#[test]
-fn lessons_that_need_the_full_feature_are_marked() {
-    let list = include_str!("../../static/lessons.txt");
-    for lesson in paxoscope::lesson::library().iter() {
-        let items = lesson.parts.iter().flat_map(|part| &part.items);
-        let kept: Vec<_> = items.filter(|item| !matches!(item, paxoscope::lesson::Item::Task(_))).collect();
-        let (parsed, source) =
-            (format!("{kept:?}"), paxoscope::lesson::BUILT_IN.iter().find(|it| it.0 == lesson.slug));
-        let needs_it = ["Claim(", "Wipe(", "Reboot("].iter().any(|variant| parsed.contains(variant))
-            || ["textbook-multi-paxos", "raft"].contains(&lesson.setup.key())
-            || source.is_some_and(|(_, source)| source.contains("reads: local"));
-        assert_eq!(list.contains(&format!("\n{} (full)\n", lesson.slug)), needs_it, "{}", lesson.slug);
-    }
-}

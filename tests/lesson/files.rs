@@ -1,7 +1,7 @@
 //! Lesson files in the styles that authors use, and scenarios as courses state them.
 
 use crate::common::source::files;
-use paxoscope::lesson::{Block, Inline, Item, Lesson, Markup, mathml, parse, record, run, warnings};
+use paxoscope::lesson::{Block, Inline, Item, Lesson, MathStyle, parse, record, run, typeset, warnings};
 use paxoscope::share::{Run, decode_text, parse_file, parse_link, write_file, write_link};
 use paxoscope::sim::{Event, History};
 
@@ -90,18 +90,13 @@ fn html_money_and_unsafe_links_stay_text() {
 }
 
 #[test]
-fn tables_math_and_footnotes_become_markup() {
-    for (source, kind, text) in [
-        ("| a | b |\n|-|-|\n| 1 | 2 |", Markup::Table, "a b  1 2"),
-        ("$v^* + n^*$", Markup::Math, "v^* + n^*"),
-        ("$$\nn = 2f\n+ 1\n$$", Markup::DisplayMath, "n = 2f\n+ 1"),
-        ("[^a]: Note\n\nText[^A]", Markup::Footnote, "1  Note"),
-        ("### Phase 1", Markup::Heading, "Phase 1"),
-    ] {
-        let Some(Block::Paragraph(content)) = prose(source).pop() else { panic!("{source}") };
-        let (found, content) = content[0].markup().expect(source);
-        assert_eq!((found, Inline::plain(content).trim()), (kind, text));
-    }
+fn formulas_and_footnotes_become_elements() {
+    let formula = |tex: &str, style| [Block::Paragraph(vec![Inline::Math(tex.to_owned(), style)])];
+    assert_eq!(prose("$v^* + n^*$"), formula("v^* + n^*", MathStyle::Inline));
+    assert_eq!(prose("$$\nn = 2f\n+ 1\n$$")[0].plain().trim(), "n = 2f\n+ 1");
+    assert_eq!(prose("$$n$$"), formula("n", MathStyle::Display));
+    let footnote = prose("[^a]: Note\n\nText[^A]").pop().expect("a block");
+    assert_eq!((matches!(footnote, Block::Footnote(_)), footnote.plain().trim()), (true, "1  Note"));
 }
 
 /// Returns every sequence of four tokens.
@@ -147,11 +142,11 @@ fn half_typed_formulas_are_well_formed_or_left_alone() {
     ];
     let bad: Vec<_> = sequences(&tokens)
         .into_iter()
-        .filter(|tex| std::panic::catch_unwind(|| mathml(tex, Markup::Math)).is_err())
+        .filter(|tex| std::panic::catch_unwind(|| typeset(tex, MathStyle::Inline)).is_err())
         .collect();
     assert!(bad.is_empty(), "{} {:?}", bad.len(), bad.iter().step_by(bad.len() / 40 + 1).collect::<Vec<_>>());
     for tex in ["n < m > k \\& \\text{ <b> }", "\\lfloor n/2 \\rfloor \\neq \\{\\}", "a \\not< b"] {
-        roxmltree::Document::parse(&mathml(tex, Markup::Math).expect(tex)).expect(tex);
+        roxmltree::Document::parse(&typeset(tex, MathStyle::Inline).expect(tex)).expect(tex);
     }
 }
 

@@ -1,8 +1,8 @@
 //! The built-in lessons and the documentation's examples: their expectations, stops and reports.
 
 use paxoscope::lesson::{
-    BUILT_IN, Block, Deck, Entry, Inline, Item, SceneKind, decks, examine, index, library, parse, report,
-    run, scenes,
+    BUILT_IN, Block, Catalogue, Deck, Inline, Item, SceneKind, decks, examine, library, parse, report, run,
+    scenes,
 };
 use std::collections::BTreeSet;
 
@@ -33,17 +33,20 @@ fn index_matches_the_parsed_lessons() {
         .iter()
         .map(|lesson| (lesson.slug.as_str(), lesson.title.as_str(), lesson.summary.as_str(), deck_of(lesson)))
         .collect();
-    let listed: Vec<_> = index().map(|entry| (entry.slug, entry.title, entry.summary, entry.deck)).collect();
+    let listed: Vec<_> = Catalogue::default()
+        .lessons()
+        .map(|entry| (entry.slug, entry.title, entry.summary, entry.deck))
+        .collect();
     assert_eq!(listed, parsed);
 }
 
 #[test]
 fn index_finds_every_lesson() {
     for (slug, _) in BUILT_IN {
-        let entry = Entry::find(slug).expect("an index entry");
+        let entry = Catalogue::default().find(slug).expect("an index entry");
         assert_eq!(entry.slug, *slug);
     }
-    assert_eq!(Entry::find("nowhere"), None);
+    assert_eq!(Catalogue::default().find("nowhere"), None);
 }
 
 /// A part has at most a dozen events: enough for a round with five servers, and few enough to explain in one go.

@@ -1,7 +1,7 @@
 //! Parsing the Markdown in lessons, and the positions of its errors.
 
 use crate::common::seeds;
-use paxoscope::lesson::{Block, Inline, Item, LessonError, Markup, parse};
+use paxoscope::lesson::{Block, Inline, Item, LessonError, Rank, parse};
 use proptest::prelude::*;
 
 const HEAD: &str = "---\ntitle: T\nsummary: S\nproposers: A wants foo from 8\nacceptors: top\n---\n";
@@ -24,25 +24,23 @@ fn paragraph(body: &str) -> Vec<Inline> {
 }
 
 #[test]
-fn tables_subheadings_and_rules_are_markup() {
-    for (body, kind, expected_text) in [
-        ("| a | b |\n|---|:-:|\n| 1 | 2 |\n", Markup::Table, "ab12"),
-        ("a | b\n--|--\n", Markup::Table, "ab"),
-        ("a\n===\n", Markup::Heading, "a"),
-        ("### b\n", Markup::Heading, "b"),
-        ("- - -\n", Markup::Rule, ""),
-        ("***\n", Markup::Rule, ""),
-    ] {
-        let content = paragraph(body);
-        assert_eq!(content[0].markup().expect(body).0, kind);
-        assert_eq!(Inline::plain(&content).replace(' ', ""), expected_text);
+fn tables_subheadings_and_rules_are_blocks() {
+    let block = |body| match &parse_body(body).expect(body)[..] {
+        [Item::Prose(block)] => block.clone(),
+        items => panic!("{body}\n{items:?}"),
+    };
+    for (body, text) in [("| a | b |\n|---|:-:|\n| 1 | 2 |\n", "a b 1 2 "), ("a | b\n--|--\n", "a b ")] {
+        assert!(matches!(block(body), Block::Table(_)) && block(body).plain() == text, "{body}");
     }
+    assert_eq!(block("a\n===\n"), Block::Heading(Rank::Major, paragraph("a")));
+    assert_eq!(block("### b\n"), Block::Heading(Rank::Normal, paragraph("b")));
+    assert_eq!([block("- - -\n"), block("***\n")], [Block::Rule, Block::Rule]);
 }
 
 #[test]
 fn only_a_top_level_heading_starts_a_part() {
     assert_eq!(parse("t", &format!("{HEAD}a\nb\n---\n")).expect("valid").parts[0].title, "a b");
-    let quote = Block::Quote(vec![Block::Paragraph(paragraph("### a\n"))]);
+    let quote = Block::Quote(vec![Block::Heading(Rank::Normal, paragraph("a"))]);
     assert_eq!(parse_body("> ## a\n"), Ok(vec![Item::Prose(quote)]));
 }
 

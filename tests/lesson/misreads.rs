@@ -146,7 +146,7 @@ fn tables_of_votes_are_read_cell_by_cell() {
     assert!(reach_view("3.4:x 3.1:y -").unwrap().explanation[0].ends_with("3.1 = 9, 3.4 = 12."));
     let cells = ["1:x", "-", "3:y"].map(str::to_owned).to_vec();
     assert_eq!(
-        crate::common::student::at("#/reach/1:x,,%203:y").section(),
+        crate::common::student::at("#/reach/1:x,,%203:y").page.section(),
         Some(&paxoscope::app::Section::Reach(cells))
     );
 }
@@ -177,9 +177,9 @@ fn misspelt_version_of_a_run_file_is_named() {
 
 #[test]
 fn formulas_keep_their_meaning_or_stay_source() {
-    use paxoscope::lesson::{Markup, mathml};
+    use paxoscope::lesson::{MathStyle, typeset};
     let shown = |tex| {
-        let xml = mathml(tex, Markup::Math)?;
+        let xml = typeset(tex, MathStyle::Inline)?;
         let document = roxmltree::Document::parse(&xml).expect(tex);
         let text: String =
             document.descendants().filter(roxmltree::Node::is_text).filter_map(|node| node.text()).collect();

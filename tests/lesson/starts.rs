@@ -1,9 +1,10 @@
 //! Scenarios: their expectations hold, they open at their last step with their history, and runs from them are stored.
 
-use paxoscope::app::{Action, AppState, Page, Problem, Progress};
+use paxoscope::app::{
+    AppState, Jump, Navigation, Page, Playback, Problem, Progress, Route, Section, Simulation,
+};
 use paxoscope::check::{judge, properties};
-use paxoscope::lesson::{BUILT_IN_STARTS, Entry, report, start_library, starts};
-use paxoscope::share::{Route, parse_route, write_route};
+use paxoscope::lesson::{BUILT_IN_STARTS, Catalogue, report, start_library};
 use paxoscope::{scene, text};
 
 fn start(slug: &str) -> Route {
@@ -13,7 +14,7 @@ fn start(slug: &str) -> Route {
 /// Returns the state of a new visit to a scenario.
 fn at(slug: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(start(slug)));
+    state.handle(Navigation::Go(start(slug)));
     assert_eq!(state.problem, None, "{slug}");
     state
 }
@@ -53,12 +54,13 @@ fn index_matches_the_parsed_scenarios() {
         .iter()
         .map(|start| (start.slug.as_str(), start.title.as_str(), start.summary.as_str()))
         .collect();
-    let listed: Vec<_> = starts().map(|entry| (entry.slug, entry.title, entry.summary)).collect();
+    let listed: Vec<_> =
+        Catalogue::default().scenarios().map(|entry| (entry.slug, entry.title, entry.summary)).collect();
     assert_eq!(listed, parsed);
     assert!(listed.len() >= 24);
-    for entry in starts() {
+    for entry in Catalogue::default().scenarios() {
         assert!(text::has(&format!("starts-{}", entry.chapter)), "{}", entry.chapter);
-        assert_eq!(Entry::find(entry.slug), Some(entry));
+        assert_eq!(Catalogue::default().find(entry.slug), Some(entry));
     }
 }
 
@@ -66,24 +68,24 @@ fn index_matches_the_parsed_scenarios() {
 fn scenario_opens_at_its_last_step_and_back_shows_its_history() {
     for lesson in start_library().iter() {
         let mut state = at(&lesson.slug);
-        assert_eq!(state.route(), start(&lesson.slug));
-        assert_eq!(parse_route(&write_route(&state.route())), Ok(state.route()));
+        assert_eq!(state.page.route(), start(&lesson.slug));
+        assert_eq!(state.page.route().to_string().parse::<Route>(), Ok(state.page.route()));
         let history = &state.session().expect("a run").history;
         let steps = history.len() - 1;
         assert_eq!((history.position(), history.line().len()), (steps, steps + 1), "{}", lesson.slug);
-        state.reduce(Action::Back);
+        state.handle(Jump::Back);
         assert_eq!(state.session().expect("a run").history.position(), steps - 1);
-        state.reduce(Action::First);
+        state.handle(Jump::First);
         assert_eq!(state.session().expect("a run").history.position(), 0);
         assert_eq!(state.to_save(), None, "an unmodified scenario is not stored");
-        assert_eq!(state.route(), start(&lesson.slug));
+        assert_eq!(state.page.route(), start(&lesson.slug));
     }
 }
 
 /// The catalogue's marks must match the simulator's verdict on the final state.
 #[test]
 fn properties_violated_at_the_end_of_a_scenario_are_marked() {
-    for entry in starts() {
+    for entry in Catalogue::default().scenarios() {
         let state = at(entry.slug);
         let world = state.session().expect("a run").history.world().clone();
         let broken: Vec<&str> = properties(world.setup())
@@ -115,7 +117,7 @@ fn standstill_is_explained() {
     }
     let mut state = at("leader-dies-before");
     let b = state.session().expect("a run").history.world().setup().node_named("B").expect("B");
-    state.reduce(Action::Do(paxoscope::sim::Event::Crash(b)));
+    state.handle(Simulation::Do(paxoscope::sim::Event::Crash(b)));
     let standstill = scene::safety(&state.session().expect("a run").view()).standstill.expect("a standstill");
     assert_eq!(standstill.short, "no proposer is up");
 }
@@ -123,12 +125,12 @@ fn standstill_is_explained() {
 #[test]
 fn run_continued_from_a_scenario_is_stored_and_restored() {
     let mut state = at("lost-success");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let saved = state.to_save().expect("a run to store");
     let mut later = AppState::new(Progress::default());
     later.take_up(&saved);
     assert_eq!(later.kept.latest_run().map(|(route, _)| route), Some(start("lost-success")));
-    later.reduce(Action::Go(start("lost-success")));
+    later.handle(Navigation::Go(start("lost-success")));
     assert_eq!(later.to_save(), Some(saved.clone()));
     // A stored run with different first steps is discarded, because the scenario has changed since.
     let mut other = AppState::new(Progress::default());
@@ -139,11 +141,11 @@ fn run_continued_from_a_scenario_is_stored_and_restored() {
 #[test]
 fn unmodified_scenario_is_not_offered_for_resuming() {
     let mut state = at("duel-begins");
-    state.reduce(Action::Go(Route::Home));
+    state.handle(Navigation::Go(Route::HOME));
     assert_eq!(state.kept.latest_run(), None);
-    state.reduce(Action::Go(start("duel-begins")));
-    state.reduce(Action::Step);
-    state.reduce(Action::Go(Route::Home));
+    state.handle(Navigation::Go(start("duel-begins")));
+    state.handle(Playback::Step);
+    state.handle(Navigation::Go(Route::HOME));
     assert_eq!(state.kept.latest_run().map(|(route, _)| route), Some(start("duel-begins")));
 }
 
@@ -151,21 +153,21 @@ fn unmodified_scenario_is_not_offered_for_resuming() {
 fn changing_the_cluster_leaves_the_scenario_and_undo_restores_it() {
     let mut state = at("duel-begins");
     let setup = (**state.session().expect("a run").history.world().setup()).clone();
-    state.reduce(Action::Rebuild(setup.clone()));
-    assert_eq!(state.route(), Route::Sandbox(setup));
-    state.reduce(Action::Undo);
-    assert_eq!(state.route(), start("duel-begins"));
+    state.handle(Simulation::Rebuild(setup.clone()));
+    assert_eq!(state.page.route(), Route::Sandbox(setup));
+    state.handle(Playback::Undo);
+    assert_eq!(state.page.route(), start("duel-begins"));
 }
 
 #[test]
 fn unknown_scenario_is_reported() {
     let mut state = AppState::new(Progress::default());
     for slug in ["nowhere", "duel"] {
-        state.reduce(Action::Go(start(slug)));
+        state.handle(Navigation::Go(start(slug)));
         assert_eq!(state.problem, Some(Problem::NoSuchStart(slug.to_owned())));
         assert!(state.problem.as_ref().is_some_and(Problem::is_about_address));
     }
-    state.reduce(Action::Go(Route::Lesson { slug: "duel-begins".to_owned(), stop: 0 }));
+    state.handle(Navigation::Go(Route::Lesson { slug: "duel-begins".to_owned(), stop: 0 }));
     assert_eq!(state.problem, Some(Problem::NoSuchLesson("duel-begins".to_owned())));
-    assert!(matches!(state.page, Page::Home));
+    assert!(matches!(state.page, Page::Section(Section::Front)));
 }

@@ -7,10 +7,8 @@ use crate::common::stage::last;
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::lesson::{self, Lesson, library};
 use paxoscope::picture::{FONTS, Form, Motif, Palette, STAGE_SIZE, Subject, Theme, Wanted, export, svg};
-use paxoscope::scene::{
-    Drawing, Lanes, Medium, Shape, StageLayout, StepGroup, Stretch, View, diagram, figure,
-};
-use paxoscope::share::parse_link;
+use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::{Drawing, Lanes, Medium, Shape, StageLayout, StepGroup, Stretch, View};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
 use roxmltree::Document;
@@ -67,6 +65,10 @@ fn whole(history: &History) -> Motif {
     Motif::Diagram(Stretch::all(history))
 }
 
+fn figure(history: &History, terms: Terms, stretch: Stretch) -> Drawing {
+    Board::figure(&Story::new(history, terms, &Lanes::default()), stretch).drawing
+}
+
 /// Returns the text in a drawing, in order.
 fn drawing_texts(drawing: &Drawing) -> Vec<&str> {
     let texts = drawing.parts.iter().filter_map(|part| match &part.shape {
@@ -104,8 +106,7 @@ fn xml_safe(text: &str) -> String {
 /// Asserts that a picture references no external file, runs no script and contains only drawing elements.
 fn assert_self_contained(document: &Document<'_>, name: &str) {
     let known = [
-        "svg", "title", "desc", "style", "rect", "clipPath", "g", "text", "line", "polygon", "polyline",
-        "circle", "path",
+        "svg", "title", "desc", "style", "rect", "g", "text", "line", "polygon", "polyline", "circle", "path",
     ];
     for node in document.descendants().filter(roxmltree::Node::is_element) {
         let element = node.tag_name().name();
@@ -113,7 +114,7 @@ fn assert_self_contained(document: &Document<'_>, name: &str) {
         for attribute in node.attributes() {
             let value = attribute.value();
             assert!(!attribute.name().contains("href") && !attribute.name().starts_with("on"), "{name}");
-            assert!(!value.contains("url(") || value == "url(#w)", "{name}: {value}");
+            assert!(!value.contains("url("), "{name}: {value}");
             assert!(!value.contains("NaN") && !value.contains("inf"), "{name}: {value}");
         }
         if element == "style" {
@@ -148,12 +149,11 @@ fn every_lesson_exports_valid_and_complete_svg_in_ci() {
                 STAGE_SIZE,
                 Medium::Screen,
             );
-            check(&stage.sketch(), &format!("{} {at}", lesson.slug));
+            check(&stage.drawing(), &format!("{} {at}", lesson.slug));
         }
         let end = history.line().len() - 1;
         for stretch in [Stretch::all(&history), Stretch { from: end / 3, to: end / 2 }] {
-            let seen = diagram(&history, lesson.terms, &Lanes::default(), stretch);
-            check(&figure(&seen), &format!("{} {stretch:?}", lesson.slug));
+            check(&figure(&history, lesson.terms, stretch), &format!("{} {stretch:?}", lesson.slug));
         }
     }
 }
@@ -164,7 +164,7 @@ fn stage_picture_shows_every_card_and_message() {
     for at in 0..history.line().len() {
         history.seek(at);
         let stage = last(&history, STAGE_SIZE);
-        let drawing = stage.sketch();
+        let drawing = stage.drawing();
         let shown = drawing_texts(&drawing);
         for placed in &stage.nodes {
             assert!(shown.contains(&placed.card.name.as_str()), "{at}: {shown:?}");
@@ -190,10 +190,10 @@ fn hostile_values_are_escaped() {
         let mut history = history(&run);
         for at in 0..history.line().len() {
             history.seek(at);
-            check(&last(&history, STAGE_SIZE).sketch(), value);
+            check(&last(&history, STAGE_SIZE).drawing(), value);
         }
-        let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history)));
-        assert!(drawing_texts(&drawing).iter().any(|text| text.contains(value)), "{value}");
+        let drawing = figure(&history, Terms::Standard, Stretch::all(&history));
+        assert!(drawing.parts.iter().any(|part| part.title.contains(value)), "{value}");
         check(&drawing, value);
         let mermaid = picture(&history, whole(&history), Form::Mermaid, Theme::Light);
         for line in mermaid.lines().filter(|line| line.contains("->>")) {
@@ -205,88 +205,11 @@ fn hostile_values_are_escaped() {
 }
 
 #[test]
-fn diagram_is_clipped_to_the_selected_range() {
+fn diagram_shows_only_the_selected_range() {
     let history = small();
-    let stretch = Stretch { from: 6, to: 10 };
-    let drawing = figure(&diagram(&history, Terms::Standard, &Lanes::default(), stretch));
-    let window = drawing.window.expect("a figure has a window");
-    let steps: Vec<&str> =
-        drawing_texts(&drawing).into_iter().filter(|text| text.parse::<u32>().is_ok()).collect();
-    assert!(steps.contains(&"6") && !steps.contains(&"12") && !steps.contains(&"0"), "{steps:?}");
-    for part in &drawing.parts {
-        if let Shape::Line(from, to) = &part.shape {
-            let reach = from.x.max(to.x) - from.x.min(to.x);
-            assert!(reach <= window.width + 200.0, "{part:?}");
-        }
-    }
-    let whole = figure(&diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history)));
-    assert!(drawing.size.width < whole.size.width);
-}
-
-/// Returns the position and width of each message label, and the drawing's width.
-fn labels(history: &History, terms: Terms) -> (Vec<(f32, f32, f32)>, f32) {
-    labels_of(&diagram(history, terms, &Lanes::default(), Stretch::all(history)))
-}
-
-fn labels_of(diagram: &paxoscope::scene::Diagram) -> (Vec<(f32, f32, f32)>, f32) {
-    let drawing = figure(diagram);
-    // An export sets labels in 12 px, and the page in 10.5 px.
-    let page = paxoscope::scene::Metrics::fitting(30.0, STAGE_SIZE, 1);
-    let width = |text: &str| page.width_of(text) / page.unit * 12.0 / 10.5;
-    let label = |part: &paxoscope::scene::Part| match (&part.shape, part.ink) {
-        (Shape::Text(at, _, text), paxoscope::scene::Ink::Label) => {
-            Some((at.x + width(text) / 2.0, at.y, width(text)))
-        }
-        _ => None,
-    };
-    (drawing.parts.iter().filter_map(label).collect(), drawing.size.width)
-}
-
-/// Counts the pairs of labels that overlap horizontally by more than `by` pixels.
-fn covered(labels: &[(f32, f32, f32)], by: f32) -> usize {
-    let pairs =
-        labels.iter().enumerate().flat_map(|(at, one)| labels[..at].iter().map(move |other| (one, other)));
-    let is_covered = |(one, other): &(&(f32, f32, f32), &(f32, f32, f32))| {
-        f32::midpoint(one.2, other.2) - (one.0 - other.0).abs() > by && (one.1 - other.1).abs() < 9.0
-    };
-    pairs.filter(is_covered).count()
-}
-
-#[test]
-fn labels_do_not_overlap_in_small_runs() {
-    // In the first run, a message is sent right after a timer fires. In the second, two messages are sent in
-    // succession.
-    let links = ["#/run/1F0Yt6YOIRTgKYA", "#/run/11CQK6YOGRTCi"].map(|link| parse_link(link).expect("a run"));
-    let runs = links.iter().map(|run| run.history().expect("the run replays"));
-    for history in runs.chain([small()]) {
-        let (labels, width) = labels(&history, Terms::Standard);
-        assert!(labels.len() > 1 && covered(&labels, 8.0) == 0, "{labels:?}");
-        assert!(
-            labels.iter().all(|(x, _, w)| x - w / 2.0 > 0.0 && x + w / 2.0 < width),
-            "cut off at the edge"
-        );
-    }
-}
-
-#[test]
-fn labels_do_not_overlap_in_any_lesson() {
-    for lesson in library().iter() {
-        let (labels, _) = labels(&lesson_history(lesson), lesson.terms);
-        assert_eq!(covered(&labels, 12.0), 0, "{}", lesson.slug);
-    }
-}
-
-/// A longer name shifts every coordinate, so rounding breaks the ties between a label's positions differently.
-#[test]
-fn labels_of_a_crowded_run_do_not_overlap_whatever_the_names() {
-    let lessons = library();
-    let lesson = lessons.iter().find(|lesson| lesson.slug == "course-gaps").expect("a built-in lesson");
-    let history = lesson_history(lesson);
-    let mut diagram = diagram(&history, lesson.terms, &Lanes::default(), Stretch::all(&history));
-    for length in 1..=16 {
-        diagram.lanes[0].name = "n".repeat(length);
-        assert_eq!(covered(&labels_of(&diagram).0, 12.0), 0, "{length} letters");
-    }
+    let [part, whole] =
+        [Stretch { from: 6, to: 10 }, Stretch::all(&history)].map(|it| figure(&history, Terms::Standard, it));
+    assert!(part.size.width < whole.size.width && part.parts.len() < whole.parts.len());
 }
 
 #[test]

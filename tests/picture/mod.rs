@@ -1,4 +1,5 @@
 //! Exported pictures.
 
 mod export;
+mod mermaid;
 mod warnings;

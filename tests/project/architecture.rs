@@ -4,7 +4,7 @@ use super::syntax::{Kind, Mention, Module, modules};
 use crate::common::source::{File, code, code_and_literals, files};
 
 /// The layers in order, each with the layers it may import.
-const LAYERS: [(&str, &[&str]); 14] = [
+const LAYERS: [(&str, &[&str]); 13] = [
     ("protocol", &[]),
     ("sim", &["protocol"]),
     ("check", &["protocol", "sim"]),
@@ -24,7 +24,6 @@ const LAYERS: [(&str, &[&str]); 14] = [
             "app", "article",
         ],
     ),
-    ("compat", &["protocol", "sim", "check", "text", "lesson", "share", "scene", "picture", "tools", "app"]),
 ];
 
 /// The crate roots, which belong to no layer.
@@ -49,12 +48,7 @@ fn violations(module: &Module) -> Vec<String> {
     }
     let crosses_layers = |mention: &Mention| {
         let target = mention.path.strip_prefix("crate::").and_then(|path| path.split("::").next());
-        let is_alias =
-            target == Some("compat") && matches!(mention.kind, Kind::Import { is_reexport: true, .. });
-        !is_alias
-            && target
-                .zip(allowed)
-                .is_some_and(|(target, allowed)| target != layer && !allowed.contains(&target))
+        target.zip(allowed).is_some_and(|(target, allowed)| target != layer && !allowed.contains(&target))
     };
     let is_core = !["ui", "worker"].contains(&layer) && inside != "main.rs";
     let is_impure = |mention: &Mention| {
@@ -88,9 +82,7 @@ fn features_never_see_the_whole_state() {
     let features =
         ["checker", "class", "course", "homework", "lab", "lecture", "measurement", "what_if", "worker"];
     for feature in features {
-        forbid(&[&format!("src/app/{feature}")], |_, mention| {
-            mention.has("AppState") || mention.has("Extension")
-        });
+        forbid(&[&format!("src/app/{feature}")], |_, mention| mention.has("AppState"));
     }
 }
 
@@ -100,13 +92,6 @@ fn few_files_add_methods_to_the_state() {
     let count =
         modules(&["src/app", "src/ui"]).iter().filter(|module| module.mentions.iter().any(is_impl)).count();
     assert!((1..=25).contains(&count), "{count}");
-}
-
-#[test]
-fn only_compat_reads_markup_links() {
-    forbid(&["src/app", "src/article", "src/lesson", "src/ui"], |path, mention| {
-        mention.has("Markup") && path != "src/lesson/mod.rs"
-    });
 }
 
 #[test]
@@ -222,32 +207,10 @@ fn lower_modules_do_not_name_their_higher_siblings() {
     }
 }
 
-/// The page installs no catalogue, so these functions would hide a lecturer's course.
+/// This function knows no course, so it would lose a lecturer's links and pictures.
 #[test]
-fn page_is_given_its_catalogue() {
-    let installed = ["Entry::find", "lesson::index", "lesson::starts", "lesson::parse", "LessonCache::full"];
-    let views =
-        ["home", "syllabus_view", "deck_lessons", "deck_progress", "scenario_groups", "learning_path"];
-    forbid(&["src/app", "src/ui"], |_, mention| {
-        installed.iter().any(|name| mention.has(name))
-            || mention.path.strip_prefix("crate::app::").is_some_and(|name| views.contains(&name))
-    });
-    // The syntax does not say whose method is called, so these go by the receiver's usual name.
-    for file in files(&["src/app", "src/ui"], &[".rs"]) {
-        let code = code(file.text.split("mod tests {").next().unwrap());
-        let calls = ["course.title()", "start.title()", ".ranked(query", "record.code("];
-        assert_eq!(calls.iter().find(|call| code.contains(**call)), None, "{}", file.path);
-    }
-}
-
-#[test]
-fn released_field_names_of_the_state_stay_in_the_root() {
-    forbid(&["src/app", "src/ui"], |path, mention| {
-        let is_root = path == "src/app/state.rs" || path.starts_with("src/app/root/");
-        !is_root
-            && mention.kind == Kind::Field
-            && ["hall", "errands", "shelf", "speech", "sheet"].contains(&&*mention.path)
-    });
+fn page_parses_lessons_with_its_catalogue() {
+    forbid(&["src/app", "src/ui"], |_, mention| mention.has("lesson::parse"));
 }
 
 #[test]
@@ -274,21 +237,8 @@ fn check_and_scene_match_on_protocols_only_in_their_protocol_folders() {
     forbid(&["src/check", "src/scene"], |path, mention| {
         let member = mention.path.split("::").skip_while(|name| *name != "Setup").nth(1);
         !path.contains("/protocols/")
+            && !path.contains("/lab")
             && member.is_some_and(|name| name.starts_with(char::is_uppercase) && name != "KEYS")
-    });
-}
-
-#[test]
-fn nothing_imports_a_deprecated_reexport() {
-    let renamed = modules(&["src/compat/renamed.rs"])[0];
-    let is_alias =
-        |name: &str| renamed.import(name).is_some_and(|path| path.rsplit("::").next() != Some(name));
-    assert!(is_alias("Errand"));
-    forbid(&["src", "cli", "xtask", "benches"], |_, mention| match &mention.kind {
-        // `Replica` is also the current name of two node types.
-        Kind::Import { name, is_reexport: false } if name == "Replica" => mention.has("protocol::Replica"),
-        Kind::Import { name, is_reexport: false } => name != "_" && is_alias(name),
-        _ => false,
     });
 }
 

@@ -1,7 +1,7 @@
 //! The tutorial for authors: its lessons pass, and its mistakes produce exactly the messages printed below them.
 
+use paxoscope::app::Route;
 use paxoscope::lesson::{Inline, Item, Lesson, parse, report, warnings};
-use paxoscope::share::{Route, parse_route};
 
 const TUTORIAL: &str = include_str!("../../docs/publishing.md");
 
@@ -50,7 +50,7 @@ fn complete_example_has_a_question_notes_and_a_linked_run() {
     assert_eq!(items().filter(|item| asks(item)).count(), 1);
     let links = links(&lesson);
     assert_eq!(links.len(), 1);
-    let Ok(Route::Run(run)) = parse_route(&links[0]) else { panic!("{}", links[0]) };
+    let Ok(Route::Run(run)) = links[0].parse::<Route>() else { panic!("{}", links[0]) };
     assert_eq!(run.setup, lesson.setup);
     let world = run.history().expect("the run replays").world().clone();
     let chosen = world.ledger().chosen_values();

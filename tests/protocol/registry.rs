@@ -1,5 +1,6 @@
 //! Every protocol supports playback, links, files, traces, diagrams and pictures.
 
+use paxoscope::app::Route;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::{NodeId, Setup, Value};
 use paxoscope::scene::{Knowledge, Lanes, Stretch, View, safety, spoken};
@@ -97,13 +98,8 @@ fn every_step_has_complete_narration() {
 #[test]
 fn diagrams_include_messages_sent_at_the_start() {
     let setup = Setup::usual("election").expect("a known protocol");
-    let mut history = History::new(Rc::new(setup));
-    let first = history.world().in_flight()[0].id;
-    history.act(&Event::Deliver(first)).expect("in flight");
-    let shown =
-        paxoscope::scene::diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history));
-    let sent_at_start = shown.flights.iter().filter(|flight| flight.sent == 0).count();
-    assert_eq!(sent_at_start, 20);
+    let world = paxoscope::sim::World::new(Rc::new(setup));
+    assert_eq!(world.in_flight().iter().filter(|packet| packet.sent_at == 0).count(), 20);
     assert!(text::has("kind-heartbeat"));
 }
 
@@ -171,12 +167,12 @@ fn declared_message_kinds_match_those_sent() {
 
 #[test]
 fn errors_implement_std_error_and_name_their_cause() {
-    use paxoscope::{check, protocol, share, sim};
+    use paxoscope::{check, protocol, sim};
     let errors: [(Box<dyn std::error::Error>, &str); 4] = [
         (sim::NotEnabled::NodeIsDown.into(), "down"),
         (protocol::ConfigError::Acceptors(12).into(), "12"),
         (check::Bounds::parse("crashes=many").unwrap_err().into(), "many"),
-        (share::parse_route("#/nowhere").unwrap_err().into(), "nowhere"),
+        ("#/nowhere".parse::<Route>().unwrap_err().into(), "nowhere"),
     ];
     for (error, cause) in errors {
         assert!(error.to_string().contains(cause), "{error}");

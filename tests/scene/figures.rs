@@ -17,7 +17,6 @@ fn is_inside(figure: &Illustration, shape: &Shape) -> bool {
     match shape {
         Shape::Line(from, to) => contains_point(from.x, from.y) && contains_point(to.x, to.y),
         Shape::Polygon(points) => points.iter().all(|at| contains_point(at.x, at.y)),
-        Shape::Bend(points) => points.iter().all(|at| contains_point(at.x, at.y)),
         Shape::Rect(rect, _) => {
             contains_point(rect.x, rect.y) && contains_point(rect.x + rect.width, rect.y + rect.height)
         }

@@ -1,10 +1,9 @@
 //! The geometry of the stage, at every step of every built-in lesson.
 
-use crate::common::lessons::{for_every_step, played};
+use crate::common::lessons::for_every_step;
 use crate::common::stage::{DUEL, LAPTOP, after};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::{Lanes, Medium, Rect, Size, StageLayout, StepGroup, Stretch, diagram};
-use paxoscope::text::Terms;
+use paxoscope::scene::{Medium, Rect, Size, StageLayout, StepGroup};
 use std::collections::BTreeMap;
 
 fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
@@ -63,14 +62,6 @@ fn cards_are_legible_beside_a_presented_grid_in_ci() {
 #[test]
 fn cards_with_buttons_are_legible_beside_a_presented_grid_in_ci() {
     assert_legible(Size { width: 1325.0, height: 744.0 }, Medium::Projector, 20.0);
-}
-
-#[test]
-fn refusal_is_shown_in_the_diagram() {
-    let history =
-        played(DUEL, "B prepares 9; deliver prepare B -> X; A prepares 8; deliver prepare A -> X, Y");
-    let diagram = diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history));
-    assert!(diagram.happenings.iter().any(|it| it.at == 4 && it.leaves.as_deref() == Some("8 < 9")));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::common::{ALL, Run, two};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::{Delivery, Ink, Knowledge, Lanes, Metrics, Shape, Size, Stretch, diagram, sketch};
+use paxoscope::scene::{Knowledge, Lanes, Stretch};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -132,23 +132,19 @@ fn slot_choice_is_known_only_after_a_quorum_or_a_decision() {
     }
 }
 
-/// One message arrived, one was lost and one is in flight. The sender sees the same stub for each.
+/// One message arrived, one was lost and one is in flight.
 #[test]
 fn sender_does_not_know_message_outcomes() {
+    use paxoscope::scene::Ink;
+    use paxoscope::scene::board::{Board, BoardInk, Story};
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
     let history = history(&run);
-    let mut diagram = diagram(&history, Terms::Standard, &Lanes::default(), Stretch::all(&history));
-    diagram.knowledge = Some(Knowledge::of(&history, run.node("A"), Terms::Standard));
-    let size = Size { width: 800.0, height: 300.0 };
-    let parts = sketch(&diagram, Metrics::fitting(30.0, size, diagram.lanes.len())).parts;
-    let lines = parts.iter().filter_map(|part| match (part.ink, &part.shape) {
-        (Ink::Flight(_, course), Shape::Line(from, to)) if course != Delivery::Tip => {
-            Some((part.is_unknown, (to.x - from.x).hypot(to.y - from.y).round()))
-        }
-        _ => None,
-    });
-    let (unknown, known): (Vec<_>, Vec<_>) = lines.partition(|line| line.0);
-    assert_eq!(unknown.len(), 4, "three prepares, and a promise that A has not received");
-    assert_eq!(known, [(false, 26.0); 3]);
+    let (knowledge, lanes) = (Knowledge::of(&history, run.node("A"), Terms::Standard), Lanes::default());
+    let story = Story { knowledge: Some(&knowledge), ..Story::new(&history, Terms::Standard, &lanes) };
+    let parts = Board::figure(&story, Stretch::all(&history)).drawing.parts;
+    let is_outcome =
+        |ink| matches!(ink, Ink::Board(BoardInk::Promise(_) | BoardInk::Lost(_) | BoardInk::InFlight(_)));
+    let outcomes: Vec<_> = parts.iter().filter(|part| is_outcome(part.ink)).collect();
+    assert!(outcomes.len() >= 3 && outcomes.iter().all(|part| part.is_unknown), "{outcomes:?}");
 }

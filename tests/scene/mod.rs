@@ -5,7 +5,6 @@ mod causes;
 mod marks;
 pub mod board;
 mod exhibits;
-mod diagram;
 mod figures;
 mod knowledge;
 mod ladder;

@@ -1,18 +1,19 @@
 //! Tests the generated questions about the next step: the correct answer matches the simulator, and the others do not.
 
 use crate::common::search::synod_experiments;
-use paxoscope::app::{Action, AppState, Problem, Progress};
+use paxoscope::app::{
+    AppState, Jump, Navigation, Playback, Problem, Progress, Quiz, Request, Route, Simulation, ViewChange,
+};
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::scene::{Prediction, Target, prediction, rule_name};
-use paxoscope::share::parse_route;
 use paxoscope::sim::{Event, History};
 use std::rc::Rc;
 
 fn opened(hash: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -26,7 +27,7 @@ fn questions_in(slug: &str) -> Vec<Prediction> {
         let session = state.session().expect("a run");
         let event = session.next_event();
         all.extend(event.and_then(|event| prediction(&session.history, session.terms, &event)));
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
     all
 }
@@ -115,7 +116,7 @@ fn later_step_is_a_wrong_answer() {
 #[test]
 fn no_question_is_generated_where_the_lesson_has_one() {
     let mut state = opened("#/lesson/two-proposers/20");
-    state.reduce(Action::Guess);
+    state.handle(Quiz::TogglePrediction);
     assert_eq!((state.guess, state.problem), (None, None));
 }
 
@@ -124,14 +125,14 @@ fn no_question_is_generated_where_the_lesson_has_one() {
 fn preview_stops_at_the_next_open_question() {
     let (mut state, mut asked) = (opened("#/lesson/two-proposers/0"), opened("#/lesson/two-proposers/0"));
     while !asked.keeps_secret() {
-        asked.reduce(Action::Step);
+        asked.handle(Playback::Step);
     }
     let events = asked.session().expect("a run").history.position();
     assert!(events > 10);
     assert_eq!([state.open_until(), asked.open_until()], [events; 2]);
-    asked.reduce(Action::Choose(1));
+    asked.handle(Simulation::Choose(1));
     assert!(asked.open_until() > events, "the question has been answered");
-    state.reduce(Action::Last);
+    state.handle(Jump::Last);
     assert_eq!(state.open_until(), usize::MAX, "no questions remain");
 }
 
@@ -196,13 +197,13 @@ fn correct_answer_position_varies() {
 fn answering_takes_the_step_and_shows_feedback_until_the_next() {
     let mut state = opened("#/lesson/duel/3");
     let before = state.session().expect("a run").history.position();
-    state.reduce(Action::Guess);
+    state.handle(Quiz::TogglePrediction);
     let right = state.guess.as_ref().expect("a question").prediction.right;
-    state.reduce(Action::Choose(right + 1));
+    state.handle(Simulation::Choose(right + 1));
     let guess = state.guess.as_ref().expect("the answer is revealed");
     assert_eq!((guess.given, guess.is_told), (Some(right), true));
     assert_eq!(state.session().expect("a run").history.position(), before + 1);
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!(state.guess, None);
 }
 
@@ -212,17 +213,17 @@ fn wrong_answer_links_to_a_run_where_it_is_correct() {
     let mut seen = 0;
     for stop in [5, 18] {
         let mut state = opened(&format!("#/lesson/duel/{stop}"));
-        state.reduce(Action::Guess);
+        state.handle(Quiz::TogglePrediction);
         let Some(guess) = state.guess.clone() else { continue };
         for (choice, answer) in guess.prediction.answers.iter().enumerate() {
             let mut state = state.clone();
-            state.reduce(Action::Choose(choice + 1));
+            state.handle(Simulation::Choose(choice + 1));
             let revealed = state.guess.as_ref().expect("the answer is revealed");
             assert!(choice != guess.prediction.right || revealed.consequence.is_none());
             let Some(address) = &revealed.consequence else { continue };
             let linked = opened(address);
             let mut follower = state.clone();
-            follower.reduce(Action::Go(parse_route(address).expect("an address")));
+            follower.handle(Navigation::Go(address.parse::<Route>().expect("an address")));
             assert_eq!(follower.guess, None, "leaving the run closes its question");
             let history = &linked.session().expect("a run").history;
             assert_eq!(Some(history.world().setup()), answer.setup.as_ref());
@@ -242,20 +243,20 @@ fn wrong_answer_links_to_a_run_where_it_is_correct() {
 /// The following step then delivers the selected message.
 #[test]
 fn question_prefers_the_selected_message() {
-    for answer in [Action::Step, Action::Choose(1)] {
+    for answer in [Request::Playback(Playback::Step), Request::Simulation(Simulation::Choose(1))] {
         let mut state = opened("#/sandbox");
-        state.reduce(Action::Choose(1));
+        state.handle(Simulation::Choose(1));
         let world = Rc::clone(state.session().expect("a run").history.world());
         let last = world.in_flight().last().expect("prepares are in flight").clone();
-        state.reduce(Action::Guess);
+        state.handle(Quiz::TogglePrediction);
         let of_next = state.guess.take().expect("a question").prediction;
-        state.reduce(Action::Select(Some(Target::Message(last.id))));
-        state.reduce(Action::Guess);
+        state.handle(ViewChange::Select(Some(Target::Message(last.id))));
+        state.handle(Quiz::TogglePrediction);
         let asked = Rc::clone(&state.guess.as_ref().expect("a question").prediction);
         assert_ne!(asked.event, of_next.event);
         assert_eq!(asked.event, Event::Deliver(last.id));
         assert!(asked.question.starts_with("What does A₃ do with prepare (1,A)"), "{}", asked.question);
-        state.reduce(answer);
+        state.handle(answer);
         assert!(state.guess.as_ref().expect("the answer is revealed").is_told);
         let session = state.session().expect("a run");
         assert_eq!(session.history.events().last(), Some(&Event::Deliver(last.id)));
@@ -271,47 +272,47 @@ fn question_falls_back_to_an_in_flight_message() {
         let steps = state.session().expect("a run").history.world().progress();
         let own =
             steps.into_iter().find(|event| matches!(event, Event::Act(..))).expect("a proposer can prepare");
-        state.reduce(Action::Do(own));
+        state.handle(Simulation::Do(own));
     }
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert!(matches!(state.session().expect("a run").next_event(), Some(Event::Act(..))));
-    state.reduce(Action::Guess);
+    state.handle(Quiz::TogglePrediction);
     let asked = state.guess.as_ref().expect("a question").prediction.event.clone();
     assert!(matches!(asked, Event::Deliver(_)), "{asked:?}");
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     assert_eq!(state.session().expect("a run").history.events().last(), Some(&asked));
 }
 
 #[test]
 fn stepping_reveals_the_answer_and_seeking_closes_the_question() {
     let mut state = opened("#/lesson/duel/3");
-    state.reduce(Action::Guess);
-    state.reduce(Action::Step);
+    state.handle(Quiz::TogglePrediction);
+    state.handle(Playback::Step);
     let guess = state.guess.as_ref().expect("the answer is revealed");
     assert_eq!((guess.given, guess.is_told), (None, true));
-    state.reduce(Action::Back);
+    state.handle(Jump::Back);
     assert_eq!(state.guess, None);
-    state.reduce(Action::Guess);
+    state.handle(Quiz::TogglePrediction);
     assert!(state.guess.is_some());
-    state.reduce(Action::Last);
+    state.handle(Jump::Last);
     assert_eq!(state.guess, None);
 }
 
 #[test]
 fn guess_at_the_end_of_a_run_reports_nothing_to_guess() {
     let mut state = opened("#/lesson/duel/0");
-    state.reduce(Action::Last);
-    state.reduce(Action::Guess);
+    state.handle(Jump::Last);
+    state.handle(Quiz::TogglePrediction);
     assert_eq!((state.guess.is_none(), state.problem), (true, Some(Problem::NothingToGuess)));
 }
 
 #[test]
 fn generated_question_counts_a_show_of_hands() {
     let mut state = opened("#/lesson/duel/3");
-    state.reduce(Action::Guess);
-    state.reduce(Action::Hands { item: None, choice: 1, by: 1 });
-    state.reduce(Action::Hands { item: None, choice: 0, by: -1 });
-    state.reduce(Action::Hands { item: None, choice: 9, by: 1 });
+    state.handle(Quiz::TogglePrediction);
+    state.handle(Quiz::Hands { item: None, choice: 1, by: 1 });
+    state.handle(Quiz::Hands { item: None, choice: 0, by: -1 });
+    state.handle(Quiz::Hands { item: None, choice: 9, by: 1 });
     let hands = &state.guess.as_ref().expect("a question").hands;
     assert_eq!(hands[..2], [0, 1]);
 }
@@ -319,10 +320,10 @@ fn generated_question_counts_a_show_of_hands() {
 #[test]
 fn opening_a_question_leaves_the_run_unchanged() {
     let mut state = opened("#/lesson/duel/3");
-    let run = |state: &AppState| (state.route(), state.session().expect("a run").run());
+    let run = |state: &AppState| (state.page.route(), state.session().expect("a run").run());
     let before = run(&state);
     for is_open in [true, false] {
-        state.reduce(Action::Guess);
+        state.handle(Quiz::TogglePrediction);
         assert_eq!(state.guess.is_some(), is_open);
         assert_eq!(run(&state), before);
     }

@@ -1,10 +1,10 @@
 //! Tests the TLA+ specification panel: its highlighted lines, notes and enabled actions.
 
-use paxoscope::app::{Action, AppState, Progress, TimeTab};
+use paxoscope::app::{AppState, Navigation, Progress, Route, TimeTab};
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{SpecSheet, spec_sheet};
-use paxoscope::share::{Route, default_cluster};
+use paxoscope::share::default_cluster;
 use paxoscope::sim::{Event, History, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -118,9 +118,9 @@ fn unavailable_actions_are_listed_with_a_reason() {
 fn specification_lesson_opens_the_specification_tab() {
     let mut state = AppState::new(Progress::default());
     assert_eq!(state.time.tab, TimeTab::Diagram);
-    state.reduce(Action::Go(Route::Lesson { slug: "specification".into(), stop: 0 }));
+    state.handle(Navigation::Go(Route::Lesson { slug: "specification".into(), stop: 0 }));
     assert_eq!((state.time.is_open, state.time.tab), (true, TimeTab::Spec));
-    state.reduce(Action::Go(Route::Home));
+    state.handle(Navigation::Go(Route::HOME));
     assert_eq!(state.time.tab, TimeTab::Diagram);
 }
 

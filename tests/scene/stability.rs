@@ -2,7 +2,7 @@
 
 use crate::common::stage::last;
 use crate::common::{ALL, Run, pmmc, two};
-use paxoscope::app::{Action, AppState, Progress};
+use paxoscope::app::{AppState, Navigation, Progress};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
 use paxoscope::scene::{Marks, Size, Stretch, Target, TokenState, journal, timeline, value_slot};
 use paxoscope::sim::{Event, History, MsgId};
@@ -25,7 +25,7 @@ fn value_keeps_its_colour_when_others_are_proposed() {
 /// Returns the values on all cards at a lesson stop, on a stage of this width.
 fn values(route: &str, width: f32) -> Vec<String> {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Arrive(route.to_owned()));
+    state.handle(Navigation::Arrive(route.to_owned()));
     let cards = last(&state.session().expect(route).history, Size { width, height: 800.0 }).nodes;
     let lines = cards.into_iter().flat_map(|placed| placed.card.lines);
     lines.filter_map(|line| Some(line.value?.text)).collect()

@@ -1,13 +1,12 @@
 //! Tests that the table form of the stage lists every node with its fields and every message with its actions.
 
-use paxoscope::app::{Action, AppState, Progress, TimeTab};
-use paxoscope::lesson::index;
+use paxoscope::app::{AppState, Jump, Navigation, Progress, Route, TimeTab, ViewChange};
+use paxoscope::lesson::Catalogue;
 use paxoscope::scene::{Verb, table};
-use paxoscope::share::{Route, parse_route};
 
 fn opened(hash: &str, progress: Progress) -> AppState {
     let mut state = AppState::new(progress);
-    state.reduce(Action::Go(parse_route(hash).expect(hash)));
+    state.handle(Navigation::Go(hash.parse::<Route>().expect(hash)));
     assert_eq!(state.problem, None, "{hash}");
     state
 }
@@ -33,9 +32,9 @@ fn table_uses_the_lessons_terms() {
 #[test]
 fn table_is_complete_for_every_lesson() {
     let mut state = opened("#/", Progress::default());
-    for entry in index() {
-        state.reduce(Action::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
-        state.reduce(Action::Last);
+    for entry in Catalogue::default().lessons() {
+        state.handle(Navigation::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
+        state.handle(Jump::Last);
         let session = state.session().expect("a run");
         let (view, world) = (session.view(), session.history.world());
         let table = table(&view);
@@ -54,10 +53,10 @@ fn table_is_complete_for_every_lesson() {
 fn table_mode_opens_the_journal_and_persists() {
     let mut state = opened("#/sandbox", Progress::default());
     assert_eq!(state.time.tab, TimeTab::Diagram);
-    state.reduce(Action::Table);
+    state.handle(ViewChange::ToggleTable);
     assert_eq!((state.progress.reads_tables, state.time.tab), (true, TimeTab::Log));
     let kept = Progress::from_text(&state.progress.to_text()).expect("saved progress parses");
     assert_eq!(opened("#/sandbox", kept).time.tab, TimeTab::Log);
-    state.reduce(Action::Table);
+    state.handle(ViewChange::ToggleTable);
     assert_eq!((state.progress.reads_tables, state.time.tab), (false, TimeTab::Diagram));
 }

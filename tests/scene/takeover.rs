@@ -77,7 +77,7 @@ fn sandbox_starts_in_standard_terms_and_switches_to_the_deck() {
         for expected in [Terms::Standard, deck, Terms::Standard] {
             let Page::Sandbox(sandbox) = &state.page else { panic!("a sandbox") };
             assert_eq!(sandbox.session.terms, expected);
-            state.apply(LayoutChange::ToggleTerms);
+            state.handle(LayoutChange::ToggleTerms);
         }
     }
 }

@@ -5,13 +5,13 @@
 use crate::common::runs::{linear_run, scheduled_events, tree};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use paxoscope::app::Route;
 use paxoscope::lesson;
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Numbering, Setup};
 use paxoscope::share::{
-    FileError, OWN_LINK, Route, RouteError, Run, default_cluster, parse_file, parse_itf, parse_link,
-    parse_own_link, parse_packed, parse_route, write_file, write_itf, write_link, write_own_link,
-    write_packed, write_route,
+    FileError, OWN_LINK, Run, default_cluster, parse_file, parse_itf, parse_link, parse_own_link,
+    parse_packed, write_file, write_itf, write_link, write_own_link, write_packed,
 };
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
@@ -55,7 +55,7 @@ fn corpus() -> &'static Corpus {
             ..usual.clone()
         };
         for setup in others() {
-            corpus.clusters.push(write_route(&Route::Sandbox((*setup).clone())));
+            corpus.clusters.push(Route::Sandbox((*setup).clone()).to_string());
             let run = Run::of(&tree(&setup, 5, 24), Terms::usual(&setup), None);
             corpus.links.push(write_link(&run).expect("the run fits in a link"));
             corpus.files.push(write_file(&run));
@@ -63,7 +63,7 @@ fn corpus() -> &'static Corpus {
         }
         for config in [usual, odd] {
             let setup = Rc::new(Setup::Synod(config.clone()));
-            corpus.clusters.push(write_route(&Route::Sandbox((*setup).clone())));
+            corpus.clusters.push(Route::Sandbox((*setup).clone()).to_string());
             for seed in 0..6 {
                 let mut history = tree(&setup, seed, 24);
                 history.set_name(history.cursor(), "name");
@@ -225,19 +225,19 @@ fn read((kind, base, mutations, noise): &Input) -> bool {
         6 => parse_itf(&text(&corpus.traces)).is_ok_and(|run| opens(&run)),
         _ => {
             let text = String::from_utf8_lossy(noise);
-            read_file(&text) | read_link(&format!("#/run/1{text}")) | parse_route(&text).is_ok()
+            read_file(&text) | read_link(&format!("#/run/1{text}")) | text.parse::<Route>().is_ok()
         }
     }
 }
 
 fn read_link(link: &str) -> bool {
-    match parse_route(link) {
+    match link.parse::<Route>() {
         Ok(_) => parse_link(link).is_ok_and(|run| opens(&run)),
         Err(error) => {
             // A route may start with any number of `#` signs, but a link has exactly one.
             if link.starts_with("#/run/") {
                 assert_eq!(
-                    RouteError::Link(parse_link(link).expect_err("the route is refused")),
+                    paxoscope::app::RouteError::Link(parse_link(link).expect_err("the route is refused")),
                     error,
                     "{link}"
                 );
@@ -249,11 +249,11 @@ fn read_link(link: &str) -> bool {
 
 /// Parses a sandbox address. An accepted cluster must be able to run, and its address must round-trip.
 fn read_cluster(address: &str) -> bool {
-    match parse_route(address) {
+    match address.parse::<Route>() {
         Ok(Route::Sandbox(setup)) => {
             History::new(Rc::new(setup.clone())).world().enabled();
-            let address = write_route(&Route::Sandbox(setup.clone()));
-            assert_eq!(parse_route(&address), Ok(Route::Sandbox(setup)), "{address}");
+            let address = Route::Sandbox(setup.clone()).to_string();
+            assert_eq!(address.parse::<Route>(), Ok(Route::Sandbox(setup)), "{address}");
             true
         }
         Ok(_) => false,

@@ -2,11 +2,11 @@
 
 use crate::common::cluster;
 use crate::common::runs::{line, linear_run, scheduled_events, tree};
+use paxoscope::app::{Route, RouteError};
 use paxoscope::protocol::synod::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 use paxoscope::protocol::{Act, ConfigError, Link, NodeId, Numbering, Setup, Timer, Value};
 use paxoscope::share::{
-    LINK_MAX, LinkError, LinkTooLong, Route, RouteError, Run, RunError, default_cluster, parse_link,
-    parse_route, write_link, write_route,
+    LINK_MAX, LinkError, LinkTooLong, Run, RunError, default_cluster, parse_link, write_link,
 };
 use paxoscope::sim::{Event, MomentId, MsgId, NotEnabled, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
@@ -172,9 +172,9 @@ fn link_parses_as_a_route() {
     let run = lesson();
     let link = write_link(&run).expect("the run fits in a link");
     let route = Route::Run(Box::new(run));
-    assert_eq!(parse_route(&link), Ok(route.clone()));
-    assert_eq!(parse_route(&link[1..]), Ok(route.clone()), "the # is optional");
-    assert_eq!(write_route(&route), link);
+    assert_eq!(link.parse::<Route>(), Ok(route.clone()));
+    assert_eq!(link[1..].parse::<Route>(), Ok(route.clone()), "the # is optional");
+    assert_eq!(route.to_string(), link);
 }
 
 #[test]
@@ -183,8 +183,8 @@ fn overlong_run_reports_its_link_length() {
     let Err(LinkTooLong { length }) = write_link(&run) else { panic!("10,000 events must not fit") };
     assert!((LINK_MAX + 1..10_000).contains(&length), "{length}");
     // The route falls back to the cluster's address.
-    let address = write_route(&Route::Run(Box::new(run)));
-    assert_eq!(parse_route(&address), Ok(Route::Sandbox(default_cluster())));
+    let address = Route::Run(Box::new(run)).to_string();
+    assert_eq!(address.parse::<Route>(), Ok(Route::Sandbox(default_cluster())));
 }
 
 #[test]
@@ -228,13 +228,13 @@ fn every_change_to_a_link_is_detected() {
 fn invalid_links_get_specific_errors() {
     assert_eq!(parse_link(""), Err(LinkError::Damaged));
     assert_eq!(parse_link("#/run/"), Err(LinkError::Damaged));
-    assert_eq!(parse_route("#/run"), Err(RouteError::Page("run".to_owned())));
-    assert_eq!(parse_route("#/run/x/y"), Err(RouteError::Link(LinkError::Damaged)));
+    assert_eq!("#/run".parse::<Route>(), Err(RouteError::Page("run".to_owned())));
+    assert_eq!("#/run/x/y".parse::<Route>(), Err(RouteError::Link(LinkError::Damaged)));
     let long = format!("#/run/1{}", "A".repeat(10_000_000));
     assert_eq!(parse_link(&long), Err(LinkError::TooLong(long.len())));
-    assert_eq!(parse_route(&long), Err(RouteError::Link(LinkError::TooLong(long.len()))));
+    assert_eq!(long.parse::<Route>(), Err(RouteError::Link(LinkError::TooLong(long.len()))));
     assert!(
-        matches!(parse_route(&"/".repeat(10_000_000)), Err(RouteError::Page(page)) if page.len() <= 4000)
+        matches!("a/".repeat(5_000_000).parse::<Route>(), Err(RouteError::Page(page)) if page.len() <= 4000)
     );
 }
 

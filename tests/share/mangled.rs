@@ -1,7 +1,7 @@
 //! Links that mail programs and course platforms have altered.
 
-use paxoscope::app::Section;
-use paxoscope::share::{escaped, parse_route};
+use paxoscope::app::{Route, Section};
+use paxoscope::share::escaped;
 
 fn mangled(clean: &str) -> Vec<String> {
     let ends =
@@ -16,7 +16,7 @@ fn mangled_links_open_the_same_page_as_clean_ones() {
         ["#/run/1uYDv6YOMRkkg", "#/lesson/duel/7", "#/own/XY9-_", "#/sandbox?acceptors=5&rejections=answered"]
     {
         for link in mangled(clean) {
-            assert_eq!(parse_route(&link).expect(&link), parse_route(clean).unwrap(), "{link}");
+            assert_eq!(link.parse::<Route>().expect(&link), clean.parse::<Route>().unwrap(), "{link}");
         }
     }
     for clean in ["#/learn", "#/reach/1:X,2:y,-"] {
@@ -24,12 +24,12 @@ fn mangled_links_open_the_same_page_as_clean_ones() {
             assert_eq!(Section::parse(&link).expect(&link).address(), clean);
         }
     }
-    assert_eq!(parse_route("#/lesson/Duel/7"), parse_route("#/lesson/duel/7"));
+    assert_eq!("#/lesson/Duel/7".parse::<Route>(), "#/lesson/duel/7".parse::<Route>());
 }
 
 #[test]
 fn repairs_never_guess() {
-    assert!(parse_route("#/run/1uYDv6YOMR").is_err() && parse_route("#/sandbox?aceptors=5").is_err());
+    assert!("#/run/1uYDv6YOMR".parse::<Route>().is_err() && "#/sandbox?aceptors=5".parse::<Route>().is_err());
     let value = "#/sandbox?protocol=attempt-1&servers=S1;S2;S3%20wants%20etc";
-    assert_ne!(parse_route(value).unwrap(), parse_route(&format!("{value}.")).unwrap());
+    assert_ne!(value.parse::<Route>().unwrap(), format!("{value}.").parse::<Route>().unwrap());
 }

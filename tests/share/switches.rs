@@ -1,12 +1,10 @@
 //! A disabled rule stays disabled in addresses, links, files and browser storage.
 
 use crate::common::synod_rules;
+use paxoscope::app::Route;
 use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
-use paxoscope::share::{
-    Route, Run, parse_file, parse_link, parse_packed, parse_route, write_file, write_link, write_packed,
-    write_route,
-};
+use paxoscope::share::{Run, parse_file, parse_link, parse_packed, write_file, write_link, write_packed};
 use paxoscope::sim::{History, RandomSchedule};
 use paxoscope::text::Terms;
 use std::rc::Rc;
@@ -24,8 +22,8 @@ fn run(setup: &Setup) -> Run {
 
 #[track_caller]
 fn assert_round_trips(setup: &Setup) {
-    let address = write_route(&Route::Sandbox(setup.clone()));
-    assert_eq!(parse_route(&address), Ok(Route::Sandbox(setup.clone())), "{address}");
+    let address = Route::Sandbox(setup.clone()).to_string();
+    assert_eq!(address.parse::<Route>(), Ok(Route::Sandbox(setup.clone())), "{address}");
     let run = run(setup);
     assert_eq!(run.setup.as_ref(), setup);
     let link = write_link(&run).expect("the run fits in a link");

@@ -1,10 +1,8 @@
 //! Many timed runs, and the figures that summarize them.
 
-use paxoscope::app::Location;
+use paxoscope::app::{Route, RouteError};
 use paxoscope::scene::measurement::{conditions, remarks, rows};
-use paxoscope::share::{
-    LinkError, RouteError, parse_cluster, parse_measurement, timing_error_words, write_measurement,
-};
+use paxoscope::share::{LinkError, parse_cluster, parse_measurement, timing_error_words, write_measurement};
 use paxoscope::sim::{Distribution, History, Measurement, NetworkPreset, Outcome, Schedule, Time, World};
 
 fn example(name: &str, variants: &[&str]) -> Measurement {
@@ -88,7 +86,7 @@ fn address_keeps_the_steps_before_the_clock_and_the_default_limit() {
 fn truncated_address_is_reported_as_damaged() {
     let code = write_measurement(&example("duel", &["loss: 5%"]));
     for length in 1..code.len() {
-        let location = format!("#/simulate/{}", &code[..length]).parse::<Location>();
+        let location = format!("#/simulate/{}", &code[..length]).parse::<Route>();
         assert_eq!(location, Err(RouteError::Link(LinkError::Damaged)));
     }
 }

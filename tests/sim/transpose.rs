@@ -1,10 +1,9 @@
 //! Replays a run on the rung above or below.
 
-use paxoscope::app::{Action, AppState, Page, Progress};
+use paxoscope::app::{AppState, Navigation, Page, Playback, Progress, Route, Simulation};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Act, NodeId, Setup, Timer};
-use paxoscope::scene::{Lanes, neighbour, neighbour_setup};
-use paxoscope::share::Route;
+use paxoscope::scene::{neighbour, neighbour_setup};
 use paxoscope::sim::{Event, History, transpose};
 use paxoscope::text::{Notation, Terms};
 use std::rc::Rc;
@@ -150,27 +149,26 @@ fn rejected_steps_are_listed() {
         let step = history.moment(history.line()[place]).step.as_ref().expect("a step");
         on_numbers.act(&step.event).expect("the event is enabled");
     }
-    let pair = neighbour(&on_numbers, Terms::Meling, &Lanes::default(), true).expect("a rung above");
+    let pair = neighbour(&on_numbers, Terms::Meling, true).expect("a rung above");
     let step = on_numbers.position() - 2;
     assert_eq!(pair.refused, [format!("Step {step}: S₂ executes m2")]);
     assert_eq!(pair.titles, ["Sequence numbers, unused", "Discard out-of-order messages"]);
-    assert!(pair.diagrams[1].length < pair.diagrams[0].length);
 }
 
 #[test]
 fn climbing_a_rung_keeps_the_run_and_can_be_undone() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Sandbox(Setup::usual("two-servers").expect("a rung"))));
+    state.handle(Navigation::Go(Route::Sandbox(Setup::usual("two-servers").expect("a rung"))));
     for _ in 0..4 {
-        state.reduce(Action::Step);
+        state.handle(Playback::Step);
     }
-    state.reduce(Action::Climb { is_above: true });
+    state.handle(Simulation::Climb { is_above: true });
     let key = |state: &AppState| state.session().expect("a run").history.world().setup().key();
     // The fourth step executed the request, which the next rung must order first.
     assert_eq!((key(&state), state.session().expect("a run").history.position()), ("send-accept", 3));
-    state.reduce(Action::Undo);
+    state.handle(Playback::Undo);
     assert_eq!(key(&state), "two-servers");
-    state.reduce(Action::Redo);
+    state.handle(Playback::Redo);
     assert_eq!(key(&state), "send-accept");
     assert!(matches!(&state.page, Page::Sandbox(sandbox) if sandbox.origin.is_none()));
 }

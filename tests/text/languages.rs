@@ -3,16 +3,18 @@
 use crate::common::cases::case;
 use crate::common::source::files;
 use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
-use paxoscope::app::{Action, AppState, LocaleSource, Page, PresenterReport, Progress};
+use paxoscope::app::{
+    AppState, LocaleSource, Navigation, Page, Playback, PreferenceChange, PresenterReport, Progress, Quiz,
+    Route,
+};
 use paxoscope::lesson::{
-    Choice, Entry, Item, Lesson, TRANSLATIONS, index, library, parse, run, start_library, starts,
+    Catalogue, Choice, Entry, Item, Lesson, TRANSLATIONS, library, parse, run, start_library,
 };
-use paxoscope::share::Route;
 use paxoscope::text::{
-    ENGLISH, Language, Met, Piece as Words, Term, code_lines, grouped, languages, mentions, say, speak,
-    spoken, tenths, terms, words_of,
+    ENGLISH, Language, Met, Piece as Words, Term, code_lines, grouped, languages, mentions, phrase, say,
+    speak, spoken, tenths, terms,
 };
-use paxoscope::tools::{Reply, WorkerRequest, begin, parse_reply, write_locale, write_request};
+use paxoscope::tools::{Reply, Task, begin, parse_reply, write_locale};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
@@ -84,9 +86,12 @@ fn every_language_has_the_same_messages_and_arguments_as_english() {
 #[test]
 fn every_lesson_and_scenario_has_a_title_in_every_language() {
     for Language { tag, .. } in languages().skip(1) {
-        let english: Vec<Entry> = index().chain(starts()).collect();
+        let english: Vec<Entry> =
+            Catalogue::default().lessons().chain(Catalogue::default().scenarios()).collect();
         assert!(speak(tag));
-        for (entry, old) in index().chain(starts()).zip(english) {
+        for (entry, old) in
+            Catalogue::default().lessons().chain(Catalogue::default().scenarios()).zip(english)
+        {
             let slug = entry.slug;
             assert_eq!(entry.language, tag, "titles.txt has no title for {slug}");
             assert!(!entry.title.is_empty() && !entry.summary.is_empty(), "{slug}");
@@ -111,7 +116,7 @@ fn every_line_of_pseudo_code_is_translated() {
         for line in &lines {
             let text = line.split('@').next().unwrap_or_default().trim_end();
             let indent = text.len() - text.trim_start().len();
-            let own = words_of(text).unwrap_or_else(|| panic!("code.txt of {tag} lacks \"{}\"", text.trim()));
+            let own = phrase(text).unwrap_or_else(|| panic!("code.txt of {tag} lacks \"{}\"", text.trim()));
             assert_eq!(own.len() - own.trim_start().len(), indent, "{own}");
         }
         speak(ENGLISH);
@@ -133,7 +138,7 @@ fn specification_comments_are_translated() {
     for Language { tag, .. } in languages().skip(1) {
         assert!(speak(tag));
         for line in &comments {
-            assert!(words_of(line).is_some(), "code.txt of {tag} lacks \"{line}\"");
+            assert!(phrase(line).is_some(), "code.txt of {tag} lacks \"{line}\"");
         }
         speak(ENGLISH);
     }
@@ -173,7 +178,6 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
                 question.choices.iter().map(|choice| (choice.is_right, &choice.facts, consequence(choice)));
             without_positions(&format!("{:?}", choices.collect::<Vec<_>>()))
         }
-        other => panic!("{other:?}"),
     };
     let parts = lesson.parts.iter();
     parts
@@ -187,8 +191,12 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
 #[test]
 fn german_is_complete() {
     speak("de");
-    let missing: Vec<&str> =
-        index().chain(starts()).filter(|entry| entry.text_language != "de").map(|entry| entry.slug).collect();
+    let missing: Vec<&str> = Catalogue::default()
+        .lessons()
+        .chain(Catalogue::default().scenarios())
+        .filter(|entry| entry.text_language != "de")
+        .map(|entry| entry.slug)
+        .collect();
     assert!(missing.is_empty(), "{missing:?} are in English only");
 }
 
@@ -239,12 +247,12 @@ fn no_original_has_changed_since_it_was_translated() {
 
 fn duel_at(stop: usize) -> AppState {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Lesson { slug: "duel".to_owned(), stop }));
+    state.handle(Navigation::Go(Route::Lesson { slug: "duel".to_owned(), stop }));
     state
 }
 
 fn choose(state: &mut AppState, tag: &str) {
-    state.reduce(Action::Speak(tag.to_owned(), LocaleSource::Person));
+    state.handle(PreferenceChange::Language(tag.to_owned(), LocaleSource::Person));
 }
 
 fn title(state: &AppState) -> String {
@@ -255,7 +263,7 @@ fn title(state: &AppState) -> String {
 #[test]
 fn switching_language_keeps_the_position_in_a_lesson() {
     let mut state = duel_at(20);
-    state.reduce(Action::Step);
+    state.handle(Playback::Step);
     let (at, title_before) = (state.session().expect("a run").history.cursor(), title(&state));
     let before = PresenterReport::of(&state).expect("a lesson is open");
     choose(&mut state, "de");
@@ -274,9 +282,9 @@ fn switching_language_keeps_the_position_in_a_lesson() {
 #[test]
 fn switching_language_translates_the_open_question_and_clears_the_problem() {
     let mut state = duel_at(4);
-    state.reduce(Action::Guess);
+    state.handle(Quiz::TogglePrediction);
     let asked = state.guess.clone().expect("a question").prediction;
-    state.reduce(Action::RunToTyped("nonsense".to_owned()));
+    state.handle(Playback::RunToTyped("nonsense".to_owned()));
     assert!(state.problem.is_some());
     choose(&mut state, "de");
     let now = state.guess.clone().expect("the question stays").prediction;
@@ -288,11 +296,11 @@ fn switching_language_translates_the_open_question_and_clears_the_problem() {
 #[test]
 fn address_has_the_language_only_if_it_was_chosen_explicitly() {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Speak("de-AT".to_owned(), LocaleSource::Browser));
+    state.handle(PreferenceChange::Language("de-AT".to_owned(), LocaleSource::Browser));
     assert_eq!((spoken(), state.address()), ("de", "#/".to_owned()));
-    state.reduce(Action::Speak("tlh".to_owned(), LocaleSource::Link));
+    state.handle(PreferenceChange::Language("tlh".to_owned(), LocaleSource::Link));
     assert_eq!(spoken(), "de", "an unsupported language is ignored");
-    state.reduce(Action::Speak("de".to_owned(), LocaleSource::Link));
+    state.handle(PreferenceChange::Language("de".to_owned(), LocaleSource::Link));
     assert_eq!(state.address(), "#/?lang=de");
     choose(&mut state, ENGLISH);
     assert_eq!(state.address(), "#/?lang=en");
@@ -300,7 +308,7 @@ fn address_has_the_language_only_if_it_was_chosen_explicitly() {
 
 #[test]
 fn worker_replies_in_the_pages_language() {
-    let refusal = || match begin(&write_request(1, &WorkerRequest::OwnSource("?"))) {
+    let refusal = || match begin(&Task::Open("?").write(1)) {
         paxoscope::tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
             Some(Reply::Failed(1, error)) => error.to_owned(),
             other => panic!("{other:?}"),

@@ -2,6 +2,7 @@
 //! message.
 
 use paxoscope::check::Property;
+use paxoscope::lesson::Catalogue;
 
 use crate::common::source::{File, Kind, files, pieces};
 use paxoscope::protocol::{FieldKey, MessageKind, NodeState, Phase, Role, Rule, Setup, Timer};
@@ -213,7 +214,7 @@ fn every_key_of_the_catalogue_is_used() {
     let patterns: Vec<&str> = literals.iter().copied().filter(|literal| is_pattern(literal)).collect();
     // The keys of scenario groups come from the scenario index.
     let groups: BTreeSet<String> =
-        paxoscope::lesson::starts().map(|start| format!("starts-{}", start.chapter)).collect();
+        Catalogue::default().scenarios().map(|start| format!("starts-{}", start.chapter)).collect();
     // The keys of a switch's options are built from the switch and the option.
     let raft = Setup::usual("raft").expect("a protocol");
     let options: BTreeSet<String> = crate::common::synod_rules()

@@ -12,19 +12,16 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// How the page is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Profile {
     /// Optimized, for publishing.
     Web,
     /// Unoptimized, for development.
     Quick,
     /// Like `Quick`, but without the lab, whose interpreter is slow to compile.
-    #[doc(hidden)]
     Starter,
 }
 
 /// A Cargo command that has yet to run, and the module that it will write.
-#[doc(hidden)]
 pub struct Compilation {
     pub cargo: Command,
     pub module: PathBuf,
@@ -71,7 +68,6 @@ impl Compilation {
 }
 
 /// Returns a Cargo command that runs in `root`.
-#[doc(hidden)]
 pub fn cargo(root: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root);

@@ -7,7 +7,6 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-#[doc(hidden)]
 pub use super::module::Module;
 pub use paxoscope_compile::{Profile, TARGET, has_target};
 

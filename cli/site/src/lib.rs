@@ -25,7 +25,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-#[doc(hidden)]
 pub use optimized_build::OptimizedBuild;
 #[cfg(feature = "publish")]
 pub use publish::{
@@ -36,7 +35,6 @@ pub use publish::{
 pub const SINGLE_FILE: &str = "paxoscope.html";
 
 /// The notices of everything that the page and the command contain.
-#[doc(hidden)]
 pub const LICENSES: &str = "licenses.txt";
 
 const INDEX: &str = "index.html";
@@ -103,7 +101,6 @@ impl Site {
 }
 
 /// Whether a file of a site is an article.
-#[doc(hidden)]
 pub fn is_article(name: &str) -> bool {
     name.starts_with("read/")
 }

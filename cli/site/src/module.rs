@@ -15,7 +15,6 @@ const BINDINGS: &str = "bindings.js";
 const BINARY: &str = "module.wasm";
 
 /// A WebAssembly module that a browser can load.
-#[doc(hidden)]
 #[derive(PartialEq)]
 pub struct Module {
     /// The JavaScript that instantiates it.

@@ -8,7 +8,6 @@ use serde_json::json;
 const SCRIPT: &str = include_str!("../../../static/optimized-build.js");
 
 /// The state of the build that follows an unoptimized page.
-#[doc(hidden)]
 pub enum OptimizedBuild<T> {
     Pending,
     Ready(T),
@@ -19,19 +18,16 @@ pub enum OptimizedBuild<T> {
 impl Site {
     /// Like [`Site::with_live_reload`], for an unoptimized page. Once the optimized build is ready, open pages run their
     /// workers on its module, and new visits get all of it.
-    #[doc(hidden)]
     pub fn with_optimized_build(self, optimized: OptimizedBuild<Site>) -> Result<Self> {
         self.with_live_reload()?.awaiting(optimized)
     }
 
     /// Like [`Site::with_optimized_build`], for the page without the lab. `static/reload.js` knows it by its name.
-    #[doc(hidden)]
     pub fn into_starter(self) -> Result<Self> {
         self.reloading_after("starter")?.awaiting(OptimizedBuild::Pending)
     }
 
     /// Adds the files that only an earlier page has. Its open tabs need them to start a worker.
-    #[doc(hidden)]
     #[must_use]
     pub fn succeeding(self, mut earlier: Site) -> Self {
         earlier.0.extend(self.0);

@@ -3,10 +3,10 @@
 use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
 use super::{Audience, CourseFolder, create};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use paxoscope::app::Route;
 use paxoscope::app::lecture::LectureChecker;
 use paxoscope::article::Edition;
 use paxoscope::lesson::Syllabus;
-use paxoscope::share::{Route, parse_route, write_route};
 
 /// Runs `new` on some files, and returns the course with its diagnostics and signs. Nothing in it may contain the word SECRET.
 pub(super) fn publish(files: &[(&str, &str)]) -> (Syllabus, Vec<String>) {
@@ -204,7 +204,7 @@ fn every_file_name_gives_a_route_that_leads_to_it() {
     assert_eq!((course.order.len(), found.len()), (names.len(), 0));
     for slug in course.order {
         let route = Route::Lesson { slug, stop: 0 };
-        assert_eq!(parse_route(&write_route(&route)), Ok(route));
+        assert_eq!(route.to_string().parse::<Route>(), Ok(route));
     }
 }
 

@@ -6,8 +6,9 @@ use super::lookup::Lookup;
 use super::paths::{extension, folded, is_index, is_markdown, slug_of, stem};
 use super::pictures;
 use super::privacy::Privacy;
-use paxoscope::lesson::{Destination, Entry, Reference, ReferenceSyntax, headings, parse, run};
-use paxoscope::share::{Route, parse_route, with_heading, write_route};
+use paxoscope::app::Route;
+use paxoscope::lesson::{Catalogue, Destination, Reference, ReferenceSyntax, headings, parse, run};
+use paxoscope::share::with_heading;
 use paxoscope_site::picture_name;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
@@ -114,9 +115,11 @@ impl<'a> Resolver<'a> {
 
     /// Resolves a link to a heading of the same lesson, or checks one to a route.
     fn within_page(&mut self, link: Link<'a>, anchor: &str) -> Option<Destination> {
-        match parse_route(anchor) {
+        match anchor.parse::<Route>() {
             Ok(Route::Lesson { slug, .. }) => {
-                if Entry::find(&slug).is_none() && self.files.iter().all(|file| file.slug != slug) {
+                if Catalogue::default().find(&slug).is_none()
+                    && self.files.iter().all(|file| file.slug != slug)
+                {
                     self.report_unknown(link, &slug);
                 }
                 None
@@ -138,7 +141,7 @@ impl<'a> Resolver<'a> {
             return None;
         }
         if candidates.first().is_some_and(|path| path.is_empty() || !path.contains('/') && is_index(path)) {
-            return is_note.then(|| Destination::Link(write_route(&Route::Home)));
+            return is_note.then(|| Destination::Link(Route::HOME.to_string()));
         }
         let is_inside =
             |file: &&LessonFile| candidates.iter().any(|folder| file.path.starts_with(&format!("{folder}/")));
@@ -179,7 +182,7 @@ impl<'a> Resolver<'a> {
         if target.manuscript.is_lecture {
             return Destination::Link(target.address());
         }
-        let route = |stop| write_route(&Route::Lesson { slug: target.slug.clone(), stop });
+        let route = |stop| Route::Lesson { slug: target.slug.clone(), stop }.to_string();
         // Obsidian writes `#Part#Heading` for a nested heading, and `#^id` for a paragraph.
         let anchor = anchor.rsplit('#').next().unwrap_or_default();
         if anchor.is_empty() || anchor.starts_with('^') {

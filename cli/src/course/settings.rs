@@ -6,9 +6,9 @@ use super::lesson_files::LessonFile;
 use super::paths::{covers, folded, slug_of, stem, with_slashes};
 use super::weights::Weights;
 use anyhow::{Result, anyhow};
-use paxoscope::app::{FIRST_LESSON, Progress, learning_path};
+use paxoscope::app::{FIRST_LESSON, Progress};
 use paxoscope::lesson::public::SpeakerNotes;
-use paxoscope::lesson::{Syllabus, decks, index};
+use paxoscope::lesson::{Catalogue, Syllabus, decks};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -200,8 +200,11 @@ impl Settings {
 
     /// Returns the listed lessons, followed by the remaining files.
     fn order(&self, own: &[LessonFile], diagnostics: &mut Vec<Diagnostic>) -> Vec<String> {
-        let known: Vec<&str> =
-            own.iter().map(|file| &*file.slug).chain(index().map(|entry| entry.slug)).collect();
+        let known: Vec<&str> = own
+            .iter()
+            .map(|file| &*file.slug)
+            .chain(Catalogue::default().lessons().map(|entry| entry.slug))
+            .collect();
         let mut order: Vec<&str> = Vec::new();
         let mut named: Vec<&str> = Vec::new();
         for spanned in &self.values.order {
@@ -278,7 +281,7 @@ impl Settings {
                 let hint = name_hint(
                     "built-in",
                     name,
-                    groups.iter().copied().chain(index().map(|entry| entry.slug)),
+                    groups.iter().copied().chain(Catalogue::default().lessons().map(|entry| entry.slug)),
                 );
                 let message = format!(
                     "\"{name}\" is not all, none, {} or the name of a built-in lesson.{hint}",
@@ -288,7 +291,7 @@ impl Settings {
             }
             slugs.extend(selected.into_iter().map(str::to_owned));
         }
-        (slugs.len() < index().count()).then_some(slugs)
+        (slugs.len() < Catalogue::default().lessons().count()).then_some(slugs)
     }
 
     fn error(&self, offset: usize, message: String) -> Diagnostic {
@@ -304,13 +307,18 @@ impl Settings {
 /// Returns the slugs of a group of built-in lessons, or of a single one.
 fn built_in_lessons(name: &str) -> Vec<&'static str> {
     if name == LEARN_PAXOS {
-        return learning_path(&Progress::default())
+        return Catalogue::default()
+            .learning_path(&Progress::default())
             .iter()
             .map(|lesson| lesson.entry.slug)
             .chain([FIRST_LESSON])
             .collect();
     }
-    index().filter(|entry| ["all", entry.deck, entry.slug].contains(&name)).map(|entry| entry.slug).collect()
+    Catalogue::default()
+        .lessons()
+        .filter(|entry| ["all", entry.deck, entry.slug].contains(&name))
+        .map(|entry| entry.slug)
+        .collect()
 }
 
 fn names_file(name: &str, file: &LessonFile) -> bool {

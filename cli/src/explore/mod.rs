@@ -146,7 +146,6 @@ impl Exploration<'_> {
             Violation::Invariant(invariant) => invariant.key().to_owned(),
             Violation::Stall => "stall".to_owned(),
             Violation::NoProgress => "no-progress".to_owned(),
-            _ => "violation".to_owned(),
         };
         self.line(&format!("{name} in {} steps ({search})", events.len()));
         if !events.is_empty() {

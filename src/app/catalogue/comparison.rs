@@ -19,7 +19,6 @@ pub(crate) const SCRIPTS: [(&str, &str); 4] = [
 ];
 
 /// A script, and the number of its moves that have been made.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComparedScript {
     pub(crate) moves: Vec<Move>,

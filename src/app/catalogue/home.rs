@@ -1,11 +1,10 @@
 //! The home page: the catalogue of decks, lessons and scenarios, with reading progress and search results.
 
 use super::search::Search;
-use crate::app::Progress;
 use crate::app::storage::progress::Reached;
+use crate::app::{Progress, Route};
 use crate::lesson::{Catalogue, Deck, Entry, decks};
 use crate::protocol::saturating_u32;
-use crate::share::{Route, parse_route};
 use crate::text::{say, spoken};
 
 /// The contents of the home page.
@@ -97,11 +96,11 @@ pub enum Reading {
 impl Home {
     /// Returns the entries, with matches in the title first and matches in the prose last. The site's own course comes before
     /// the rest.
-    pub(crate) fn ranked_in(&self, catalogue: Catalogue, query: &str) -> Vec<&HomeEntry> {
+    pub fn ranked(&self, catalogue: Catalogue, query: &str) -> Vec<&HomeEntry> {
         let search = Search::new(query);
         let mut entries: Vec<_> = self.entries().collect();
         entries.sort_by_cached_key(|entry| {
-            let is_in_course = entry.route.text().is_some_and(|slug| catalogue.is_in_course(slug));
+            let is_in_course = entry.route.slug().is_some_and(|slug| catalogue.is_in_course(slug));
             (
                 !is_in_course,
                 !search.is_in(&[&entry.title]),
@@ -174,7 +173,7 @@ impl Catalogue {
             let entry = HomeEntry {
                 title: say(&format!("start-{key}"), &[]),
                 summary: say(&format!("start-{key}-summary"), &[]),
-                route: parse_route(&format!("sandbox?{query}")).ok()?,
+                route: format!("sandbox?{query}").parse::<Route>().ok()?,
                 reading: None,
                 fails: Vec::new(),
                 part: None,

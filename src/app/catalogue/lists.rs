@@ -2,13 +2,11 @@
 
 use super::home::{count, deck_view, matching_entry, reading};
 use super::search::Search;
-use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, StartGroup};
+use crate::app::{Chapter, DeckView, HomeEntry, Progress, Reading, Route, StartGroup};
 use crate::lesson::{Catalogue, Deck, Entry};
-use crate::share::Route;
 
 /// The lessons of the site's own course.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct SyllabusView {
     /// The lessons in order. Consecutive lessons with the same `chapter` form one chapter.
     pub chapters: Vec<Chapter>,

@@ -4,7 +4,7 @@
 pub(crate) mod comparison;
 #[cfg(feature = "ui")]
 pub(crate) mod duel;
-pub(crate) mod home;
+pub mod home;
 pub(crate) mod search;
 pub(crate) mod section;
 pub(super) mod lists;

@@ -1,4 +1,4 @@
-//! The pages under the home page, and their addresses.
+//! The pages without a run, and their addresses.
 
 use crate::app::lecture::LectureRoute;
 use crate::app::{Jump, MeasurementPage, Playback, Request};
@@ -6,13 +6,16 @@ use crate::lesson::{Deck, PracticeRole, decks};
 use crate::share::{escaped, repaired, unescaped};
 use crate::text::say;
 
-/// A page under the home page.
+/// A page without a run.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub enum Section {
     /// The home page itself.
     #[default]
     Front,
+    /// All rungs of the ladder from one server to Multi-Paxos.
+    Ladder,
+    /// The glossary, with the selected term's key or an empty string.
+    Glossary(String),
     /// The Learn Paxos course.
     Learn,
     /// The course's optional part on Raft.
@@ -36,25 +39,18 @@ pub enum Section {
     /// A sheet of "Can this state happen?" problems, with its seed.
     Problems(u32),
     /// The form that writes the student's hand-in file.
-    #[doc(hidden)]
     HandIn,
     /// The list of lectures, an outline, or a lecture that has yet to arrive.
-    #[doc(hidden)]
     Lectures(LectureRoute),
     /// A thousand timed runs.
-    #[doc(hidden)]
     Measurement(MeasurementPage),
     /// "Can these Raft logs occur?", with each server's log as typed.
-    #[doc(hidden)]
     RaftLogs(Vec<String>),
     /// A sheet of those problems, with its seed.
-    #[doc(hidden)]
     RaftProblems(u32),
     /// Raft beside Multi-Paxos.
-    #[doc(hidden)]
     Compare(super::comparison::ComparedScript),
     /// The lecture decks, each of which builds Paxos in its own way.
-    #[doc(hidden)]
     Constructions,
 }
 
@@ -92,6 +88,10 @@ impl Section {
     /// Parses a URL fragment into a section.
     pub fn parse(hash: &str) -> Option<Self> {
         Some(match segments(&repaired(hash))[..] {
+            [""] => Section::Front,
+            ["ladder"] => Section::Ladder,
+            ["glossary"] => Section::Glossary(String::new()),
+            ["glossary", term] => Section::Glossary(term.to_owned()),
             ["learn"] => Section::Learn,
             ["learn", "raft"] => Section::Raft,
             ["learn", "test"] => Section::Test(1),
@@ -132,6 +132,9 @@ impl Section {
     pub fn address(&self) -> String {
         match self {
             Section::Front => "#/".to_owned(),
+            Section::Ladder => "#/ladder".to_owned(),
+            Section::Glossary(term) if term.is_empty() => "#/glossary".to_owned(),
+            Section::Glossary(term) => format!("#/glossary/{term}"),
             Section::Learn => "#/learn".to_owned(),
             Section::Raft => "#/learn/raft".to_owned(),
             Section::Test(seed) => format!("#/learn/test/{seed}"),
@@ -180,6 +183,7 @@ impl Section {
     #[cfg(feature = "ui")]
     pub(crate) fn page_address(&self) -> String {
         match self {
+            Section::Glossary(_) => "#/glossary".to_owned(),
             Section::Compare(_) => "#/compare".to_owned(),
             Section::Measurement(_) => "#/simulate".to_owned(),
             _ => self.address(),
@@ -190,6 +194,8 @@ impl Section {
     pub fn title(&self) -> String {
         let key = match self {
             Section::Front => "home-title",
+            Section::Ladder => "ladder-title",
+            Section::Glossary(_) => "glossary-title",
             Section::Learn => "learn-title",
             Section::Raft => "raft-title",
             Section::Test(_) => "test-title",

@@ -211,7 +211,6 @@ pub struct ChallengeView {
 
 /// The way in which a challenge has been completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ChallengeOutcome {
     /// The user has reached the goal.
     Solved,

@@ -13,7 +13,7 @@ mod search;
 
 use super::sandbox::guided_duel::new_sandbox;
 use super::worker::Worker;
-use super::{Alert, Challenge, Effect, Navigation, Page, Problem, TakenUp};
+use super::{Challenge, Effect, Navigation, Page, Problem, TakenUp};
 use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, SearchProgress};
 use crate::protocol::Setup;
 use crate::sim::{History, MomentId};
@@ -200,7 +200,7 @@ impl Checker {
             CheckAction::Close => self.is_open = false,
             CheckAction::Bound(key, text) => {
                 let error = self.bounds.set(key, &text).err();
-                return vec![error.map(Alert::Bounds).map_or(Effect::DismissError, Effect::alert)];
+                return vec![error.map(Problem::Bounds).map_or(Effect::DismissError, Effect::Fail)];
             }
             CheckAction::Look(goal) => self.goal = goal,
             CheckAction::Begin { is_from_now } => {
@@ -221,7 +221,7 @@ impl Checker {
             CheckAction::Refused(id, message) => {
                 if self.search.take_if(|search| search.id == id).is_some() {
                     self.finding.take_if(|finding| finding.state == SearchState::Searching);
-                    return vec![Effect::Fail(Problem::Refused(message))];
+                    return vec![Effect::Fail(Problem::Refused(message.to_string()))];
                 }
             }
             // The search falls back to the page's thread, unless it is there already.

@@ -39,7 +39,6 @@ pub(super) fn ballot_search_words(clusters: &[Setup]) -> String {
 }
 
 /// Describes the violation that the ballot search found, and its cluster.
-#[doc(hidden)]
 pub fn ballot_failure_words(violation: &Violation, setup: &Setup) -> String {
     failure_words(violation, say("ballots-found", &[("cluster", describe_cluster(setup).into())]))
 }

@@ -174,7 +174,7 @@ impl Classroom {
 fn shown_question(context: Context<'_>) -> Option<Shown> {
     let lesson = context.page.shown_lesson();
     let title = lesson
-        .map_or_else(|| say("nav-sandbox", &[]), |page| page.course.title_in(context.catalogue).to_owned());
+        .map_or_else(|| say("nav-sandbox", &[]), |page| page.course.title(context.catalogue).to_owned());
     if let Some(guess) = context.guess {
         let options = guess.prediction.answers.iter().map(|answer| answer.words.clone()).collect();
         return Some(Shown {

@@ -25,9 +25,7 @@ pub use tabs::ClassVisit;
 pub(crate) use votes::Votes;
 
 /// An action of a lecture with live questions.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ClassAction {
     /// Starts the class, or resumes the one that this browser has stored.
     Start(ClassVisit),

@@ -17,7 +17,6 @@ pub(super) struct Claim {
 }
 
 /// What a page knows about the class when it loads.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClassVisit {
     /// The key for a first room, if this tab has opened the lecturer's link.

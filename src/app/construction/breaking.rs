@@ -39,7 +39,6 @@ struct Finding {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct AttemptView {
     pub invitation: String,
     pub finding: Option<Status>,

@@ -12,7 +12,6 @@ use crate::text::{Notation, Terms, say};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct BeatView {
     pub beat: Rc<PlayedBeat>,
     pub title: String,
@@ -26,7 +25,6 @@ pub struct BeatView {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub enum Status {
     Bad(String),
     Good(String),
@@ -35,7 +33,6 @@ pub enum Status {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-#[doc(hidden)]
 pub enum RuleMark {
     Faulty,
     Removed,
@@ -45,7 +42,6 @@ pub enum RuleMark {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct RuleView {
     pub role: &'static str,
     pub text: &'static str,
@@ -53,7 +49,6 @@ pub struct RuleView {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct ChoiceView {
     pub text: &'static str,
     /// The slide that discusses it.
@@ -66,7 +61,6 @@ pub struct ChoiceView {
 
 /// A failure, and the rule that it has forced.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct RecapRow {
     pub problem: &'static str,
     pub repair: &'static str,

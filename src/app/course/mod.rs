@@ -19,7 +19,6 @@ use std::rc::Rc;
 
 /// A request about the course.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum CourseAction {
     /// Asks the missed questions and tasks of the open lesson again, or else those of the whole course.
     Review,
@@ -46,10 +45,8 @@ pub enum CourseAction {
     /// Replaces the scores by those that storage has.
     Restore(Scores),
     /// Stores the student's name and number.
-    #[doc(hidden)]
     Identify(Student),
     /// Downloads the hand-in file, dated with this ISO 8601 time.
-    #[doc(hidden)]
     Download(String),
 }
 

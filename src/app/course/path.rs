@@ -1,13 +1,11 @@
 //! The lessons of the course, with durations and progress.
 
 use crate::app::catalogue::home::reading;
-use crate::app::{Progress, Reading, Score, Scores};
+use crate::app::{Progress, Reading, Route, Score, Scores};
 use crate::lesson::{Catalogue, Entry};
-use crate::share::Route;
 
 /// A part of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CoursePart {
     /// From the consensus problem to a replicated log.
     Basics,
@@ -84,7 +82,6 @@ pub(crate) const RAFT_PATH: &[Listing] = &[
 ];
 
 /// A lesson of the Learn Paxos course.
-#[non_exhaustive]
 pub struct PathLesson {
     /// The lesson's index entry.
     pub entry: Entry,

@@ -3,8 +3,7 @@
 use super::{Studied, Study};
 use crate::app::lesson::cache::Library;
 use crate::app::lesson::task::Graded;
-use crate::app::{Context, Effect, LessonPage, Page};
-use crate::share::Route;
+use crate::app::{Context, Effect, LessonPage, Page, Route};
 use crate::sim::SeededRng;
 use crate::text::say;
 
@@ -18,7 +17,6 @@ pub(in crate::app) struct Review {
 }
 
 /// The question whose options are shuffled, with the seed.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OptionOrder(Option<(usize, u64)>);
 
@@ -87,7 +85,7 @@ impl Study {
         self.review = None;
         match context.page {
             Page::Lesson(page) if review.is_of_lesson => vec![Effect::ShowStop(page.course.last_stop())],
-            _ => vec![Effect::OpenSection(context.course_section())],
+            _ => vec![Effect::OpenRoute(Route::Section(context.course_section()))],
         }
     }
 

@@ -19,8 +19,6 @@ const RESPONSES_MAX: usize = 5_000;
 
 /// A student's work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct HandIn {
     #[serde(rename = "paxoscope-hand-in")]
     version: u32,
@@ -40,8 +38,6 @@ pub struct HandIn {
 /// A student's code for one stage of the lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct LabCode {
     /// The source.
     pub code: String,
@@ -52,8 +48,6 @@ pub struct LabCode {
 
 /// Why a text is not a usable hand-in file.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub enum HandInError {
     /// The text is blank.
     #[error("the file is empty")]
@@ -96,7 +90,6 @@ impl HandIn {
     }
 
     /// Parses a hand-in file.
-    #[doc(hidden)]
     pub fn parse(text: &str) -> Result<Self, HandInError> {
         #[derive(Deserialize)]
         struct Head {
@@ -128,13 +121,11 @@ impl HandIn {
     }
 
     /// The code for a stage, if the student has written any.
-    #[doc(hidden)]
     pub fn code(&self, stage: Stage) -> Option<&LabCode> {
         self.lab.get(stage.key())
     }
 
     /// A hash of everything but the student. It is the same for copies of one download.
-    #[doc(hidden)]
     pub fn hash_without_student(&self) -> u64 {
         let work = (&self.created, &self.lessons, &self.tests, &self.lab);
         FixedState::default().hash_one(serde_json::to_string(&work).expect("a hand-in file is serializable"))

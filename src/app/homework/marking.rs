@@ -17,7 +17,6 @@ use std::collections::BTreeMap;
 const MOVES_MAX: usize = 5_000;
 
 /// The questions and tasks of a course, ready for marking.
-#[doc(hidden)]
 pub struct AnswerKey {
     catalogue: Catalogue,
     /// Those that count come first. The others are needed to recognize their answers.
@@ -26,8 +25,6 @@ pub struct AnswerKey {
 }
 
 /// A lesson that has questions or tasks.
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct KeyLesson {
     /// The lesson's name in addresses.
     pub slug: &'static str,
@@ -42,8 +39,6 @@ pub struct KeyLesson {
 }
 
 /// A question or task.
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct KeyItem {
     /// The question or instruction.
     pub text: String,
@@ -60,8 +55,6 @@ pub struct KeyItem {
 
 /// A student's marks, without the lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct Marks {
     /// A mark for each item of each of the key's lessons. It is `None` if the student never got there.
     pub lessons: Vec<Vec<Option<ItemMark>>>,
@@ -75,8 +68,6 @@ pub struct Marks {
 
 /// An answer that could not be marked, by its place in the course as the student saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct Unmatched {
     /// The lesson's slug.
     pub lesson: String,
@@ -86,8 +77,6 @@ pub struct Unmatched {
 
 /// The mark for a question or task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct ItemMark {
     /// Whether the first answer is right.
     pub first: bool,
@@ -101,8 +90,6 @@ pub struct ItemMark {
 
 /// A reason to look at a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub enum Caveat {
     /// The item was worded differently when the student answered.
     Reworded,
@@ -116,7 +103,6 @@ pub enum Caveat {
 
 impl AnswerKey {
     /// Plays the lessons of a course, or those of Learn Paxos. An error comes with its lesson's slug.
-    #[doc(hidden)]
     pub fn new(course: Option<Syllabus>) -> Result<Self, (&'static str, LessonError)> {
         let catalogue = course.map(Catalogue::new).unwrap_or_default();
         let mut lessons = Vec::new();
@@ -134,44 +120,37 @@ impl AnswerKey {
     }
 
     /// The course's title, if the key is for a course folder.
-    #[doc(hidden)]
     pub fn course(&self) -> Option<&str> {
         self.catalogue.syllabus().map(|course| course.title.as_str())
     }
 
     /// The lessons that count, in teaching order.
-    #[doc(hidden)]
     pub fn lessons(&self) -> &[KeyLesson] {
         &self.lessons[..self.lessons.partition_point(|lesson| lesson.counts)]
     }
 
     /// Leaves the other lessons out of the marks.
-    #[doc(hidden)]
     pub fn count_only(&mut self, counts: impl Fn(&KeyLesson) -> bool) {
         self.lessons.iter_mut().for_each(|lesson| lesson.counts = counts(lesson));
         self.lessons.sort_by_key(|lesson| !lesson.counts);
     }
 
     /// The lesson that teaches each problem of the final test.
-    #[doc(hidden)]
     pub fn test_lessons() -> impl ExactSizeIterator<Item = &'static str> {
         exam_lessons()
     }
 
     /// The keys of the final tests, which other threads can generate before the files are marked.
-    #[doc(hidden)]
     pub fn tests(&self) -> &TestKeys {
         &self.tests
     }
 
     /// Whether only the test that belongs to a student's number counts.
-    #[doc(hidden)]
     pub fn has_personal_test(&self) -> bool {
         self.catalogue.has_personal_test()
     }
 
     /// The seeds of the tests that count in a file.
-    #[doc(hidden)]
     pub fn test_seeds(&self, file: &HandIn) -> impl Iterator<Item = u32> {
         let counts =
             |seed: &u32| !self.catalogue.has_personal_test() || file.student.test_seed() == Some(*seed);
@@ -184,7 +163,6 @@ impl AnswerKey {
     }
 
     /// Marks a file's answers.
-    #[doc(hidden)]
     pub fn mark(&self, file: &HandIn) -> Marks {
         let tests = self.test_seeds(file).map(|seed| self.mark_test(seed, &file.tests[&seed]));
         Marks {

@@ -17,7 +17,7 @@ pub use student::Student;
 pub use test_keys::TestKeys;
 
 use super::course::path::{PATH, RAFT_PATH};
-use super::{Download, Effect, LabRecord, Scores};
+use super::{Effect, LabRecord, Scores};
 use crate::lesson::{Catalogue, Entry};
 use crate::text::say;
 
@@ -62,6 +62,6 @@ pub(super) fn write_hand_in(
     let name = file.file_name();
     vec![
         Effect::Notify(say("hand-in-saved", &[("name", name.as_str().into())])),
-        Effect::Download { kind: Download::HandIn, name, text: file.to_json().into() },
+        Effect::Download { name, text: file.to_json().into() },
     ]
 }

@@ -5,8 +5,6 @@ use unicode_normalization::UnicodeNormalization;
 
 /// The name and number that a student has entered.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct Student {
     /// The full name.
     pub name: String,
@@ -19,7 +17,6 @@ impl Student {
     pub(crate) const LENGTH_MAX: usize = 100;
 
     /// Creates a student. Surrounding spaces are dropped.
-    #[doc(hidden)]
     pub fn new(name: &str, number: &str) -> Self {
         let tidy = |text: &str| text.trim().chars().take(Self::LENGTH_MAX).collect();
         Student { name: tidy(name), number: tidy(number) }
@@ -34,13 +31,11 @@ impl Student {
     }
 
     /// The number without case, spaces and punctuation, which people type inconsistently.
-    #[doc(hidden)]
     pub fn id(&self) -> String {
         self.number.nfkc().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
     }
 
     /// The seed of the student's own final test. Hand-in files depend on it, so it must never change.
-    #[doc(hidden)]
     pub fn test_seed(&self) -> Option<u32> {
         let id = self.id();
         (!id.is_empty()).then(|| super::responses::checksum([&id]))

@@ -9,12 +9,10 @@ type TestKey = Vec<usize>;
 
 /// The keys of the tests that have been generated, by their seeds.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct TestKeys(Mutex<BTreeMap<u32, Arc<OnceLock<TestKey>>>>);
 
 impl TestKeys {
     /// Returns a test's key. Each test is generated once.
-    #[doc(hidden)]
     pub fn get_or_generate(&self, seed: u32) -> TestKey {
         let key = Arc::clone(self.0.lock().expect("nothing panics under this lock").entry(seed).or_default());
         key.get_or_init(|| exam(seed).iter().map(|problem| problem.correct).collect()).clone()

@@ -1,7 +1,7 @@
 //! Sends the student's code to the worker, and shows the runs that fail.
 
 use super::{Lab, LabTab};
-use crate::app::{Alert, Effect, Page, Problem};
+use crate::app::{Effect, Page, Problem};
 use crate::check::lab::{Grade, LabReport, Requirement, diagnose};
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, limits};
@@ -79,24 +79,24 @@ impl Checks {
 
 impl Lab {
     /// The lab's pending worker request and its id.
-    pub(crate) fn request(&self) -> Option<(u32, Rc<str>)> {
+    pub fn request(&self) -> Option<(u32, Rc<str>)> {
         let checks = &self.checks;
         checks.request.clone().map(|request| (checks.id, request))
     }
 
     /// The number of times the lab's worker has been replaced.
-    pub(crate) fn worker_generation(&self) -> u32 {
+    pub fn worker_generation(&self) -> u32 {
         self.checks.generation
     }
 
     /// Changes whenever the lab's worker shows a sign of life.
-    pub(crate) fn report_count(&self) -> u32 {
+    pub fn report_count(&self) -> u32 {
         self.checks.reports
     }
 
     pub(super) fn begin_check(&mut self, config: Config, page: &mut Page) -> Vec<Effect> {
         if config.program().source().len() > limits::SOURCE {
-            return vec![Effect::alert(Alert::CodeTooLong)];
+            return vec![Effect::Fail(Problem::CodeTooLong)];
         }
         let setup = Setup::Script(config.clone());
         let run = write_packed(&Run::of_line(&History::new(Rc::new(setup)), Terms::Standard, None));

@@ -4,11 +4,11 @@
 //! the student keeps it; the address carries it instead.
 
 mod check;
-pub(super) mod record;
+pub mod record;
 mod replay;
 pub(super) mod view;
 
-use super::{Alert, Context, Download, Effect, Page, Sandbox, Session};
+use super::{Context, Effect, Page, Problem, Sandbox, Session};
 use crate::lesson::Catalogue;
 use crate::protocol::Setup;
 use crate::protocol::script::{Config, Stage, limits};
@@ -26,7 +26,6 @@ const HINTS: usize = 3;
 
 /// An action in the lab, or an event from its worker.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum LabAction {
     /// Replaces the text in the editor.
     Edit(Rc<str>),
@@ -62,7 +61,6 @@ pub enum LabAction {
 
 /// The view below the lab's stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LabTab {
     /// The short reference of the language and the host's functions.
     #[default]
@@ -74,7 +72,7 @@ pub enum LabTab {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lab {
+pub struct Lab {
     record: Rc<LabRecord>,
     /// `None` until the lab is first opened.
     editor: Option<Editor>,
@@ -148,7 +146,7 @@ impl Lab {
     }
 
     /// The student's saved work.
-    pub(crate) fn record(&self) -> &Rc<LabRecord> {
+    pub fn record(&self) -> &Rc<LabRecord> {
         &self.record
     }
 
@@ -170,7 +168,7 @@ impl Lab {
     /// Puts the saved code into the editor, if that shows the student's own.
     fn show_saved_code(&mut self, page: &mut Page, catalogue: Catalogue) -> Vec<Effect> {
         let Some(editor) = self.editor(page).filter(|editor| editor.is_own) else { return Vec::new() };
-        let saved = self.record.code_in(catalogue, editor.stage()).to_owned();
+        let saved = self.record.code(catalogue, editor.stage()).to_owned();
         self.edit_code(&saved, page, catalogue)
     }
 
@@ -184,7 +182,7 @@ impl Lab {
         };
 
         let record = &self.record;
-        let gives_away = record.code_in(catalogue, stage) == stage.starting_code();
+        let gives_away = record.code(catalogue, stage) == stage.starting_code();
         (!catalogue.shows_solutions() && gives_away && !record.has_passed(earlier)).then_some(earlier)
     }
 
@@ -201,7 +199,7 @@ impl Lab {
         if context.page.is_own_lab() && self.editor(context.page).map(Editor::stage) == Some(stage) {
             return Vec::new();
         }
-        let config = Config::new(self.record.code_in(context.catalogue, stage), stage);
+        let config = Config::new(self.record.code(context.catalogue, stage), stage);
         let is_same = |left: &Page| left.script().is_some_and(|script| script.program() == config.program());
         let left = self.left.as_deref().cloned().map(Page::Sandbox).filter(is_same);
         let page = left.unwrap_or_else(|| Page::Sandbox(empty_run(&config)));
@@ -233,7 +231,7 @@ impl Lab {
         let mut effects = Vec::new();
         if self.editor(page).is_none_or(|editor| editor.running.program() != config.program()) {
             let program = config.program();
-            let is_own = self.record.code_in(catalogue, program.stage()) == program.source();
+            let is_own = self.record.code(catalogue, program.stage()) == program.source();
             self.begin_editing(config, is_own, page);
             effects.push(Effect::ClosePanels);
         }
@@ -288,11 +286,7 @@ impl Lab {
             }
             LabAction::Download => {
                 let name = format!("{}.rhai", stage.key());
-                return vec![Effect::Download {
-                    kind: Download::Code,
-                    name,
-                    text: typed.program().source().into(),
-                }];
+                return vec![Effect::Download { name, text: typed.program().source().into() }];
             }
             LabAction::Solve | LabAction::Load(_) => {}
         }
@@ -351,7 +345,7 @@ impl Lab {
 pub(super) fn import_code(name: &str, source: &str, open: Option<Stage>) -> Vec<Effect> {
     let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
     if source.len() > limits::SOURCE {
-        return vec![Effect::alert(Alert::CodeTooLong)];
+        return vec![Effect::Fail(Problem::CodeTooLong)];
     }
     let config = Config::new(source, named.or(open).unwrap_or_default());
     Effect::show_run(Sandbox::imported(empty_run(&config).session))

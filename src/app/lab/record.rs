@@ -90,7 +90,7 @@ impl LabRecord {
     }
 
     /// The student's code for a stage.
-    pub(crate) fn code_in(&self, catalogue: Catalogue, stage: Stage) -> &str {
+    pub fn code(&self, catalogue: Catalogue, stage: Stage) -> &str {
         self.written(stage).unwrap_or(catalogue.starting_code(stage))
     }
 

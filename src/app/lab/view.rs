@@ -12,7 +12,6 @@ use std::rc::Rc;
 
 /// The lab's left pane.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
 pub struct LabView {
     /// The open stage.
@@ -20,7 +19,6 @@ pub struct LabView {
     /// The stages whose current code has passed.
     pub passed: Vec<Stage>,
     /// The stages whose solution has been shown.
-    #[doc(hidden)]
     pub solutions_shown: Vec<Stage>,
     /// Whether showing the solution would cost this stage's point.
     pub(crate) is_point_at_stake: bool,
@@ -46,7 +44,6 @@ pub struct LabView {
 
 /// The verdicts of the latest check.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct VerdictsView {
     /// How far the check is, in percent, while it runs.
     pub percent: Option<u32>,

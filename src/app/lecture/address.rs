@@ -7,7 +7,6 @@ use std::rc::Rc;
 const SHORT: &str = "short";
 
 /// Says where a lecture's source is. No name contains a dot, so the three forms cannot be confused.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LectureKey {
     /// A lecture of the site's course, or one of ours.
@@ -37,7 +36,6 @@ pub(crate) struct Cue {
 }
 
 /// A place in a lecture, such as `3/17a/1`. It does not depend on the length of the items before it.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bookmark {
     /// The title slide is item 0. In an address this is the item's number, and elsewhere its position.
@@ -60,7 +58,6 @@ impl Bookmark {
     }
 }
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LectureRoute {
     /// `#/lectures`

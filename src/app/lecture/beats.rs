@@ -2,8 +2,7 @@
 
 use super::Lectures;
 use crate::app::construction::{Attempt, AttemptView, BeatView, ConstructionAction, StageLink};
-use crate::app::{Context, Effect, Location, Page};
-use crate::share::Route;
+use crate::app::{Context, Effect, Page, Route};
 use crate::sim::History;
 
 impl Lectures {
@@ -51,8 +50,8 @@ impl Lectures {
     }
 
     /// The lesson at a location, if the running construction lists it.
-    pub(super) fn case_at(&self, location: &Location) -> Option<String> {
-        let Location::Route(Route::Lesson { slug, .. }) = location else { return None };
+    pub(super) fn case_at(&self, location: &Route) -> Option<String> {
+        let Route::Lesson { slug, .. } = location else { return None };
         self.player()?.lecture.construction()?.stage_of_case(slug).map(|_| slug.clone())
     }
 

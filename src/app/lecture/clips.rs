@@ -3,14 +3,13 @@
 use super::played::describe;
 use super::{LectureKey, Lectures, Offer};
 use crate::app::construction::BeatView;
-use crate::app::{Alert, Context, Effect, LessonPage, Section};
+use crate::app::{Context, Effect, LessonPage, Problem, Section};
 use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
 use crate::share::{LinkTooLong, OWN};
 use crate::text::{Label as _, say};
 use crate::tools::drafts;
 
 /// A way to add the open page.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Clip {
     Part,
@@ -36,7 +35,7 @@ impl Context<'_> {
             clips.push(Clip::Run);
         }
         clips.extend((self.shows_cluster() && self.page.script().is_none()).then_some(Clip::Sandbox));
-        match self.section {
+        match self.page.section() {
             Some(Section::Measurement(_)) => clips.push(Clip::Measurement),
             Some(section) if section.has_steps() => clips.push(Clip::Comparison),
             _ => {}
@@ -53,7 +52,7 @@ impl Context<'_> {
         match (clip, self.page.shown_lesson(), self.page.session()) {
             (Clip::Part | Clip::Lesson, Some(page), _) => {
                 let mut item =
-                    item(page.course.title_in(self.catalogue), Subject::Lesson, &lesson_address(page)?);
+                    item(page.course.title(self.catalogue), Subject::Lesson, &lesson_address(page)?);
                 if clip == Clip::Part {
                     let name = page.course.part_name(page.at().part);
                     item.show.set(Setting::From, Some(&name));
@@ -67,7 +66,7 @@ impl Context<'_> {
                 Ok(item(&session.history.world().setup().label(), subject, &link))
             }
             (_, _, None) => {
-                let section = self.section.map(|section| section.at_step(0)).unwrap_or_default();
+                let section = self.page.section().map(|section| section.at_step(0)).unwrap_or_default();
                 let subject = if clip == Clip::Measurement { Subject::Simulate } else { Subject::Compare };
                 Ok(item(&section.title(), subject, &section.address()))
             }
@@ -105,7 +104,7 @@ impl Lectures {
             return Vec::new();
         }
         let added = self.clipped(clip, context).and_then(|item| self.append_item(item, id, context));
-        vec![added.unwrap_or_else(|reason| Effect::alert(Alert::Warning(reason)))]
+        vec![added.unwrap_or_else(|reason| Effect::Fail(Problem::Warning(reason)))]
     }
 
     fn append_item(

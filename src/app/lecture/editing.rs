@@ -6,7 +6,7 @@ use super::item::Material;
 use super::played::PlayedLecture;
 use super::typing::{Field, with_typed_text};
 use super::{ItemView, LectureAction, LectureDialog, Lectures};
-use crate::app::{Alert, Context, Effect};
+use crate::app::{Context, Effect, Problem};
 use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
 use crate::lesson::pictures::Mention;
 use crate::lesson::{Catalogue, LENGTH_MAX};
@@ -18,7 +18,6 @@ use std::rc::Rc;
 const UNDO_MAX: usize = 100;
 
 /// A change to the selected item, unless it names another.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub enum LectureEdit {
     Type(Field, String),
@@ -42,7 +41,6 @@ pub enum LectureEdit {
     },
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum NewItem {
     Lesson(&'static str),
@@ -52,7 +50,6 @@ pub enum NewItem {
 }
 
 /// A picture that the page has stored under this name.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct NewPicture {
     pub name: String,
@@ -121,7 +118,7 @@ impl Lectures {
             edit => edit_item(&mut file.items[selected - 1], lecture, selected, edit),
         }
         if let Err(refusal) = self.save(id, &file, field, context) {
-            return Some(Effect::alert(Alert::Warning(refusal)));
+            return Some(Effect::Fail(Problem::Warning(refusal)));
         }
         self.selected = selected;
         notice
@@ -151,7 +148,7 @@ impl Lectures {
         self.dialog = None;
         // The dialog would cover a refusal. The outline asks for the descriptions too.
         if !refusals.is_empty() {
-            effects.push(Effect::alert(Alert::Warning(refusals.join(" "))));
+            effects.push(Effect::Fail(Problem::Warning(refusals.join(" "))));
         } else if !has_filled {
             effects.push(Effect::request(LectureAction::Toggle(LectureDialog::Pictures)));
         }
@@ -204,7 +201,7 @@ impl Lectures {
         if source.len() > LENGTH_MAX
             && let Err(error) = Lecture::parse(source)
         {
-            return Some(Effect::alert(Alert::Warning(error.message)));
+            return Some(Effect::Fail(Problem::Warning(error.message)));
         }
         self.revise(id, Some(source), Some(Field::Source), context);
         None
@@ -259,7 +256,7 @@ impl Lectures {
 
     /// The latest change that the page shows: one to the open outline, or a removal from the list.
     pub(crate) fn undoable_revision(&self, context: Context<'_>) -> Option<usize> {
-        let crate::app::Section::Lectures(route) = context.section? else { return None };
+        let crate::app::Section::Lectures(route) = context.page.section()? else { return None };
         self.revisions.iter().rposition(|revision| match route.key() {
             Some(key) => *key == LectureKey::Saved(revision.id.clone()),
             None => self.saved.get(&revision.id).is_none(),

@@ -10,7 +10,6 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// How far one press goes.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, strum::EnumString, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]
 pub enum Pace {

@@ -3,7 +3,7 @@
 use super::address::{LectureKey, LectureRoute};
 use super::played::{PlayedLecture, describe};
 use super::{Lectures, NewPicture};
-use crate::app::{Alert, Context, Effect};
+use crate::app::{Context, Effect, Problem};
 use crate::lesson::lecture::Lecture;
 use crate::lesson::lecture::addresses::{matching_files, redirected};
 use crate::lesson::{Catalogue, Destination};
@@ -11,7 +11,6 @@ use crate::protocol::saturating_u32;
 use crate::text::say;
 
 /// A lecture among several files.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct LectureFile {
     /// Its path in the dropped folder, or else its name.
@@ -47,7 +46,7 @@ impl Lectures {
     /// Saves a lecture from a file, and opens its outline.
     pub(in crate::app) fn import(&mut self, source: &str) -> Vec<Effect> {
         if let Err(error) = Lecture::parse(source) {
-            return vec![Effect::alert(Alert::Unreadable(describe(&error)))];
+            return vec![Effect::Fail(Problem::Refused(describe(&error)))];
         }
         self.selected = 0;
         let ids = self.saved.import([source].into_iter());
@@ -80,7 +79,7 @@ impl Lectures {
         // A notice would cover the refusals.
         if !refusals.is_empty() {
             refusals.splice(..0, (ids.len() > 1).then_some(opened));
-            effects.push(Effect::alert(Alert::Warning(refusals.join(" "))));
+            effects.push(Effect::Fail(Problem::Warning(refusals.join(" "))));
         } else if ids.len() > 1 {
             effects.push(Effect::Notify(opened));
         }

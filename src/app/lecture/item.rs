@@ -7,14 +7,13 @@ use super::played::describe;
 use super::reference::{Cited, locate, step_range};
 use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
-use crate::app::{Location, Page, PlayedLesson, Sandbox, Section};
+use crate::app::{Page, PlayedLesson, Route, Sandbox, Section};
 use crate::lesson::construction::Construction;
 use crate::lesson::lecture::{LectureItem, Located, Setting, Show, Subject};
 use crate::lesson::pictures::mentions;
 use crate::lesson::{Block, Inline, Item, LessonError};
 use crate::protocol::{Map, Setup, saturating_u32};
 use crate::scene::step_names;
-use crate::share::Route;
 use crate::text::say;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -258,14 +257,14 @@ impl Library<'_> {
             None => Pace::Normal,
         };
         let (mut excerpt, material) = match (subject, locate(subject, &address)?) {
-            (Subject::Lesson, Location::Route(route)) => {
+            (Subject::Lesson, route) => {
                 let mut cited = self.cite(&route, &address)?;
                 let parts = cited.parts(&item.show)?;
                 let whole = self.reword(&mut cited, item, &mut errors);
                 let title = title_or(&item.title, &whole.lesson.title);
                 (Excerpt::of_parts(&title, &whole, &parts), Material::Lesson(cited, parts))
             }
-            (Subject::Run, Location::Route(route)) => {
+            (Subject::Run, route) => {
                 let session = self.sandbox_at(&route, &address)?.session;
                 let count = session.history.line().len() - 1;
                 let steps = step_range(&item.show, count)?;
@@ -279,17 +278,17 @@ impl Library<'_> {
             {
                 return Err(item.line.error("lecture-no-room", &[]));
             }
-            (Subject::Sandbox, Location::Route(route)) => return self.live_sandbox(item, &route, &address),
-            (Subject::Simulate, Location::Section(section @ Section::Measurement(_))) => {
+            (Subject::Sandbox, route) => return self.live_sandbox(item, &route, &address),
+            (Subject::Simulate, Route::Section(section @ Section::Measurement(_))) => {
                 return Ok(PlayedItem {
                     material: Material::Measurement,
                     ..stepped_section(item, section, &address)?
                 });
             }
-            (Subject::Build, Location::Section(Section::Lectures(route))) => {
+            (Subject::Build, Route::Section(Section::Lectures(route))) => {
                 return beat(item, &route, &address);
             }
-            (Subject::Compare, Location::Section(section)) => {
+            (Subject::Compare, Route::Section(section)) => {
                 return stepped_section(item, section, &address);
             }
             _ => return Err(address.error("lecture-wrong-address")),

@@ -37,9 +37,10 @@ pub use views::ItemView;
 use super::construction::{Attempt, ConstructionAction, Places};
 use super::lesson::cache::Library;
 use super::{
-    CheckAction, Context, Download, Effect, ExportFormat, Jump, Location, Navigation, Page, Playback,
-    PlayedLesson, PresentationAction, Request, Section,
+    CheckAction, Context, Effect, ExportFormat, Jump, Navigation, Page, Playback, PlayedLesson,
+    PresentationAction, Request, Section,
 };
+use crate::app::Route;
 use crate::lesson::Item;
 use crate::lesson::lecture::Lecture;
 use crate::lesson::public::SpeakerNotes;
@@ -54,7 +55,6 @@ use std::rc::Rc;
 /// The slug of an item's lesson starts with this. No lesson of the catalogue has a dot in its slug.
 const SLUG_PREFIX: &str = "lecture.";
 
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub enum LectureAction {
     /// A page key was pressed.
@@ -91,7 +91,6 @@ pub enum LectureAction {
     FetchAgain,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Direction {
     Forward,
@@ -107,7 +106,6 @@ impl Direction {
     }
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum LectureDialog {
     Overview,
@@ -119,7 +117,6 @@ pub enum LectureDialog {
     Print,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Printout {
     #[default]
@@ -181,7 +178,6 @@ impl PlayedLesson {
 
 fn download(lecture: &PlayedLecture, source: &str, context: Context<'_>) -> Effect {
     Effect::Download {
-        kind: Download::Lesson,
         name: ExportFormat::Lesson.file_name(lecture.title()),
         text: lecture.portable(source, context.catalogue).into(),
     }
@@ -193,7 +189,7 @@ fn blank_lecture() -> String {
 
 impl From<LectureRoute> for Navigation {
     fn from(route: LectureRoute) -> Self {
-        Navigation::Go(Location::Section(Section::Lectures(route)))
+        Navigation::Go(Route::Section(Section::Lectures(route)))
     }
 }
 
@@ -218,7 +214,7 @@ impl From<LectureEdit> for Request {
 impl Lectures {
     /// The key of the lecture that the page shows, outlines or waits for.
     fn wanted(&self, context: Context<'_>) -> Option<LectureKey> {
-        match context.section {
+        match context.page.section() {
             Some(Section::Lectures(route)) => route.key().cloned(),
             _ => self.player().map(|player| player.lecture.key.clone()),
         }
@@ -349,7 +345,7 @@ impl Lectures {
         let lecture =
             current.unwrap_or_else(|| Rc::new(library.play_lecture(key, source, self.open.as_deref())));
         self.open = Some(Rc::clone(&lecture));
-        match (context.section, running) {
+        match (context.page.section(), running) {
             (Some(&Section::Lectures(LectureRoute::Slide(_, address))), _) | (_, Some(address)) => {
                 let lecture = if address.is_short { Rc::new(lecture.shortened()) } else { lecture };
                 let place = lecture.place_at(address);

@@ -243,7 +243,6 @@ impl Library<'_> {
 }
 
 /// Checks lectures for the command line.
-#[doc(hidden)]
 pub struct LectureChecker {
     catalogue: Catalogue,
     cache: LessonCache,
@@ -251,7 +250,6 @@ pub struct LectureChecker {
 
 impl LectureChecker {
     /// The lectures may refer to the lessons of this course.
-    #[doc(hidden)]
     pub fn new(course: Option<Syllabus>) -> Self {
         LectureChecker {
             catalogue: course.map(Catalogue::new).unwrap_or_default(),
@@ -260,7 +258,6 @@ impl LectureChecker {
     }
 
     /// Returns a description of the lecture's length, or its errors.
-    #[doc(hidden)]
     pub fn check(&mut self, source: &str) -> Result<String, Vec<LessonError>> {
         let mut library = Library::new(self.catalogue, &mut self.cache);
         let lecture = library.play_lecture(LectureKey::Named(String::new()), source.into(), None);

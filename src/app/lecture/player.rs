@@ -8,8 +8,8 @@ use super::{Direction, Lectures, SLUG_PREFIX};
 use crate::app::homework::responses::checksum;
 use crate::app::root::modes::Source;
 use crate::app::{
-    Context, Effect, Jump, KeyHint, LayoutChange, LessonPage, Location, Navigation, Page, Playback,
-    PlayedLesson, Request, Sandbox, Section, Session, Simulation, ViewChange,
+    Context, Effect, Jump, KeyHint, LayoutChange, LessonPage, Navigation, Page, Playback, PlayedLesson,
+    Request, Route, Sandbox, Section, Session, Simulation, ViewChange,
 };
 use crate::scene::has_exhibits;
 use crate::text::Terms;
@@ -83,7 +83,7 @@ impl Player {
     fn page(&self) -> Page {
         let kept = self.kept_page().cloned();
         match &self.item().venue {
-            Venue::Section(_) => Page::Home,
+            Venue::Section(section) => Page::Section(section.clone()),
             Venue::Beat(beat) => {
                 let slide = &beat.slides()[self.place.cue.step];
                 let terms = Terms::named(beat.construction.deck.key).unwrap_or_default();
@@ -155,7 +155,7 @@ impl Lectures {
         self.player().filter(|player| match (&player.item().venue, context.page) {
             (Venue::Lesson(_) | Venue::Beat(_), Page::Lesson(page)) => page.course.is_excerpt(),
             (Venue::Sandbox(_), Page::Sandbox(_)) => !context.is_in_what_if,
-            (Venue::Section(_), _) => context.section.is_some_and(Section::has_steps),
+            (Venue::Section(_), _) => context.page.section().is_some_and(Section::has_steps),
             _ => false,
         })
     }
@@ -227,7 +227,9 @@ impl Lectures {
                     page.is_on_path() && !page.is_to_be_told() && player.item().cues.contains(&answered);
                 Cue { is_answered, ..answered }
             }
-            None => Cue { step: context.section.and_then(Section::step).unwrap_or(0), is_answered: false },
+            None => {
+                Cue { step: context.page.section().and_then(Section::step).unwrap_or(0), is_answered: false }
+            }
         };
         let place = Bookmark { cue, page: slide, ..player.place };
         let page = Rc::new(context.page.clone());
@@ -246,16 +248,16 @@ impl Lectures {
         let player = self.player()?;
         let place = match navigation {
             Navigation::Return => player.place,
-            Navigation::Go(Location::Section(Section::Lectures(LectureRoute::Slide(key, address))))
+            Navigation::Go(Route::Section(Section::Lectures(LectureRoute::Slide(key, address))))
                 if *key == player.lecture.key && address.is_short == player.lecture.is_short =>
             {
                 player.lecture.place_at(*address)
             }
             // A slide's links to runs, and the class's own moves in a comparison, are detours.
-            Navigation::Go(Location::Route(crate::share::Route::Run(_)) | Location::WhatIf(..))
+            Navigation::Go(crate::app::Route::Run(_) | Route::WhatIf(..))
             | Navigation::Arrive(_)
             | Navigation::Explore => return None,
-            Navigation::Go(Location::Section(section)) if section.has_steps() => return None,
+            Navigation::Go(Route::Section(section)) if section.has_steps() => return None,
             Navigation::Go(location) => {
                 self.case = self.case_at(location);
                 self.player = None;
@@ -285,7 +287,7 @@ impl Lectures {
             }
             (_, Direction::Forward) => {
                 let ends_script =
-                    context.section.is_some_and(|section| section.at_step(usize::MAX) == *section);
+                    context.page.section().is_some_and(|section| section.at_step(usize::MAX) == *section);
                 ends_script || player.place.cue >= cues[cues.len() - 1]
             }
             (_, Direction::Back) => player.place.cue <= cues[0],
@@ -305,7 +307,7 @@ impl Lectures {
         };
         let lesson = context.page.shown_lesson();
         let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.course.lesson.parts.len());
-        let is_scripted = context.section.is_some() || lesson.is_some_and(LessonPage::follows_script);
+        let is_scripted = context.page.section().is_some() || lesson.is_some_and(LessonPage::follows_script);
         let leaves = |direction| match context.page {
             // The page keys leave a live sandbox at once.
             Page::Sandbox(_) if source == Source::PageKey => !awaits_prediction(context),

@@ -1,13 +1,13 @@
 //! Finds the lessons, parts and steps that an item refers to.
 
 use crate::app::lesson::cache::Library;
-use crate::app::{Location, PlayedLesson, Problem, Section};
+use crate::app::{PlayedLesson, Problem, Route, Section};
 use crate::lesson::lecture::{
     LectureItem, Located, Rewording, Setting, Show, Subject, Wording, passages, reworded,
 };
 use crate::lesson::{Anchors, LessonError};
 use crate::protocol::saturating_u32;
-use crate::share::{OWN, Route};
+use crate::share::OWN;
 use crate::text::{in_language, languages};
 use crate::tools::drafts;
 use std::ops::RangeInclusive;
@@ -26,7 +26,7 @@ pub(crate) struct Cited {
 }
 
 /// Parses an address, which may be a whole URL or only a name.
-pub(super) fn locate(subject: Subject, address: &Located) -> Result<Location, LessonError> {
+pub(super) fn locate(subject: Subject, address: &Located) -> Result<Route, LessonError> {
     let hash = match (address.text.find('#'), subject) {
         (_, Subject::Lecture) => return Err(address.error("lecture-nested")),
         (Some(start), _) => address.text[start..].to_owned(),
@@ -37,11 +37,11 @@ pub(super) fn locate(subject: Subject, address: &Located) -> Result<Location, Le
         (None, Subject::Build) => format!("#/build/{}", address.text),
         (None, Subject::Lesson) => {
             let slug = address.text.trim_end_matches(".md").to_owned();
-            return Ok(Location::Route(Route::Lesson { slug, stop: 0 }));
+            return Ok(Route::Lesson { slug, stop: 0 });
         }
     };
     match hash.parse().map_err(|error| address.line.report(Problem::Route(error).words()))? {
-        Location::Section(Section::Lectures(_)) if subject != Subject::Build => {
+        Route::Section(Section::Lectures(_)) if subject != Subject::Build => {
             Err(address.error("lecture-nested"))
         }
         location => Ok(location),

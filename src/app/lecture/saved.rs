@@ -7,7 +7,6 @@ use crate::lesson::lecture::Lecture;
 use crate::text::say;
 use std::rc::Rc;
 
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SavedLectures(Rc<str>);
 

@@ -11,7 +11,6 @@ use std::rc::Rc;
 
 /// The lectures in `static/lectures/`: our own, and then the decks' from the easiest to the hardest. They are fetched when
 /// they are needed.
-#[doc(hidden)]
 pub const READY_LECTURES: [&str; 8] =
     ["paxos", "multi-paxos", "raft", "marshall", "javed", "helwer", "meling", "krishnamurthy"];
 
@@ -72,7 +71,7 @@ impl Lectures {
 
     /// The paths that the page must fetch now.
     pub(crate) fn pending(&self, context: Context<'_>) -> Vec<String> {
-        let keys = match context.section {
+        let keys = match context.page.section() {
             Some(Section::Lectures(LectureRoute::List)) => {
                 READY_LECTURES.map(|name| LectureKey::Named(name.to_owned())).to_vec()
             }

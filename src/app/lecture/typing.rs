@@ -7,7 +7,6 @@ use crate::lesson::pictures::{Mention, mentions};
 use crate::lesson::{Passage, code_ranges};
 
 /// A text field of the outline. The numbers are indices within the selected item.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Field {
     /// The whole file.

@@ -5,7 +5,6 @@ use crate::lesson::lecture::{Setting, Show};
 use crate::protocol::Setup;
 use crate::scene::{GridKind, has_exhibits};
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]
 pub enum ItemView {

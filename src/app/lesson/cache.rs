@@ -3,9 +3,8 @@
 //! The catalogue holds lessons as Markdown, which is played when first opened. A scenario is a one-part lesson that opens in
 //! the sandbox at its final state.
 
-use crate::app::{LessonPage, Page, PlayedLesson, Problem, Sandbox, Session};
+use crate::app::{LessonPage, Page, PlayedLesson, Problem, Route, Sandbox, Session};
 use crate::lesson::Catalogue;
-use crate::share::Route;
 use crate::text::{Terms, in_english};
 use std::rc::Rc;
 
@@ -19,7 +18,7 @@ impl LessonCache {
     /// Returns a cache that already holds every built-in lesson and scenario, in English.
     pub fn full() -> Self {
         let mut cache = LessonCache::default();
-        let catalogue = Catalogue::installed();
+        let catalogue = Catalogue::default();
         in_english(|| {
             for entry in catalogue.lessons().chain(catalogue.scenarios()) {
                 cache.load(catalogue, entry.slug);
@@ -68,7 +67,7 @@ impl<'a> Library<'a> {
 
     /// Loads the lesson that a route needs, if any.
     pub(crate) fn load_for(&mut self, route: &Route) {
-        if let Some(slug) = route.text() {
+        if let Some(slug) = route.slug() {
             self.load(slug);
         }
     }
@@ -105,10 +104,13 @@ impl<'a> Library<'a> {
     pub(in crate::app) fn open(&mut self, route: &Route) -> Result<Page, Problem> {
         self.load_for(route);
         match route {
-            // The editor opens a lesson that is not built in.
-            Route::Home | Route::Own(_) => Ok(Page::Home),
-            Route::Ladder => Ok(Page::Ladder),
-            Route::Glossary(term) => Ok(Page::Glossary(term.clone())),
+            Route::Section(section) => Ok(Page::Section(section.clone())),
+            // The editor, the checker, the lab and *What if…* open these themselves.
+            Route::Own(_)
+            | Route::Challenge(_)
+            | Route::Experiment(_)
+            | Route::Lab(_)
+            | Route::WhatIf(..) => Ok(Page::default()),
             Route::Lesson { slug, stop } => self.open_lesson(slug, *stop).map(Page::Lesson),
             Route::Explore { slug, stop } => {
                 let lesson = self.open_lesson(slug, *stop)?;

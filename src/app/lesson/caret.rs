@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 /// A request about the caret of the lesson editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum EditorAction {
     /// The author has moved the caret to this line, counted from 1.
     MoveCaret(usize),
@@ -52,7 +51,6 @@ struct Caret {
 
 /// A request to focus the editor and select the caret's line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Selection {
     /// Distinguishes this request from earlier ones.
     pub serial: u32,
@@ -60,7 +58,6 @@ pub struct Selection {
 
 /// What the editor shows besides the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EditorView {
     /// The line of the caret, from 1.
     pub caret_line: usize,
@@ -77,7 +74,7 @@ pub struct EditorView {
 impl AppState {
     /// The editor, if it is open.
     pub fn editor(&self) -> Option<EditorView> {
-        let editor = &self.extension().editor;
+        let editor = &self.editor;
         let stop = self.page.shown_lesson().filter(|_| self.is_writing())?.stop;
         let caret = editor.caret.filter(|caret| caret.stop == stop);
         let stop_line = editor.stop_lines.get(stop).copied();
@@ -125,17 +122,17 @@ impl AppState {
     /// If the current stop is in the middle of `line`, returns the source with that line split there.
     fn source_split_at_stop(&self, line: usize) -> Option<String> {
         let page = self.page.shown_lesson()?;
-        let lines = &self.extension().editor.stop_lines;
+        let lines = &self.editor.stop_lines;
         let is_within =
             lines.get(page.stop..page.stop + 2) == Some(&[line; 2]) && self.author.mistake.is_empty();
         let done = lines.iter().take(page.stop + 1).filter(|other| **other == line).count();
         let source = split_line(&self.author.source, line, done).filter(|_| is_within)?;
-        let (course, _) = PlayedLesson::play(self.catalogue(), OWN, &source).ok()?;
+        let (course, _) = PlayedLesson::play(self.catalogue, OWN, &source).ok()?;
         (course.run.events == page.course.run.events).then_some(source)
     }
 
     fn select_line(&mut self, line: usize) {
-        let editor = &mut self.extension_mut().editor;
+        let editor = &mut self.editor;
         editor.selections += 1;
         let serial = editor.selections;
         self.move_caret(line, Some(Selection { serial }));
@@ -143,7 +140,7 @@ impl AppState {
 
     /// Places the caret, and goes to the last stop at or before its line.
     fn move_caret(&mut self, line: usize, selection: Option<Selection>) {
-        let lines = Rc::clone(&self.extension().editor.stop_lines);
+        let lines = Rc::clone(&self.editor.stop_lines);
         let Page::Lesson(page) = &mut self.page else { return };
         let stop = lines.iter().rposition(|start| *start <= line).unwrap_or(0);
         // A line may have several stops. Moving within it does not choose among them.
@@ -152,6 +149,6 @@ impl AppState {
             page.go(stop);
         }
         let stop = page.stop;
-        self.extension_mut().editor.caret = Some(Caret { line, stop, selection });
+        self.editor.caret = Some(Caret { line, stop, selection });
     }
 }

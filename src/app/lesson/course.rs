@@ -61,7 +61,7 @@ impl PlayedLesson {
     }
 
     /// The title in the current language, even if the text is untranslated.
-    pub(crate) fn title_in(&self, catalogue: Catalogue) -> &str {
+    pub(crate) fn title(&self, catalogue: Catalogue) -> &str {
         catalogue.find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
     }
 

@@ -1,13 +1,12 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
 
-use crate::app::Alert;
-use crate::app::Download;
 use crate::app::storage::drafts::Drafts;
 use crate::app::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedLesson};
+use crate::app::{Problem, Route};
 use crate::lesson::editing::stop_lines;
 use crate::lesson::public::SpeakerNotes;
 use crate::lesson::{LessonError, could_be_repaired, warnings};
-use crate::share::{OWN, OwnPlace, Route, public_source};
+use crate::share::{OWN, OwnPlace, public_source};
 use crate::text::say;
 use crate::tools::drafts;
 use std::rc::Rc;
@@ -84,14 +83,14 @@ impl AppState {
                 // A lesson that the user has only followed keeps its text and questions.
                 let followed = self.page.shown_lesson().filter(|page| page.is_on_path());
                 if let Some(page) = followed
-                    && let Some(entry) = self.catalogue().find(&page.course.lesson.slug)
+                    && let Some(entry) = self.catalogue.find(&page.course.lesson.slug)
                 {
                     return self.resume_draft(entry.source(), Some(page.stop));
                 }
                 let Some(session) = self.session() else { return };
                 match drafts::record(title, &session.history, session.terms) {
                     Ok(source) => self.resume_draft(&source, Some(0)),
-                    Err(reason) => self.alert(Alert::Lesson(reason)),
+                    Err(reason) => self.problem = Some(Problem::Refused(reason)),
                 }
             }
             AuthorAction::Edit(source) => {
@@ -102,10 +101,10 @@ impl AppState {
             AuthorAction::Resume(draft) => self.resume_draft(draft, Some(0)),
             AuthorAction::Toggle => self.author.is_open = !self.author.is_open,
             AuthorAction::Save => {
-                let name = self.extension().editor.file_name.clone();
+                let name = self.editor.file_name.clone();
                 let name = name.unwrap_or_else(|| ExportFormat::Lesson.file_name(title(&self.author.source)));
                 let source = Rc::clone(&self.author.source);
-                self.requests_mut().offer(Download::Lesson, name, source);
+                self.requests.offer(name, source);
             }
             AuthorAction::Link => {
                 self.show_link(&public_source(&self.author.source, SpeakerNotes::Omitted), false);
@@ -120,7 +119,7 @@ impl AppState {
                 self.author.link = Some(link.into());
                 self.author.link_has_notes = has_notes;
             }
-            Err(reason) => self.alert(Alert::Lesson(reason)),
+            Err(reason) => self.problem = Some(Problem::Refused(reason)),
         }
     }
 
@@ -134,7 +133,7 @@ impl AppState {
 
     fn resume_draft(&mut self, draft: &str, stop: Option<usize>) {
         self.author.is_open = true;
-        self.extension_mut().editor.begin_file();
+        self.editor.begin_file();
         self.store_draft(draft, "");
         self.play_draft(stop);
         if self.draft_error_line().is_some() {
@@ -144,7 +143,7 @@ impl AppState {
 
     /// The line of the draft's error, from 1.
     pub fn draft_error_line(&self) -> Option<usize> {
-        self.extension().editor.error_line.filter(|_| !self.author.mistake.is_empty())
+        self.editor.error_line.filter(|_| !self.author.mistake.is_empty())
     }
 
     /// Plays and shows the current draft. If a `stop` is asked for, a draft with errors opens without its faulty lines.
@@ -152,7 +151,7 @@ impl AppState {
         if let Some(course) = self.load_draft(stop.is_some()) {
             self.show_custom_lesson(course, stop);
         } else if !self.is_writing() {
-            self.alert(Alert::Lesson(self.author.mistake.to_string()));
+            self.problem = Some(Problem::Refused(self.author.mistake.to_string()));
         }
     }
 
@@ -167,7 +166,7 @@ impl AppState {
         let course =
             must_play.then(|| self.load_custom_lesson(&drafts::without_errors(&source)).ok()).flatten();
         self.author.mistake = describe(&error, &source).into();
-        let editor = &mut self.extension_mut().editor;
+        let editor = &mut self.editor;
         (editor.error_line, editor.warnings) = (Some(error.line), Rc::default());
         course
     }
@@ -178,16 +177,16 @@ impl AppState {
             Ok(course) => {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
-                self.extension_mut().editor.begin_file();
+                self.editor.begin_file();
                 self.show_custom_lesson(course, stop);
             }
             // A presentation hides the editor, so the class would see the lesson without its faulty lines.
-            Err(error) if self.presentation().is_on => {
+            Err(error) if self.presentation.is_on => {
                 let heading = say("problem-faulty-lesson", &[]);
-                self.alert(Alert::Lesson(format!("{heading}\n{}", describe(&error, source))));
+                self.problem = Some(Problem::Refused(format!("{heading}\n{}", describe(&error, source))));
             }
             Err(_) if stop.is_none() && could_be_repaired(source) => self.resume_draft(source, Some(0)),
-            Err(error) => self.alert(Alert::Lesson(describe(&error, source))),
+            Err(error) => self.problem = Some(Problem::Refused(describe(&error, source))),
         }
     }
 
@@ -200,12 +199,12 @@ impl AppState {
 
     /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
     pub(crate) fn open_custom_lesson(&mut self, route: &Route) -> Option<Route> {
-        let course = self.lesson_cache().course(OWN);
+        let course = self.lesson_cache.course(OWN);
         match route {
             Route::Own(place) => {
                 let here = Route::Lesson { slug: OWN.to_owned(), stop: place.stop };
                 if course.is_some_and(|course| *course.code == *place.code) {
-                    return Some(here).filter(|here| *here != self.route());
+                    return Some(here).filter(|here| *here != self.page.route());
                 }
                 // In the author's browser, the link leads to the draft, which has the notes.
                 let draft = self.author.draft_behind(&place.code);
@@ -214,7 +213,7 @@ impl AppState {
                         self.author.is_open = false;
                         self.import_lesson(&source, Some(place.stop));
                     }
-                    Err(reason) => self.alert(Alert::Lesson(reason)),
+                    Err(reason) => self.problem = Some(Problem::Refused(reason)),
                 }
             }
             // A URL without an embedded lesson refers to this tab's lesson if no link can hold it, and else to the latest draft.
@@ -242,25 +241,25 @@ impl AppState {
 
     /// Plays a lesson and caches it as the custom one.
     fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<PlayedLesson>, LessonError> {
-        let (course, warning) = PlayedLesson::play(self.catalogue(), OWN, source)?;
+        let (course, warning) = PlayedLesson::play(self.catalogue, OWN, source)?;
         let code = drafts::public_code(source).into();
         let course = Rc::new(PlayedLesson { code, own_source: source.into(), ..course });
         let warning = warning.iter().map(|problem| drafts::describe(problem, source));
-        let editor = &mut self.extension_mut().editor;
+        let editor = &mut self.editor;
         editor.warnings = warning.chain(warnings(source).iter().map(ToString::to_string)).collect();
         editor.stop_lines = stop_lines(source, &course.lesson).into();
         // The open run is saved while the cache still has its lesson.
         self.save_open_run();
-        self.lesson_cache_mut().put(Rc::clone(&course));
+        self.lesson_cache.put(Rc::clone(&course));
         Ok(course)
     }
 
     /// Shows a lesson at `stop`, or else at the current stop.
     fn show_custom_lesson(&mut self, course: Rc<PlayedLesson>, stop: Option<usize>) {
-        let warnings = self.extension().editor.warnings.join("\n");
+        let warnings = self.editor.warnings.join("\n");
         // While the author types, the editor lists them.
         if !warnings.is_empty() && (stop.is_some() || !self.author.is_open) {
-            self.alert(Alert::Warning(warnings));
+            self.problem = Some(Problem::Warning(warnings));
         }
         let shown = match &self.page {
             Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
@@ -276,8 +275,8 @@ impl AppState {
             self.open_companion(&left);
         }
         if shown.is_none() {
-            self.kept.put(left);
-            self.set_dialog(None);
+            self.kept.put(left, &mut self.lab);
+            self.dialog = None;
         }
     }
 }

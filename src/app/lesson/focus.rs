@@ -6,7 +6,6 @@ use crate::text::say;
 
 /// A part of a lesson's page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Focus {
     /// The network.
     Stage,

@@ -1,9 +1,8 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
 use crate::app::course::path::{PATH, RAFT_PATH};
-use crate::app::{Context, Page, Section};
+use crate::app::{Context, Page, Route, Section};
 use crate::lesson::{Catalogue, Entry, Item};
-use crate::share::{Route, parse_route};
 
 impl Context<'_> {
     /// Whether the next step leads from the last lesson of the course to its test.
@@ -50,7 +49,8 @@ impl Context<'_> {
             items.flat_map(|item| if let Item::Ask(question) = item { &question.choices[..] } else { &[] });
         let predicted = self.guess.and_then(|guess| guess.consequence.as_ref());
         let mut addresses = choices.map(|choice| &choice.consequence.address).chain(predicted);
-        matches!(route, Route::Run(_)) && addresses.any(|address| parse_route(address).as_ref() == Ok(route))
+        matches!(route, Route::Run(_))
+            && addresses.any(|address| address.parse::<Route>().as_ref() == Ok(route))
     }
 
     /// The page that lists the course: the home page of a site with its own, and otherwise Learn Paxos.

@@ -121,7 +121,6 @@ impl LessonPage {
 
 /// The state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TaskStatus {
     /// No move has been made.
     New,
@@ -143,7 +142,6 @@ pub enum TaskStatus {
 
 /// The view model of the current task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TaskView {
     /// The task's index among the part's items.
     pub item: usize,
@@ -152,7 +150,6 @@ pub struct TaskView {
     /// The number of hints to show.
     pub hints: usize,
     /// Whether *Show me* would give up the first try.
-    #[doc(hidden)]
     pub is_at_stake: bool,
 }
 
@@ -170,7 +167,6 @@ impl TaskStatus {
 
 /// A request about the current task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TaskAction {
     /// Shows the next hint.
     Hint,

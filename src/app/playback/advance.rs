@@ -64,13 +64,13 @@ impl AppState {
             // The end of *What if…* restores the record together with its run.
             _ => self.advance().cloned(),
         };
-        self.extension_mut().advance = advance;
+        self.advance = advance;
     }
 
     /// Returns the recorded advance, if it leads to the current moment.
     fn advance(&self) -> Option<&Advance> {
         let history = &self.session()?.history;
-        self.extension().advance.as_ref().filter(|advance| {
+        self.advance.as_ref().filter(|advance| {
             Rc::ptr_eq(&advance.setup, history.world().setup())
                 && advance.to == history.cursor()
                 && advance.start < history.position()
@@ -101,7 +101,7 @@ impl AppState {
             && sandbox.session.history.is_empty()
             && self.lab_stage().is_none()
         {
-            if self.player().is_some() && self.lectures().open_attempt(self.context()).is_none() {
+            if self.player().is_some() && self.lectures.open_attempt(self.context()).is_none() {
                 return say("lecture-sandbox-empty", &[]);
             }
             let can_step = sandbox.session.next_event().is_some();
@@ -137,7 +137,7 @@ impl AppState {
     pub fn on_the_way_from(&self, earlier: &AppState, start: usize, end: usize) -> AppState {
         let has_question =
             [self, earlier].iter().any(|state| state.current_question().is_some() || state.guess.is_some());
-        let is_told_ahead = self.presentation().is_on && self.page.shown_lesson().is_some() && !has_question;
+        let is_told_ahead = self.presentation.is_on && self.page.shown_lesson().is_some() && !has_question;
         let mut state = if is_told_ahead { self } else { earlier }.clone();
         if let Some((shown, actual)) = state.session_mut().zip(self.session()) {
             shown.history = actual.history.clone();
@@ -152,7 +152,7 @@ impl AppState {
     /// The time for which playback stays at the current moment, in milliseconds.
     pub fn dwell_ms(&self) -> u32 {
         let cursor = self.session().map(|session| session.history.cursor());
-        let has_just_moved = self.layout().moved_by_hand == cursor && self.extension().playhead.is_none();
+        let has_just_moved = self.layout().moved_by_hand == cursor && self.playhead.is_none();
         match (self.flow(), self.step_group().zip(self.view())) {
             // The next event would replace the caption of the user's own move at once.
             (Some(_), _) if has_just_moved => self.at_speed(super::pace::FAILURE_MS),

@@ -47,7 +47,7 @@ impl AppState {
             }
             session.history.came_from(from);
         });
-        self.extension_mut().layout.is_menu_closed = true;
+        self.layout.is_menu_closed = true;
         self.problem = problem.map(crate::app::Problem::NotEnabled);
     }
 
@@ -126,7 +126,7 @@ impl AppState {
     pub(crate) fn is_inside_round(&self) -> bool {
         let is_grouped = || {
             self.layout().preferences.by_round && self.page.is_inside_round()
-                || self.presentation().is_on
+                || self.presentation.is_on
                     && self.page.shown_lesson().is_some_and(LessonPage::is_inside_group)
         };
         self.guess.is_none()

@@ -12,9 +12,7 @@ use std::rc::Rc;
 const FRAME_STEPS_MAX: usize = 500;
 
 /// An action on the clock.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ClockAction {
     /// Opens or closes the panel. Opening it turns time on.
     TogglePanel,
@@ -35,12 +33,11 @@ impl AppState {
     /// The time on the stage's clock, if time is on.
     pub(crate) fn shown_time(&self) -> Option<Micros> {
         let world = self.session()?.history.world();
-        let playhead = self.extension().playhead.as_ref().filter(|stored| Rc::ptr_eq(&stored.world, world));
+        let playhead = self.playhead.as_ref().filter(|stored| Rc::ptr_eq(&stored.world, world));
         playhead.map(|current| current.time).or(world.time().map(Micros::from))
     }
 
     /// Whether the page offers to turn time on.
-    #[doc(hidden)]
     pub fn offers_time(&self) -> bool {
         let can_be_timed =
             self.session().is_some_and(|session| session.history.world().setup().can_be_timed());
@@ -77,7 +74,7 @@ impl AppState {
             match self.next_time() {
                 Some(time) if time > frame.until => {
                     let world = self.session().map(|session| Rc::clone(session.history.world()));
-                    self.extension_mut().playhead = world.map(|world| Playhead { world, time: frame.until });
+                    self.playhead = world.map(|world| Playhead { world, time: frame.until });
                     return;
                 }
                 Some(_)
@@ -96,18 +93,18 @@ impl AppState {
         if behind > Time::ZERO {
             session.act(&Event::Clock(ClockEvent::Wait(behind))).ok();
         }
-        self.extension_mut().playhead = None;
+        self.playhead = None;
     }
 
     pub(in crate::app) fn act_on_clock(&mut self, action: ClockAction) {
         let Some(world) = self.session().map(|session| Rc::clone(session.history.world())) else { return };
         match action {
-            ClockAction::TogglePanel if world.time().is_some() => self.extension_mut().is_clock_open ^= true,
+            ClockAction::TogglePanel if world.time().is_some() => self.is_clock_open ^= true,
             ClockAction::TogglePanel if self.offers_time() => {
                 let timing =
                     world.last_timing().cloned().unwrap_or_else(|| Timing::usual(world.setup()).into());
                 self.act_on_clock(ClockAction::Set(timing));
-                self.extension_mut().is_clock_open = true;
+                self.is_clock_open = true;
             }
             ClockAction::TogglePanel => {}
             ClockAction::Set(timing) => {
@@ -121,7 +118,7 @@ impl AppState {
             }
             ClockAction::TurnOff => {
                 self.apply_clock_event(ClockEvent::Stop);
-                self.extension_mut().is_clock_open = false;
+                self.is_clock_open = false;
             }
             ClockAction::Wait(duration) => self.wait(duration),
         }
@@ -133,7 +130,7 @@ impl AppState {
     }
 
     fn wait(&mut self, duration: Time) {
-        self.extension_mut().is_clock_open = false;
+        self.is_clock_open = false;
         self.catch_up_with_playhead();
         let Some(mut waiting) = self.session().and_then(|session| Waiting::new(session.history.world()))
         else {
@@ -158,8 +155,7 @@ impl AppState {
     }
 
     /// Whether the clock's panel is open.
-    #[doc(hidden)]
     pub fn is_clock_open(&self) -> bool {
-        self.extension().is_clock_open && self.shown_time().is_some()
+        self.is_clock_open && self.shown_time().is_some()
     }
 }

@@ -28,7 +28,7 @@ impl AppState {
                 session.history.remember();
                 session.seek(position);
             }),
-            Playback::Undo if self.section().is_some() => {
+            Playback::Undo if self.page.section().is_some() => {
                 self.with_context(Lectures::undo);
             }
             Playback::Undo => self.undo_or_redo(Sandbox::undone, History::undo),
@@ -110,7 +110,7 @@ impl AppState {
             return;
         }
         // An enlarged node would hide the step from the audience.
-        if self.presentation().is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
+        if self.presentation.is_seen() && self.page.lesson().is_some_and(LessonPage::is_on_path) {
             self.page.with_session(|session| session.selection = None);
         }
         if let Some(event) = self.guess.as_ref().and_then(|guess| guess.event_in(self.session()?)) {
@@ -145,7 +145,7 @@ impl AppState {
 
     /// Whether playback pauses here: at a result, where a question is decided, or before or after a task.
     fn is_at_playback_stop(&self) -> bool {
-        let is_at_lab_stop = self.session().is_some_and(|session| self.lab().is_at_stop(&session.history));
+        let is_at_lab_stop = self.session().is_some_and(|session| self.lab.is_at_stop(&session.history));
         if self.checker.is_at_finding(&self.page) || self.is_at_consequence_end() || is_at_lab_stop {
             return true;
         }
@@ -158,7 +158,6 @@ impl AppState {
     }
 
     /// Whether playback holds its next step back. A message must stay in flight while the user picks from its menu.
-    #[doc(hidden)]
     pub fn waits_for_menu(&self) -> bool {
         matches!(self.marks().selected, Some(Target::Message(_))) && !self.layout().is_menu_closed
     }
@@ -171,8 +170,8 @@ impl AppState {
             session.is_playing = true;
             session.history.remember();
         });
-        self.extension_mut().is_clock_open = false;
-        self.extension_mut().layout.is_menu_closed = true;
+        self.is_clock_open = false;
+        self.layout.is_menu_closed = true;
     }
 
     /// Starts the duel. A lesson moves to the sandbox first, because the duel departs from its script.
@@ -200,7 +199,7 @@ impl AppState {
 
     /// Whether playback has reached the end of a consequence. The scheduler would otherwise continue the run.
     pub(in crate::app) fn is_at_consequence_end(&self) -> bool {
-        self.page.is_sandbox_at(self.extension().consequence_end)
+        self.page.is_sandbox_at(self.consequence_end)
     }
 
     fn undo_or_redo(&mut self, across_runs: fn(&Sandbox) -> Option<Sandbox>, within_run: fn(&mut History)) {

@@ -1,8 +1,7 @@
 //! The heights of questions and tasks on a slide, in em. They match `hall.css`.
 
 use super::pages::{GAP, LINE, text_height};
-use crate::lesson::prose::Inline;
-use crate::lesson::prose::convert;
+use crate::lesson::Inline;
 use crate::lesson::{self, Question, Task};
 use crate::scene::typesetting::count;
 use crate::text::say;
@@ -11,8 +10,8 @@ use crate::text::say;
 const BUTTON_WIDTH: f32 = 4.2;
 const BUTTON_HEIGHT: f32 = 0.6;
 
-fn heading(key: &str, text: &[lesson::Inline], width: f32) -> f32 {
-    let content = [vec![Inline::Text(say(key, &[]) + " ")], convert(text)].concat();
+fn heading(key: &str, text: &[Inline], width: f32) -> f32 {
+    let content = [vec![Inline::Text(say(key, &[]) + " ")], text.to_vec()].concat();
     text_height(&[Inline::Strong(content)], width)
 }
 
@@ -20,7 +19,7 @@ fn heading(key: &str, text: &[lesson::Inline], width: f32) -> f32 {
 pub(super) fn open_question(question: &Question, width: f32) -> (usize, f32) {
     let in_columns = |columns: usize| {
         let answer = |choice: &lesson::Choice| {
-            text_height(&convert(&choice.text), width / count(columns) - BUTTON_WIDTH)
+            text_height(&choice.text.clone(), width / count(columns) - BUTTON_WIDTH)
         };
         let rows = question.choices.chunks(columns).map(|row| row.iter().map(answer).fold(LINE, f32::max));
         (columns, rows.map(|row| row + BUTTON_HEIGHT).sum::<f32>())
@@ -35,13 +34,13 @@ pub(super) fn open_question(question: &Question, width: f32) -> (usize, f32) {
 pub(super) fn answered_question(question: &Question, width: f32) -> f32 {
     let answers = question.choices.iter().filter(|choice| choice.is_right || !choice.facts.is_empty());
     let answer =
-        answers.map(|choice| text_height(&convert(&choice.text), width - BUTTON_WIDTH)).fold(LINE, f32::max);
+        answers.map(|choice| text_height(&choice.text.clone(), width - BUTTON_WIDTH)).fold(LINE, f32::max);
     heading("quiz-predict", &question.text, width) + answer + BUTTON_HEIGHT + GAP
 }
 
 /// Returns the height of a task with its restrictions or its explanation, and its buttons.
 pub(super) fn task(task: &Task, width: f32) -> f32 {
     let verdict = Inline::Strong(vec![Inline::Text(say("task-shown", &[]) + " ")]);
-    let explanation = text_height(&[vec![verdict], convert(&task.explanation)].concat(), width);
+    let explanation = text_height(&[vec![verdict], task.explanation.clone()].concat(), width);
     heading("task-label", &task.text, width) + explanation + LINE + BUTTON_HEIGHT + 2.0 * GAP
 }

@@ -1,6 +1,6 @@
 //! Estimates the height of a formula from its structure. Lengths are in em, and err on the high side.
 
-use crate::lesson::prose::MathStyle;
+use crate::lesson::MathStyle;
 use crate::lesson::typeset;
 use roxmltree::{Document, Node};
 

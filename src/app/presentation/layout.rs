@@ -10,7 +10,7 @@ use super::cards;
 use super::pages::{self, GAP, LINE};
 use super::slides::Slides;
 use crate::app::{LessonPage, Page, PlayedLesson, PresentationState, PresentationView};
-use crate::lesson::prose::Block;
+use crate::lesson::Block;
 use crate::lesson::{self, Item};
 use crate::protocol::{NodeSet, Role};
 use crate::scene::typesetting::count;
@@ -182,7 +182,7 @@ impl LessonPage {
     }
 
     /// The lesson's introduction, if this is the first part.
-    fn part_intro(&self) -> &[lesson::Block] {
+    fn part_intro(&self) -> &[Block] {
         if self.at().part == 0 { &self.course.lesson.intro } else { &[] }
     }
 
@@ -216,7 +216,7 @@ impl LessonPage {
     fn part_text(&self) -> String {
         let part = self.part();
         let prose = part.items.iter().filter_map(super::prose);
-        let mut text: String = self.part_intro().iter().chain(prose).map(lesson::Block::plain).collect();
+        let mut text: String = self.part_intro().iter().chain(prose).map(Block::plain).collect();
         for item in &part.items {
             let Item::Ask(question) = item else { continue };
             for choice in &question.choices {
@@ -468,7 +468,7 @@ impl BandHeights {
         let mut delayed_height = 0.0;
         for (index, item) in items.iter().enumerate() {
             let card_height = if let Item::Ask(question) = item {
-                let explanation = Block::Paragraph(lesson::prose::convert(&question.explanation));
+                let explanation = Block::Paragraph(question.explanation.clone());
                 let answered_height =
                     cards::answered_question(question, width) + pages::height(&[explanation], width);
                 wanted = wanted.max(answered_height);

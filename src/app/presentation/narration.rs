@@ -7,8 +7,8 @@
 use super::prose;
 use super::slides::blocks;
 use crate::app::{Context, LessonPage};
-use crate::lesson::prose::{Block, Inline};
-use crate::lesson::{self, Item, Part};
+use crate::lesson::{Block, Inline};
+use crate::lesson::{Item, Part};
 
 /// The words with which a request to watch begins. A lesson need not be in the page's language.
 const CUE_WORDS: [&str; 4] = ["Watch ", "Beobachte", "Achte ", "Sieh zu"];
@@ -44,8 +44,7 @@ impl Part {
     pub(super) fn delay(&self, item: usize) -> usize {
         let script = self.items[item + 1..].iter().take_while(|next| matches!(next, Item::Run(_)));
         let stops = script.map(Item::stop_count).sum();
-        let Some(block @ Block::Paragraph(_)) =
-            prose(&self.items[item]).filter(|_| stops > 0).map(Block::from)
+        let Some(block @ Block::Paragraph(_)) = prose(&self.items[item]).filter(|_| stops > 0).cloned()
         else {
             return 0;
         };
@@ -68,7 +67,7 @@ impl LessonPage {
     }
 
     /// The paragraph that is waiting for its script, and the one whose script has just ended.
-    fn delayed(&self, pacing: Pacing) -> [Option<&lesson::Block>; 2] {
+    fn delayed(&self, pacing: Pacing) -> [Option<&Block>; 2] {
         let delayed = (0..self.readable().len())
             .filter(|&item| pacing == Pacing::PictureFirst && self.part().delay(item) > 0);
         let waiting = delayed.clone().rfind(|&item| self.due(item, pacing) > self.stop);
@@ -77,7 +76,7 @@ impl LessonPage {
     }
 
     /// Like [`Self::story`], at either pacing.
-    pub(crate) fn story_with(&self, pacing: Pacing) -> (Vec<&lesson::Block>, bool) {
+    pub(crate) fn story_with(&self, pacing: Pacing) -> (Vec<&Block>, bool) {
         let (mut story, is_new) = self.story();
         let [waiting, released] = self.delayed(pacing);
         if released.is_some() && !is_new {
@@ -109,7 +108,7 @@ impl LessonPage {
         if let Some(first) = text.first_mut().filter(|_| released.is_some()) {
             (*first, _) = split_at_cue(first.clone());
         }
-        text.extend(waiting.and_then(|paragraph| split_at_cue(paragraph.into()).1));
+        text.extend(waiting.and_then(|paragraph| split_at_cue(paragraph.clone()).1));
         (text, is_new)
     }
 

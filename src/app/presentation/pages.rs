@@ -3,7 +3,7 @@
 //! Lengths are in em of the text's font size, and match `hall.css`.
 
 use super::formula;
-use crate::lesson::prose::{Block, Cell, Inline, MathStyle};
+use crate::lesson::{Block, Cell, Inline, MathStyle};
 use crate::scene::Size;
 use crate::scene::typesetting::{Font, count};
 
@@ -263,8 +263,7 @@ mod tests {
     }
 
     fn texts(blocks: Vec<Block>, used: f32) -> Vec<String> {
-        let plain =
-            |page: Vec<Block>| page.iter().map(|block| crate::lesson::Block::from(block).plain()).collect();
+        let plain = |page: Vec<Block>| page.iter().map(|block| block.plain()).collect();
         paginate(blocks, AREA, used).into_iter().map(plain).collect()
     }
 
@@ -291,10 +290,7 @@ mod tests {
         let pages = paginate(vec![Block::List(Some(1), vec![item(); 3])], AREA, 0.0);
         assert_eq!(pages[1], [Block::List(Some(3), vec![item()])]);
         let row = |text: &str| {
-            vec![Cell {
-                alignment: crate::lesson::prose::Alignment::Left,
-                content: vec![Inline::Text(text.into())],
-            }]
+            vec![Cell { alignment: crate::lesson::Alignment::Left, content: vec![Inline::Text(text.into())] }]
         };
         let pages =
             paginate(vec![Block::Table(["H", "a", "b"].map(row).into())], Size { height: 3.5, ..AREA }, 0.0);

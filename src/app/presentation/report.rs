@@ -61,18 +61,18 @@ impl PresenterReport {
     /// Builds the report, or returns `None` if no run is open.
     pub fn of(state: &AppState) -> Option<Self> {
         Self::of_page(state)
-            .map(|report| state.lectures().report(report, state.part_heading(), state.context()))
+            .map(|report| state.lectures.report(report, state.part_heading(), state.context()))
     }
 
     fn of_page(state: &AppState) -> Option<Self> {
-        if let Some(crate::app::Section::Compare(script)) = state.section() {
-            return Some(script.report(state.address(), state.presentation().is_blank));
+        if let Some(crate::app::Section::Compare(script)) = state.page.section() {
+            return Some(script.report(state.address(), state.presentation.is_blank));
         }
         if let Some(page) = state.context().measurement() {
             return Some(page.report(
-                state.measuring().results(page),
+                state.measuring.results(page),
                 state.address(),
-                state.presentation().is_blank,
+                state.presentation.is_blank,
             ));
         }
         let (at, last) = state.step_and_last()?;
@@ -83,7 +83,7 @@ impl PresenterReport {
             Page::Lesson(page) => {
                 let lesson = &page.course.lesson;
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
-                trail.push(page.course.title_in(state.catalogue()).to_owned());
+                trail.push(page.course.title(state.catalogue).to_owned());
                 trail.extend(state.part_heading().map(str::to_owned));
                 notes.extend(page.part().notes.lines().filter(|line| !line.is_empty()).map(str::to_owned));
                 let task = page.task().and_then(|place| page.course.task(place));
@@ -94,8 +94,8 @@ impl PresenterReport {
                 );
                 next.extend(lesson.parts.get(page.at().part + 1).map(|part| part.title.clone()));
             }
-            _ if let Some(question) = state.what_if().title() => trail = vec![question],
-            _ => trail = state.lab().trail(&state.page).unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
+            _ if let Some(question) = state.what_if.title() => trail = vec![question],
+            _ => trail = state.lab.trail(&state.page).unwrap_or_else(|| vec![say("nav-sandbox", &[])]),
         }
         // At a part boundary, the next step is described by the next part's title.
         next.dedup();
@@ -112,7 +112,7 @@ impl PresenterReport {
             notes,
             question: prediction_question(state)
                 .or_else(|| lesson_question(state, state.current_question()?)),
-            is_blank: state.presentation().is_blank,
+            is_blank: state.presentation.is_blank,
         })
     }
 }
@@ -171,7 +171,7 @@ impl AppState {
         {
             return say("next-slide", &[]);
         }
-        if let Some(description) = self.lectures().describe_next_item(self.context()) {
+        if let Some(description) = self.lectures.describe_next_item(self.context()) {
             return description;
         }
         if let Some(lesson) = self.studied().filter(|_| self.has_point_at_stake()) {
@@ -202,7 +202,7 @@ impl AppState {
                 let events =
                     if let Some(slide) = next_slide.and_then(|cue| page.course.run.stops.get(cue.step)) {
                         slide.events - page.at().events
-                    } else if self.presentation().is_on {
+                    } else if self.presentation.is_on {
                         page.events_in_group()
                     } else {
                         stop.events - page.at().events
@@ -272,17 +272,16 @@ impl AppState {
     /// Presents a fresh copy of the open lecture on a 16:9 screen, and visits the state before each press.
     #[cfg_attr(not(feature = "ui"), expect(dead_code, reason = "only the page prints"))]
     pub(crate) fn rehearse(&self, visit: &mut dyn FnMut(&AppState)) {
-        let Some(lecture) = self.lectures().open(self.context()).cloned() else { return };
-        let lecture = if self.lectures().prints_short_route { Rc::new(lecture.shortened()) } else { lecture };
+        let Some(lecture) = self.lectures.open(self.context()).cloned() else { return };
+        let lecture = if self.lectures.prints_short_route { Rc::new(lecture.shortened()) } else { lecture };
         let mut state = self.clone();
-        *state.presentation_mut() = PresentationState { is_on: true, ..PresentationState::default() };
-        let extension = state.extension_mut();
-        extension.classroom = Classroom::default();
-        extension.what_if = WhatIf::default();
-        extension.origin = None;
-        extension.slides = Slides::default();
-        extension.layout = Layout { preferences: extension.layout.preferences, ..Layout::default() };
-        let effects = extension.lectures.start_afresh(lecture);
+        state.presentation = PresentationState { is_on: true, ..PresentationState::default() };
+        state.classroom = Classroom::default();
+        state.what_if = WhatIf::default();
+        state.origin = None;
+        state.slides = Slides::default();
+        state.layout = Layout { preferences: state.layout.preferences, ..Layout::default() };
+        let effects = state.lectures.start_afresh(lecture);
         state.perform(effects);
         state.handle(LectureAction::Go(Bookmark::default()));
         let mut last = None;

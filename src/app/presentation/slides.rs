@@ -8,9 +8,8 @@ use crate::app::lecture::ItemView;
 use crate::app::{
     AppState, Effect, Exhibit, Jump, LayoutChange, LessonPage, Playback, Request, TaskStatus, ViewChange,
 };
-use crate::lesson::prose::convert;
-use crate::lesson::prose::{Block, Inline};
-use crate::lesson::{self, Item, Question};
+use crate::lesson::{Block, Inline};
+use crate::lesson::{Item, Question};
 use crate::scene::{self, ProofStep, Size, invitation};
 use crate::sim::MomentId;
 
@@ -83,10 +82,10 @@ pub(crate) struct Slide {
 struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool, Option<Exhibit>, Option<u32>);
 
 /// Converts a lesson's blocks, without the pictures, which replace the stage.
-pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a lesson::Block>) -> Vec<Block> {
+pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> Vec<Block> {
     blocks
         .into_iter()
-        .map(Block::from)
+        .cloned()
         .filter(|block| !block.is_picture() && *block != Block::Paragraph(Vec::new()))
         .collect()
 }
@@ -117,7 +116,6 @@ fn fits(text: &str, area: Size) -> bool {
 
 impl AppState {
     /// Describes the last steps in two lines of this width, in em.
-    #[doc(hidden)]
     pub fn caption(&self, width: f32) -> String {
         self.caption_within(Size { width, height: STEP })
     }
@@ -125,7 +123,7 @@ impl AppState {
     fn caption_within(&self, area: Size) -> String {
         match self.view().filter(|view| view.step.is_some() && self.shows_cluster()).zip(self.step_group()) {
             Some((view, group)) => {
-                let skipped = self.session().and_then(|session| self.what_if().skipped_at(&session.history));
+                let skipped = self.session().and_then(|session| self.what_if.skipped_at(&session.history));
                 let limit = scene::SENTENCES_MAX - usize::from(skipped.is_some());
                 let skipped = skipped.map(|text| format!(" {text}")).unwrap_or_default();
                 scene::caption(&view, &group, limit, &|text| fits(&format!("{text}{skipped}"), area))
@@ -137,7 +135,7 @@ impl AppState {
 
     pub(crate) fn slide_layout(&self) -> Option<SlideLayout> {
         let wants_grid = if self.exhibit().is_some() { Some(false) } else { self.layout().wants_grid };
-        let mut layout = self.extension().slides.layout(&self.page, *self.presentation(), wants_grid)?;
+        let mut layout = self.slides.layout(&self.page, self.presentation, wants_grid)?;
         if self.exhibit() == Some(Exhibit::Proof) {
             layout.band.height = STEP + pages::LINE;
         }
@@ -147,20 +145,19 @@ impl AppState {
     /// Returns the slide to show.
     pub(crate) fn slide(&self) -> Slide {
         let mut slides = self.slides();
-        slides.truncate(self.extension().slides.index + 1);
+        slides.truncate(self.slides.index + 1);
         slides.pop().unwrap_or_default()
     }
 
     /// Returns the index of the slide that is shown, and the number of slides at this stop.
-    #[doc(hidden)]
     pub fn slide_and_count(&self) -> (usize, usize) {
-        let count = if self.presentation().is_on { self.slides().len().max(1) } else { 1 };
-        (self.extension().slides.index.min(count - 1), count)
+        let count = if self.presentation.is_on { self.slides().len().max(1) } else { 1 };
+        (self.slides.index.min(count - 1), count)
     }
 
     pub(in crate::app) fn show_slide(&mut self, index: usize) {
-        self.extension_mut().slides.index = index;
-        self.extension_mut().slides.place = self.slide_place();
+        self.slides.index = index;
+        self.slides.place = self.slide_place();
     }
 
     /// Whether this is the last slide with feedback on the stop's question.
@@ -178,7 +175,7 @@ impl AppState {
         };
         let (index, count) = self.slide_and_count();
         let next = if is_ahead { Some(index + 1).filter(|&next| next < count) } else { index.checked_sub(1) };
-        let show = Effect::ShowSlide(next.filter(|_| !self.presentation().is_blank)?);
+        let show = Effect::ShowSlide(next.filter(|_| !self.presentation.is_blank)?);
         Some(if *request == Playback::Tick.into() { vec![show] } else { vec![show, Effect::Pause] })
     }
 
@@ -210,7 +207,7 @@ impl AppState {
 
     /// The words of the proof's current slide.
     pub(crate) fn proof_text(&self) -> Option<String> {
-        let is_shown = self.presentation().is_on && self.exhibit() == Some(Exhibit::Proof);
+        let is_shown = self.presentation.is_on && self.exhibit() == Some(Exhibit::Proof);
         is_shown.then(|| self.slide().text.iter().map(Block::plain).collect::<Vec<_>>().join("\n"))
     }
 
@@ -230,7 +227,7 @@ impl AppState {
 
     /// Starts at a new stop's first slide, or at its last one after a step back.
     pub(in crate::app) fn follow_slides(&mut self, is_back: bool) {
-        if self.slide_place() != self.extension().slides.place {
+        if self.slide_place() != self.slides.place {
             self.show_slide(if is_back { self.slide_and_count().1 - 1 } else { 0 });
         }
     }
@@ -244,11 +241,11 @@ impl AppState {
             return vec![Slide { card: Some(SlideCard::Prediction), ..Slide::default() }];
         }
         // An embedding page expects every `next` to take a step, so a frame's text scrolls instead.
-        if !self.presentation().is_on {
+        if !self.presentation.is_on {
             (layout.band.height, layout.body.height) = (f32::INFINITY, f32::INFINITY);
         }
         if let Some(slides) = self.proof_slides(&layout) {
-            return if self.presentation().is_on { slides } else { vec![merged(slides)] };
+            return if self.presentation.is_on { slides } else { vec![merged(slides)] };
         }
         let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
             return self.step_slides(&layout);
@@ -280,7 +277,7 @@ impl AppState {
                 slide.backdrop = backdrop;
             }
         }
-        if self.presentation().is_on { slides } else { vec![merged(slides)] }
+        if self.presentation.is_on { slides } else { vec![merged(slides)] }
     }
 
     fn step_slides(&self, layout: &SlideLayout) -> Vec<Slide> {
@@ -354,7 +351,7 @@ impl AppState {
         let width = layout.band.width;
         if !page.is_revealed(item) {
             let (columns, height) = cards::open_question(question, width);
-            let earlier = page.displaced_answer(item).filter(|_| self.presentation().is_on);
+            let earlier = page.displaced_answer(item).filter(|_| self.presentation.is_on);
             let pages = earlier.map(|answer| paginate(vec![answer], layout.band, 0.0)).unwrap_or_default();
             let answer = pages.into_iter().map(|feedback| Slide { feedback, ..Slide::default() });
             return answer
@@ -385,7 +382,7 @@ impl AppState {
             .map(|(_, format)| layout.text_area(format.enlarged().size.height));
         match area.filter(|area| area.height >= 4.0 * pages::LINE) {
             _ if text.is_empty() => Vec::new(),
-            Some(area) if ends_part && !has_picture && self.presentation().is_on => {
+            Some(area) if ends_part && !has_picture && self.presentation.is_on => {
                 text_slides(text, area, Backdrop::Grid)
             }
             _ => text_slides(text, layout.band, Backdrop::Picture),
@@ -434,7 +431,7 @@ impl LessonPage {
     fn has_picture(&self) -> bool {
         let is_new = |(index, item): (usize, &Item)| self.is_news(index) && item.is_picture();
         self.readable().iter().enumerate().any(is_new)
-            || self.stop == 0 && self.course.lesson.intro.iter().any(|block| Block::from(block).is_picture())
+            || self.stop == 0 && self.course.lesson.intro.iter().any(|block| block.is_picture())
     }
 
     fn has_only_text(&self) -> bool {
@@ -458,7 +455,7 @@ impl LessonPage {
         let Item::Ask(question) = &self.part().items[item] else { return None };
         let solution = Inline::Strong(vec![Inline::Text(self.feedback(item, question).solution)]);
         Some(Block::Paragraph(
-            [vec![solution, Inline::Text(" ".to_owned())], convert(&question.explanation)].concat(),
+            [vec![solution, Inline::Text(" ".to_owned())], question.explanation.clone()].concat(),
         ))
     }
 
@@ -494,7 +491,7 @@ impl LessonPage {
                 Inline::Text(format!("{rest} ")),
             ];
             if let Some((_, consequence)) = self.consequence(item) {
-                content.extend(convert(&consequence.text));
+                content.extend(consequence.text.clone());
                 if !consequence.address.is_empty() {
                     let text = vec![Inline::Text(invitation(&self.course.lesson.setup, &consequence.change))];
                     content.extend([
@@ -505,7 +502,7 @@ impl LessonPage {
             }
             content
         });
-        let explanation = [praise, convert(&question.explanation)].concat();
+        let explanation = [praise, question.explanation.clone()].concat();
         let mut blocks: Vec<Block> = [explanation].into_iter().chain(mistake).map(Block::Paragraph).collect();
         if self.answer(item).is_some() {
             blocks.reverse();
@@ -517,25 +514,25 @@ impl LessonPage {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::{PresentationAction, Progress, Simulation};
-    use crate::lesson::index;
+    use crate::app::{Navigation, PresentationAction, Progress, Simulation};
+    use crate::lesson::Catalogue;
 
     fn presented(address: &str) -> AppState {
         let mut state = AppState::new(Progress::default());
-        state.apply(crate::app::Action::Arrive(address.to_owned()));
+        state.handle(Navigation::Arrive(address.to_owned()));
         state.handle(Request::Presentation(PresentationAction::Present));
         state
     }
 
     /// Returns the letters and digits of some blocks, which do not depend on where a page ends.
     fn words<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> String {
-        let text: String = blocks.into_iter().map(|block| lesson::Block::from(block).plain()).collect();
+        let text: String = blocks.into_iter().map(|block| block.plain()).collect();
         text.chars().filter(|c| c.is_alphanumeric()).collect()
     }
 
     #[test]
     fn every_paragraph_of_a_lesson_is_on_a_slide() {
-        for slug in index().map(|entry| entry.slug) {
+        for slug in Catalogue::default().lessons().map(|entry| entry.slug) {
             let mut state = presented(&format!("#/lesson/{slug}/0"));
             let course = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").course);
             let mut shown = String::new();
@@ -570,7 +567,7 @@ mod tests {
         }
         for item in course.lesson.parts.iter().flat_map(|part| &part.items) {
             if let Item::Ask(question) = item {
-                assert!(shown.contains(&words([&Block::Paragraph(convert(&question.explanation))])));
+                assert!(shown.contains(&words([&Block::Paragraph(question.explanation.clone())])));
             }
         }
     }

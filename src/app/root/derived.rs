@@ -55,11 +55,11 @@ impl AppState {
         self.end_stranded_what_if();
         let effects = self.with_library(Lectures::follow);
         self.perform(effects);
-        let catalogue = self.catalogue();
-        let is_sharing = self.dialog() == Some(DialogKind::Share);
-        let effects = self.kept.extension.lab.follow(&mut self.page, is_sharing, catalogue);
+        let catalogue = self.catalogue;
+        let is_sharing = self.dialog == Some(DialogKind::Share);
+        let effects = self.lab.follow(&mut self.page, is_sharing, catalogue);
         self.perform(effects);
-        self.page.translate(&mut Library::new(catalogue, &mut self.shelf));
+        self.page.translate(&mut Library::new(catalogue, &mut self.lesson_cache));
         self.apply_terms();
     }
 
@@ -67,7 +67,7 @@ impl AppState {
     fn judge_run(&mut self, gesture: &Gesture) {
         let origin = gesture.origin.as_ref().map(|origin| origin.to);
         self.with_lesson(|study, page, scoring| study.follow_task(page, scoring, gesture.mover, origin));
-        self.kept.extension.study.follow_review(&self.page);
+        self.study.follow_review(&self.page);
         self.update_prediction(gesture.is_step);
         self.record_progress();
         self.follow_tour();
@@ -77,9 +77,9 @@ impl AppState {
 
     /// The slides come last, because their number depends on the caption of the recorded steps.
     fn update_pictures(&mut self, gesture: Gesture) {
-        self.kept.extension.round_bar.follow(self.page.session(), gesture.is_from_round_bar);
+        self.round_bar.follow(self.page.session(), gesture.is_from_round_bar);
         self.follow_why();
-        self.time.is_large = self.presentation().is_seen();
+        self.time.is_large = self.presentation.is_seen();
         self.time.follow_page(&self.page);
         self.record_advance(gesture.origin, gesture.takes_steps);
         self.follow_slides(gesture.is_back);
@@ -98,8 +98,8 @@ impl AppState {
             self.perform(hands);
         }
         self.with_context(Measuring::follow);
-        self.extension_mut().what_if.follow();
-        self.errands.forget_lost_requests(self.problem.as_ref());
+        self.what_if.follow();
+        self.requests.forget_lost_requests(self.problem.as_ref());
     }
 
     /// The tour starts with the first lesson, unless it has been taken.

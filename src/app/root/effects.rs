@@ -1,7 +1,7 @@
 //! Makes the changes that features ask for.
 
 use super::modes::Source;
-use crate::app::{Alert, AppState, Effect};
+use crate::app::{AppState, Effect, Page};
 
 impl AppState {
     pub(in crate::app) fn perform(&mut self, effects: impl IntoIterator<Item = Effect>) {
@@ -15,17 +15,16 @@ impl AppState {
             Effect::Request(request) => _ = self.dispatch(Source::Program, *request),
             Effect::Fail(problem) => self.problem = Some(problem),
             Effect::DismissError => self.problem = None,
-            Effect::Notify(notice) => self.extension_mut().notice = Some(notice),
-            Effect::Download { kind, name, text } => self.requests_mut().offer(kind, name, text),
+            Effect::Notify(notice) => self.notice = Some(notice),
+            Effect::Download { name, text } => self.requests.offer(name, text),
             Effect::Pause => self.page.pause(),
-            Effect::CloseDialog => self.set_dialog(None),
+            Effect::CloseDialog => self.dialog = None,
             Effect::ClosePrediction => self.guess = None,
             Effect::ClosePanels => {
-                self.extension_mut().layout.is_setup_open = false;
+                self.layout.is_setup_open = false;
                 self.checker.is_open = false;
             }
             Effect::OpenRoute(route) => self.go(&route),
-            Effect::OpenSection(section) => self.open_section(section),
             Effect::OpenPage(page) => self.open_page(*page),
             Effect::OpenRun(sandbox) => self.open_run(*sandbox),
             Effect::StartOver(opening) => self.start_over(&opening),
@@ -38,10 +37,10 @@ impl AppState {
                 self.replace_page(*page);
                 self.page.pause();
                 self.checker.is_open = false;
-                self.extension_mut().advance = None;
+                self.advance = None;
             }
             Effect::ShowItemView(view) => self.show_item_view(view),
-            Effect::ShowSection(section) => self.extension_mut().section = section,
+            Effect::ShowSection(section) => self.page = Page::Section(section),
             Effect::ShowSlide(index) => self.show_slide(index),
             Effect::ShowStop(stop) => self.page.with_lesson(|page| page.go(stop)),
             Effect::Cover => self.cover(),
@@ -61,15 +60,11 @@ impl AppState {
                 *best = steps.min(*best);
             }
             Effect::UpdateTicks => {
-                let catalogue = self.catalogue();
-                self.progress.update_ticks(self.kept.extension.study.scores(), catalogue);
+                let catalogue = self.catalogue;
+                self.progress.update_ticks(self.study.scores(), catalogue);
             }
             Effect::RestoreRun(run) => self.restore_packed(&run),
             Effect::RestoreTab(tab) => self.restore_tab(&tab),
         }
-    }
-
-    pub(in crate::app) fn alert(&mut self, alert: Alert) {
-        self.problem = Some(alert.into());
     }
 }

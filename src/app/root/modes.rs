@@ -6,7 +6,6 @@ use crate::app::lecture::{LectureDialog, Lectures};
 use crate::app::what_if::WhatIf;
 use crate::app::{AppState, DialogKind, Effect, Request, ViewChange};
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     Dialog,
@@ -72,7 +71,6 @@ enum Overlay {
 
 impl AppState {
     /// The active modes, from the front.
-    #[doc(hidden)]
     pub fn modes(&self) -> Vec<Mode> {
         MODES.into_iter().filter(|&mode| self.is_in(mode)).collect()
     }
@@ -80,14 +78,14 @@ impl AppState {
     fn is_in(&self, mode: Mode) -> bool {
         match mode {
             Mode::Dialog => {
-                self.dialog().is_some() || self.lectures().dialog.is_some() || self.layout().shows_rules
+                self.dialog.is_some() || self.lectures.dialog.is_some() || self.layout().shows_rules
             }
-            Mode::Blank => self.presentation().is_blank,
+            Mode::Blank => self.presentation.is_blank,
             Mode::WhatIf => self.is_in_what_if(),
             // The vote stays open beneath *What if…*, whose steps and hands are about another run.
             Mode::LiveQuestion => self.class().is_some() && !self.is_in_what_if(),
             Mode::Task => self.has_point_at_stake(),
-            Mode::Lecture => self.player().is_some() || self.presentation().is_on,
+            Mode::Lecture => self.player().is_some() || self.presentation.is_on,
             Mode::Run => true,
         }
     }
@@ -100,7 +98,7 @@ impl AppState {
         match mode {
             // A dialog blocks the keyboard, but an embedding page can still step.
             Mode::Dialog if is_escape => self.close_dialog(),
-            Mode::Blank => self.presentation_mut().claim_for_blank_screen(request),
+            Mode::Blank => self.presentation.claim_for_blank_screen(request),
             Mode::WhatIf => {
                 let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
                 let has_overlay =
@@ -128,7 +126,7 @@ impl AppState {
     /// Whether the modes in front let a key reach its command.
     pub(in crate::app) fn admits_key(&self, key: &str, command: &str) -> bool {
         // A dialog's own shortcut closes it.
-        let closes_dialog = match (self.dialog(), self.lectures().dialog) {
+        let closes_dialog = match (self.dialog, self.lectures.dialog) {
             (Some(DialogKind::Help), _) => key == "?",
             (Some(DialogKind::Share), _) => key == "l",
             (None, Some(dialog)) => dialog == LectureDialog::Overview && key == "o",
@@ -143,10 +141,10 @@ impl AppState {
     }
 
     fn close_dialog(&mut self) -> Claim {
-        if self.dialog().is_some() {
-            self.set_dialog(None);
-        } else if self.lectures_mut().dialog.take().is_none() {
-            self.extension_mut().layout.shows_rules = false;
+        if self.dialog.is_some() {
+            self.dialog = None;
+        } else if self.lectures.dialog.take().is_none() {
+            self.layout.shows_rules = false;
         }
         Claim::DONE
     }
@@ -159,13 +157,13 @@ impl AppState {
             .or_else(|| {
                 self.with_context(|lectures: &mut Lectures, context| lectures.claim(request, source, context))
             })
-            .or_else(|| self.presentation().claim(request));
+            .or_else(|| self.presentation.claim(request));
         effects.map_or(Claim::NONE, Claim::Take)
     }
 
     fn claim_for_run(&mut self, request: &Request) -> Claim {
-        let is_presented = self.presentation().is_on;
-        if let Some(section) = self.section().and_then(|section| section.after(request, is_presented)) {
+        let is_presented = self.presentation.is_on;
+        if let Some(section) = self.page.section().and_then(|section| section.after(request, is_presented)) {
             return Claim::Take(vec![Effect::ShowSection(section)]);
         }
         if *request != ViewChange::Close.into() {
@@ -174,12 +172,12 @@ impl AppState {
         match self.overlay() {
             Some(Overlay::Tour) => self.set_tour(false),
             Some(Overlay::Error) => self.problem = None,
-            Some(Overlay::ClockPanel) => self.extension_mut().is_clock_open = false,
+            Some(Overlay::ClockPanel) => self.is_clock_open = false,
             Some(Overlay::Prediction) => self.guess = None,
             Some(Overlay::Why) => self.end_why(),
             Some(Overlay::Selection) => self.page.with_session(|session| session.selection = None),
             None => {
-                self.set_search_query(String::new());
+                self.search_query = String::new();
                 self.close_panel();
             }
         }

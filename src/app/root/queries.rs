@@ -7,23 +7,23 @@ use crate::app::course::Studied;
 use crate::app::lecture::Clip;
 use crate::app::lecture::player::Player;
 use crate::app::{
-    Announcement, AppState, Context, DuelHint, Focus, LessonPage, OptionOrder, Page, TaskView, TimeTab,
-    TimeView, TourStop, WhatIfView,
+    Announcement, AppState, ChallengeView, Context, DuelHint, FindingView, Focus, LabView, LessonPage,
+    OptionOrder, Page, Request, Score, TaskView, TimeTab, TimeView, TourStop, VerdictsView, WhatIfView,
 };
-use crate::lesson::Block;
+use crate::check::Experiment;
+use crate::lesson::{Block, Entry};
 use crate::protocol::script::Stage;
 use crate::scene::RoundRow;
-use crate::sim::Restrictions;
+use crate::sim::{Distribution, Restrictions};
 use std::rc::Rc;
 
 impl AppState {
     pub(crate) fn context(&self) -> Context<'_> {
         Context {
             page: &self.page,
-            section: self.section(),
             guess: self.guess.as_ref(),
-            catalogue: self.catalogue(),
-            presentation: *self.presentation(),
+            catalogue: self.catalogue,
+            presentation: self.presentation,
             is_writing: self.is_writing(),
             is_in_what_if: self.is_in_what_if(),
         }
@@ -38,55 +38,49 @@ impl AppState {
     }
 
     pub(crate) fn is_in_what_if(&self) -> bool {
-        self.extension().origin.is_some()
+        self.origin.is_some()
     }
 
     /// Whether the question's screen covers the run.
     pub(crate) fn is_asking_what_if(&self) -> bool {
-        self.what_if().is_asking()
+        self.what_if.is_asking()
     }
 
-    #[doc(hidden)]
     pub fn what_if_view(&self) -> Option<WhatIfView> {
-        self.what_if().view(*self.locale())
+        self.what_if.view(self.locale)
     }
 
     /// The pending request for the worker that searches for a run that a change breaks, and its id.
-    #[doc(hidden)]
     pub fn what_if_search(&self) -> Option<(u32, Rc<str>)> {
-        self.what_if().search.request()
+        self.what_if.search.request()
     }
 
     /// The lecture that is being shown, even during a detour from it.
     pub(crate) fn player(&self) -> Option<&Player> {
-        self.lectures().player()
+        self.lectures.player()
     }
 
     /// Like [`Self::player`], but only while the page is the item's own.
     pub(crate) fn shown_lecture(&self) -> Option<&Player> {
-        self.lectures().shown(self.context())
+        self.lectures.shown(self.context())
     }
 
     /// The beat of a construction that is on the screen.
-    #[doc(hidden)]
     pub fn beat(&self) -> Option<BeatView> {
-        self.lectures().beat_view(self.context())
+        self.lectures.beat_view(self.context())
     }
 
     /// *Break it yourself*, while its sandbox is open.
-    #[doc(hidden)]
     pub fn attempt(&self) -> Option<AttemptView> {
-        self.lectures().attempt_view(self.context())
+        self.lectures.attempt_view(self.context())
     }
 
-    #[doc(hidden)]
     pub fn construction_places(&self) -> &Places {
-        &self.lectures().places
+        &self.lectures.places
     }
 
-    #[doc(hidden)]
     pub fn clips(&self) -> Vec<Clip> {
-        self.lectures().clips(self.context())
+        self.lectures.clips(self.context())
     }
 
     /// The stage, if the lab is open.
@@ -96,7 +90,7 @@ impl AppState {
 
     /// The student's work on the open lesson.
     pub(crate) fn studied(&self) -> Option<Studied<'_>> {
-        Some(self.extension().study.at(self.page.shown_lesson()?, self.context().into()))
+        Some(self.study.at(self.page.shown_lesson()?, self.context().into()))
     }
 
     /// Returns the task at the current stop, if there is one.
@@ -105,13 +99,11 @@ impl AppState {
     }
 
     /// The order in which options are shown. Those of the question under review are shuffled, so that none keeps its place.
-    #[doc(hidden)]
     pub fn option_order(&self) -> OptionOrder {
         self.studied().map(Studied::option_order).unwrap_or_default()
     }
 
     /// Whether the student is at a question or task that counts, and has neither tried nor skipped it.
-    #[doc(hidden)]
     pub fn has_point_at_stake(&self) -> bool {
         // A lecturer steps through a vote or a detour without answering.
         self.class().is_none()
@@ -138,11 +130,10 @@ impl AppState {
     pub fn tour(&self) -> Option<TourStop> {
         self.page
             .toured_lesson()
-            .filter(|_| self.is_touring && !self.presentation().is_seen())
+            .filter(|_| self.is_touring && !self.presentation.is_seen())
             .map(LessonPage::tour_stop)
     }
 
-    #[doc(hidden)]
     pub fn duel_hint(&self) -> Option<DuelHint> {
         DuelHint::at(self.layout(), self.context()).filter(|_| !self.progress.reads_tables)
     }
@@ -154,15 +145,15 @@ impl AppState {
 
     /// What the class must know about the slide.
     pub(super) fn shown_slide(&self) -> ShownSlide {
-        let is_presented = self.presentation().is_on;
+        let is_presented = self.presentation.is_on;
         ShownSlide {
             address: self.address(),
-            locale: *self.locale(),
+            locale: self.locale,
             player: self.shown_lecture().cloned(),
             index: self.slide_and_count().0,
             has_card: is_presented && self.slide().card.is_some(),
             ends_feedback: is_presented && self.ends_feedback(),
-            consequence_end: self.extension().consequence_end,
+            consequence_end: self.consequence_end,
         }
     }
 
@@ -175,27 +166,24 @@ impl AppState {
 
     /// Returns the announcements for the current moment: the step and narration, then the question.
     pub fn aloud(&self) -> Vec<Announcement> {
-        self.context().announcements(self.describe_step(), self.studied(), self.lab().verdicts(&self.page))
+        self.context().announcements(self.describe_step(), self.studied(), self.lab.verdicts(&self.page))
     }
 
     /// Returns the rows of the round bar.
-    #[doc(hidden)]
     pub fn round_rows(&self) -> Vec<RoundRow> {
         let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
         // A state that is shown during an animation has had no request.
-        let mut bar = self.extension().round_bar.clone();
+        let mut bar = self.round_bar.clone();
         bar.follow(Some(session), false);
         bar.rows.view(&session.history, &view)
     }
 
     /// Says how many steps the last change of settings kept, and lists those that it skipped.
-    #[doc(hidden)]
     pub fn replay_report(&self) -> Option<(String, Vec<String>)> {
-        self.extension().reconfiguration.as_ref()?.report(self.session()?)
+        self.reconfiguration.as_ref()?.report(self.session()?)
     }
 
     /// The class as it is stored, in JSON.
-    #[doc(hidden)]
     pub fn saved_class(&self, now: u64) -> Option<String> {
         self.class().map(|class| class.saved(now))
     }
@@ -215,7 +203,7 @@ impl AppState {
     /// The effective settings of the space–time panel. A presentation shows a picture, whichever tab was open.
     pub fn time_in_sight(&self) -> TimeView {
         let mut time = self.time;
-        if self.presentation().is_seen() {
+        if self.presentation.is_seen() {
             time.is_open = true;
             // The specification counts as a picture.
             if time.tab != TimeTab::Spec {
@@ -237,24 +225,87 @@ impl AppState {
     }
 
     /// The heading of the open lesson's part, unless it states something that has yet to happen.
-    #[doc(hidden)]
     pub fn part_heading(&self) -> Option<&str> {
         let cited = self.shown_lecture().map(|player| &player.item().material);
-        self.page.shown_lesson()?.due_heading(cited, self.catalogue())
+        self.page.shown_lesson()?.due_heading(cited, self.catalogue)
     }
 
     /// The part's heading, or the lesson's title while that waits.
-    #[doc(hidden)]
     pub fn shown_heading(&self) -> Option<&str> {
-        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title_in(self.catalogue())))
+        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title(self.catalogue)))
     }
 
     /// The stop at which the narration was new, if steps have been taken since. It describes the picture as it was then.
-    #[doc(hidden)]
     pub fn narration_origin(&self) -> Option<usize> {
         let page = self.page.shown_lesson()?;
         let (_, is_new) = page.story_with(self.context().pacing());
         let origin = page.story_origin();
         (!is_new && page.course.run.stops[origin].events < page.at().events).then_some(origin)
+    }
+
+    /// Returns the lesson that a step forward or back would open, if any.
+    pub fn neighbour(&self, is_ahead: bool) -> Option<Entry> {
+        self.context().neighbour(is_ahead)
+    }
+
+    /// The lab's left pane, if the lab is open.
+    pub fn lab_view(&self) -> Option<LabView> {
+        self.lab.view(self.context())
+    }
+
+    /// The lines in the editor that the last steps ran. Empty if the run is of an earlier text.
+    pub fn lab_lines(&self) -> Vec<u32> {
+        self.lab.lines(&self.page, self.step_group())
+    }
+
+    /// The verdicts of the latest check, if the lab is open.
+    pub fn lab_verdicts(&self) -> Option<VerdictsView> {
+        self.lab.verdicts(&self.page)
+    }
+
+    /// Returns the result of the last search, if it ran on the current cluster.
+    pub fn finding(&self) -> Option<FindingView> {
+        self.checker.finding_in(self.session()?)
+    }
+
+    /// The experiment that the sandbox was opened for, as long as its cluster is unchanged.
+    pub fn experiment(&self) -> Option<&'static Experiment> {
+        self.checker.experiment_in(self.session()?)
+    }
+
+    /// Returns the requests that continue a search until two values are chosen, if it stopped at an invariant.
+    pub fn continue_search_requests(&self) -> Option<Vec<Request>> {
+        self.checker.continuation(self.session()?)
+    }
+
+    /// Returns the view models of all challenges.
+    pub fn challenges(&self) -> Vec<ChallengeView> {
+        ChallengeView::all(self.active_challenge(), &self.progress)
+    }
+
+    /// The score in the open lesson, if it belongs to a course and has questions or tasks.
+    pub fn lesson_score(&self) -> Option<Score> {
+        self.studied()?.score()
+    }
+
+    pub fn first_lesson_score(&self) -> Option<Score> {
+        self.studied()?.first_score()
+    }
+
+    /// The number of questions and tasks that the review has left, including the current one.
+    pub fn review_left(&self) -> Option<usize> {
+        self.studied()?.review_left()
+    }
+
+    pub fn pending_lectures(&self) -> Vec<String> {
+        self.lectures.pending(self.context())
+    }
+
+    pub fn measured(&self) -> &[Distribution] {
+        self.context().measurement().map_or(&[], |page| self.measuring.results(page))
+    }
+
+    pub fn measurement_omits_moves(&self) -> bool {
+        self.context().measurement().is_some_and(|page| self.measuring.omits_moves(page))
     }
 }

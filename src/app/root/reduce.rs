@@ -9,11 +9,10 @@ use crate::app::lab::import_code;
 use crate::app::lecture::{LectureAction, Lectures};
 use crate::app::lesson::cache::Library;
 use crate::app::measurement::Measuring;
-use crate::app::state::Extension;
 use crate::app::what_if::WhatIf;
 use crate::app::{
-    Alert, AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Quiz, Request,
-    TimeChange, Transfer, ViewChange,
+    AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Problem, Quiz,
+    Request, TimeChange, Transfer, ViewChange,
 };
 use crate::text::say;
 use std::rc::Rc;
@@ -26,7 +25,6 @@ impl AppState {
 
     /// Like [`Self::handle`], for the user's input. A step that would reveal the answer to an untried question or task only
     /// reminds the student of it.
-    #[doc(hidden)]
     pub fn handle_input(&mut self, request: impl Into<Request>) {
         self.handle_from(Source::User, request.into());
     }
@@ -35,7 +33,7 @@ impl AppState {
         // These two stand for an ordinary step.
         let (source, request) = match request {
             Request::Lecture(LectureAction::Turn(direction)) if self.is_improvising() => {
-                (Source::PageKey, self.lectures().page_key(direction, self.context()))
+                (Source::PageKey, self.lectures.page_key(direction, self.context()))
             }
             Request::Lecture(LectureAction::Turn(direction)) => (Source::PageKey, direction.step()),
             Request::Quiz(Quiz::Skip) if self.has_point_at_stake() => {
@@ -76,45 +74,45 @@ impl AppState {
             self.problem = None;
         }
         if request.dismisses_error() || *request == ViewChange::Close.into() {
-            self.extension_mut().notice = None;
+            self.notice = None;
         }
         if request.dismisses_error() || matches!(request, Request::Layout(_) | Request::Presentation(_)) {
-            self.extension_mut().key_hint = None;
+            self.key_hint = None;
         }
     }
 
     fn update_feature(&mut self, request: Request) {
-        let catalogue = self.catalogue();
+        let catalogue = self.catalogue;
         let effects = match request {
             Request::Check(action) => self.checker.update(action, &mut self.page),
             Request::StandardCheck => self.checker.run_preset(&self.page),
             Request::Class(action) => {
                 let shows_panel = self.shows_class_panel();
-                return self.extension_mut().classroom.update(action, shows_panel);
+                return self.classroom.update(action, shows_panel);
             }
             Request::Course(action) => {
-                let lab = Rc::clone(self.lab().record());
+                let lab = Rc::clone(self.lab.record());
                 self.with_library(|study: &mut Study, context, library| {
                     study.update(action, &lab, context, library)
                 })
             }
-            Request::Lab(action) => self.kept.extension.lab.update(action, &mut self.page, catalogue),
+            Request::Lab(action) => self.lab.update(action, &mut self.page, catalogue),
             Request::Lecture(action) => self.send(Lectures::update, action),
             Request::Measurement(action) => self.send(Measuring::update, action),
             Request::Presentation(PresentationAction::NextView) if self.leads_with_diagram() => {
                 return self.switch_first_view();
             }
-            Request::Presentation(action) => self.presentation_mut().update(action),
+            Request::Presentation(action) => self.presentation.update(action),
             Request::Task(action) => {
                 return self.with_lesson(|study, page, scoring| study.update_task(action, page, scoring));
             }
             Request::Time(change) => {
                 if matches!(change, TimeChange::Show(_)) {
-                    self.extension_mut().layout.wants_grid = Some(false);
+                    self.layout.wants_grid = Some(false);
                 }
                 return self.time.update(change, self.page.session_mut());
             }
-            Request::Tools(action) => self.errands.update(action, self.page.session()),
+            Request::Tools(action) => self.requests.update(action, self.page.session()),
             Request::Transfer(transfer) => self.transfer(transfer),
             Request::WhatIf(action) => self.send(WhatIf::update, action),
             // The root itself owns the page, its run and its layout.
@@ -140,7 +138,7 @@ impl AppState {
         action: A,
     ) -> Vec<Effect>
     where
-        Extension: AsMut<F>,
+        Self: AsMut<F>,
     {
         self.with_context(|feature, context| update(feature, action, context))
     }
@@ -148,31 +146,29 @@ impl AppState {
     /// Lets a feature read the screen while it changes itself. Rust needs it to be out of the state for that time.
     pub(in crate::app) fn with_context<F: Default, R>(
         &mut self,
-
         update: impl FnOnce(&mut F, Context<'_>) -> R,
     ) -> R
     where
-        Extension: AsMut<F>,
+        Self: AsMut<F>,
     {
-        let mut feature = std::mem::take(self.extension_mut().as_mut());
+        let mut feature = std::mem::take(self.as_mut());
         let result = update(&mut feature, self.context());
-        *self.extension_mut().as_mut() = feature;
+        *self.as_mut() = feature;
         result
     }
 
     /// Like [`Self::with_context`], for a feature that also loads lessons.
     pub(in crate::app) fn with_library<F: Default, R>(
         &mut self,
-
         update: impl FnOnce(&mut F, Context<'_>, &mut Library<'_>) -> R,
     ) -> R
     where
-        Extension: AsMut<F>,
+        Self: AsMut<F>,
     {
-        let mut cache = std::mem::take(&mut self.shelf);
-        let mut library = Library::new(self.catalogue(), &mut cache);
+        let mut cache = std::mem::take(&mut self.lesson_cache);
+        let mut library = Library::new(self.catalogue, &mut cache);
         let result = self.with_context(|feature, context| update(feature, context, &mut library));
-        self.shelf = cache;
+        self.lesson_cache = cache;
         result
     }
 
@@ -180,7 +176,7 @@ impl AppState {
     pub(in crate::app) fn with_lesson(&mut self, update: impl FnOnce(&mut Study, &mut LessonPage, Scoring)) {
         let scoring = Scoring::from(self.context());
         if let Page::Lesson(page) = &mut self.page {
-            update(&mut self.kept.extension.study, page, scoring);
+            update(&mut self.study, page, scoring);
         }
     }
 
@@ -210,7 +206,7 @@ impl AppState {
             Transfer::ImportFile { name, text } => {
                 let effects = self.open_text(&text);
                 if self.author.source == text {
-                    self.extension_mut().editor.file_name = Some(name);
+                    self.editor.file_name = Some(name);
                 }
                 effects
             }
@@ -224,12 +220,12 @@ impl AppState {
                 self.note_refusals(kinds);
                 Vec::new()
             }
-            Transfer::ContinueImport => self.errands.continue_import(),
+            Transfer::ContinueImport => self.requests.continue_import(),
             Transfer::ExportExplanation(format, title, why) => {
-                self.errands.export_explanation(format, &title, why, self.page.session())
+                self.requests.export_explanation(format, &title, why, self.page.session())
             }
             Transfer::ExportGrid(format, title) => {
-                self.errands.export_grid(format, &title, self.page.session())
+                self.requests.export_grid(format, &title, self.page.session())
             }
         }
     }
@@ -239,13 +235,13 @@ impl AppState {
         if Backup::is_meant(text) {
             self.import_backup(text);
         } else if HandIn::is_meant(text) {
-            self.alert(Alert::Unreadable(say("hand-in-not-opened", &[])));
+            self.problem = Some(Problem::Refused(say("hand-in-not-opened", &[])));
         } else if crate::lesson::is_lecture(text) {
-            return self.lectures_mut().import(text);
+            return self.lectures.import(text);
         } else if crate::lesson::is_lesson(text) {
             self.import_lesson(text, None);
         } else {
-            self.errands.open_run(text);
+            self.requests.open_run(text);
         }
         Vec::new()
     }

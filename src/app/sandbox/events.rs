@@ -3,7 +3,7 @@
 use super::guided_duel::{new_cluster, new_sandbox};
 use super::reconfigure::Reconfiguration;
 use super::restrictions::describe_bans;
-use crate::app::{Alert, AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
+use crate::app::{AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
 use crate::protocol::{NodeId, Setup};
 use crate::scene::{Target, Verb, early_expiry_notice, neighbour_setup, offers, shared_ballot_notice};
 use crate::sim::{ClockEvent, Event, transpose};
@@ -50,8 +50,7 @@ impl AppState {
             self.page.with_session(|session| session.is_playing = goes_on);
             self.follow_routine();
             if !is_answer {
-                self.extension_mut().layout.moved_by_hand =
-                    self.session().map(|session| session.history.cursor());
+                self.layout.moved_by_hand = self.session().map(|session| session.history.cursor());
             }
         }
     }
@@ -76,7 +75,7 @@ impl AppState {
         let world = sandbox.session.history.world();
         let timing = world.timing().cloned();
         self.rebuild(Setup::clone(world.setup()));
-        self.extension_mut().layout.is_duel_guided = false;
+        self.layout.is_duel_guided = false;
         if let Some(timing) = timing {
             let event = Event::Clock(ClockEvent::Set(timing));
             self.page.with_session(|session| session.act(&event).expect("the cluster has had this timing"));
@@ -105,13 +104,13 @@ impl AppState {
             Page::Lesson(page) => page.act(event),
             page => page.session_mut().map_or(Ok(()), |session| session.act(event)),
         };
-        self.extension_mut().layout.is_menu_closed = true;
+        self.layout.is_menu_closed = true;
         self.problem = result.err().map(Problem::NotEnabled);
         let warning = |session: &Session| {
             shared_ballot_notice(&session.history).or_else(|| early_expiry_notice(&session.view()))
         };
         if let Some(warning) = self.session().and_then(warning) {
-            self.extension_mut().notice = Some(warning);
+            self.notice = Some(warning);
         }
     }
 
@@ -152,7 +151,7 @@ impl AppState {
     }
 
     pub(super) fn rebuild(&mut self, setup: Setup) {
-        self.extension_mut().is_clock_open = false;
+        self.is_clock_open = false;
         self.save_open_run();
         if let Page::Sandbox(sandbox) = &mut self.page {
             sandbox.session.is_playing = false;
@@ -167,11 +166,11 @@ impl AppState {
 
     fn reconfigure(&mut self, setup: Setup) {
         let Page::Sandbox(sandbox) = &self.page else { return };
-        let replayed = Reconfiguration::new(sandbox, &setup, self.extension().reconfiguration.as_deref());
+        let replayed = Reconfiguration::new(sandbox, &setup, self.reconfiguration.as_deref());
         self.rebuild(setup);
         if let (Some(replayed), Page::Sandbox(sandbox)) = (replayed, &mut self.page) {
             replayed.show_in(sandbox);
-            self.extension_mut().reconfiguration = Some(Rc::new(replayed));
+            self.reconfiguration = Some(Rc::new(replayed));
         }
     }
 
@@ -195,24 +194,23 @@ impl AppState {
         let Some((ban, view)) = self.restrictions().violated_by(event).zip(self.view()) else { return false };
         let moves = describe_bans(&view.notation(), &[ban]);
         self.page.pause();
-        self.alert(Alert::Forbidden { moves });
+        self.problem = Some(Problem::Forbidden { moves });
         true
     }
 
     /// Starts a new duel. If the sandbox holds an earlier one, a notice offers it, and undo restores it.
     pub(super) fn start_guided_duel(&mut self) {
         self.go(&new_sandbox());
-        self.extension_mut().layout.is_duel_guided = true;
+        self.layout.is_duel_guided = true;
         if self.session().is_some_and(|session| !session.history.is_empty()) {
             self.rebuild(new_cluster());
-            self.extension_mut().notice = Some(earlier_duel_notice());
+            self.notice = Some(earlier_duel_notice());
         }
     }
 
     /// Whether the notice offers the run that the new duel has replaced.
-    #[doc(hidden)]
     pub fn offers_earlier_duel(&self) -> bool {
-        self.extension().notice.as_ref().is_some_and(|notice| *notice == earlier_duel_notice())
+        self.notice.as_ref().is_some_and(|notice| *notice == earlier_duel_notice())
     }
 }
 

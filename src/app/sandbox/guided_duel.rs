@@ -1,9 +1,8 @@
 //! A new sandbox, and the tour of a duel in it. Each hint follows from the run, so the tour cannot get stuck.
 
-use crate::app::{Context, Layout, Page};
+use crate::app::{Context, Layout, Page, Route};
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup, Value};
-use crate::share::Route;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
@@ -31,7 +30,6 @@ pub(crate) fn new_sandbox() -> Route {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum DuelHint {
     Prepare,
     DeliverPrepares,

@@ -18,14 +18,12 @@ fn lectures_start(text: &str) -> Option<usize> {
 }
 
 /// Returns the mentions of pictures that a download replaces with their bytes, each with its offset.
-#[doc(hidden)]
 pub fn picture_places(text: &str) -> Vec<(usize, &str)> {
     let start = lectures_start(text).unwrap_or(text.len());
     let mut seen = BTreeSet::new();
     names(text).filter(|&(offset, name)| offset >= start && seen.insert(name)).collect()
 }
 
-#[doc(hidden)]
 #[derive(Debug, PartialEq)]
 pub enum UnpackError {
     /// The bytes are not text, for this reason.
@@ -34,7 +32,6 @@ pub enum UnpackError {
 }
 
 /// Separates a file into its text and its pictures.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Unpacker {
     text: String,
@@ -46,7 +43,6 @@ pub struct Unpacker {
 
 impl Unpacker {
     /// Reads the next piece, and returns the pictures that are new in it. Only a file of one piece may be in UTF-16.
-    #[doc(hidden)]
     pub fn push(&mut self, bytes: &[u8], is_last: bool) -> Result<Pictures, UnpackError> {
         self.unread.extend_from_slice(bytes);
         let last_gap = || self.unread.iter().rposition(|byte| b" \n)".contains(byte));
@@ -73,7 +69,6 @@ impl Unpacker {
     }
 
     /// The file's text, with a name for each picture.
-    #[doc(hidden)]
     pub fn into_text(self) -> String {
         self.text
     }

@@ -31,7 +31,6 @@ impl Deck {
 }
 
 /// Says what a file is and what to do with it, unless it may be text. `start` is its first bytes.
-#[doc(hidden)]
 pub fn foreign_format(name: &str, start: &[u8]) -> Option<String> {
     const BINARY_STARTS: [&[u8]; 3] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"\x1f\x8b"];
     if let Some(deck) = Deck::of(name, start) {

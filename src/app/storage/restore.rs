@@ -4,11 +4,11 @@
 //! run, are restored as branches of one history.
 
 use super::runs::{Saved, SavedRun};
-use crate::app::ExportFormat;
 use crate::app::lesson::cache::Library;
 use crate::app::{AppState, Page, Problem, Sandbox, Session};
+use crate::app::{ExportFormat, Route};
 use crate::protocol::saturating_u32;
-use crate::share::{MOMENT_NAME_MAX, Route, Run, Unpacker, write_route};
+use crate::share::{MOMENT_NAME_MAX, Run, Unpacker};
 use crate::sim::{Event, History, MomentId, Schedule};
 use std::rc::Rc;
 
@@ -50,7 +50,7 @@ impl Page {
     fn to_save(&self) -> Option<SavedRun> {
         let session = self.session().filter(|_| self.has_changes())?;
         Some(SavedRun {
-            address: write_route(&self.route()).into(),
+            address: self.route().to_string().into(),
             data: Some(session.packed(ExportFormat::Run).into()),
         })
     }
@@ -140,7 +140,7 @@ impl AppState {
         self.saved = Saved::parse(saved.trim_end());
         // Earlier versions stored a single run, in the file format.
         if let Some((address, file)) = saved.split_once('\n').filter(|(_, file)| file.starts_with('{')) {
-            return self.requests_mut().restore_legacy_file(address, file);
+            return self.requests.restore_legacy_file(address, file);
         }
         if let Some(run) = self.saved.runs.iter().find(|run| !run.is_lesson()).cloned() {
             self.resume(&run);
@@ -174,7 +174,7 @@ impl AppState {
         let Some(route) = saved.route() else { return };
         self.library().load_for(&route);
         if let Some(page) = self.library().read_page(saved) {
-            self.kept.put(page);
+            self.kept.put(page, &mut self.lab);
         }
     }
 
@@ -232,7 +232,7 @@ impl Library<'_> {
                 let sandbox = Sandbox::new(session, None);
                 Some(Page::Sandbox(Sandbox { link: Some(link), ..sandbox }))
             }
-            Route::Home | Route::Ladder | Route::Glossary(_) | Route::Own(_) => None,
+            _ => None,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The list of saved runs and its storage format.
 
-use crate::share::{Route, is_same_place, parse_route, write_route};
+use crate::app::{Route, is_same_place};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -39,7 +39,7 @@ impl SavedRun {
     }
 
     pub fn route(&self) -> Option<Route> {
-        parse_route(&self.address).ok()
+        self.address.parse::<Route>().ok()
     }
 
     pub fn is_lesson(&self) -> bool {
@@ -48,7 +48,7 @@ impl SavedRun {
 
     /// Whether the run is of this route's page. Earlier versions may have written the same URL differently.
     pub fn belongs_to(&self, route: &Route) -> bool {
-        is_same_place(without_stop(&self.address), without_stop(&write_route(route)))
+        is_same_place(without_stop(&self.address), without_stop(&route.to_string()))
     }
 
     /// Whether an earlier version stored this run, as a run file.

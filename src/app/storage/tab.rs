@@ -3,9 +3,9 @@
 
 use super::restore::merge_branches;
 use crate::app::lecture::{LectureRoute, Lectures};
-use crate::app::{AppState, CHALLENGES, ExportFormat, LessonPage, Page, Sandbox, Section, Session};
+use crate::app::{AppState, CHALLENGES, ExportFormat, LessonPage, Page, Route, Sandbox, Section, Session};
 use crate::scene::Target;
-use crate::share::{OWN, OwnPlace, Route, parse_route, write_route};
+use crate::share::{OWN, OwnPlace};
 use crate::sim::{MomentId, MsgId};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -93,13 +93,12 @@ impl AppState {
     }
 
     /// Changes whenever the tab's state does, apart from its runs, which take long to write.
-    #[doc(hidden)]
     pub fn tab_version(&self) -> String {
         self.tab_state_with(|_| String::new())
     }
 
     fn tab_state_with(&self, pack: fn(&Session) -> String) -> String {
-        if let Some(earlier) = self.lectures().tab.as_ref().filter(|_| self.awaits_lecture()) {
+        if let Some(earlier) = self.lectures.tab.as_ref().filter(|_| self.awaits_lecture()) {
             return earlier.clone();
         }
         let pages = self.kept.pages().iter().chain([&self.page]).filter_map(Page::lesson);
@@ -144,17 +143,16 @@ impl AppState {
         // The saved runs have this one too, but not which of their branches is this tab's. A long one is not packed twice.
         let is_short_run = self.page.has_changes() && sandbox.session.history.len() <= SHORT_RUN_MAX;
         ((is_imported || sandbox.link.is_some() || is_short_run) && !has_own_keeper).then(|| OpenRun {
-            address: write_route(&self.route()),
+            address: self.page.route().to_string(),
             packed: pack(&sandbox.session),
             is_imported,
         })
     }
 
     /// Returns to the run and step that a tab showed before a reload. Call it after the address has been opened.
-    #[doc(hidden)]
     pub fn restore_open_run(&mut self, tab: &str) {
         let run = serde_json::from_str::<Tab>(tab).ok().and_then(|tab| tab.run);
-        let Some(run) = run.filter(|run| run.address == write_route(&self.route())) else { return };
+        let Some(run) = run.filter(|run| run.address == self.page.route().to_string()) else { return };
         let Some(mut session) = Session::unpack(&run.packed) else { return };
         if run.is_imported {
             self.open_run(Sandbox::imported(session));
@@ -166,7 +164,7 @@ impl AppState {
     }
 
     fn lecture_place(&self, pack: fn(&Session) -> String) -> Option<LecturePlace> {
-        let attempt = self.lectures().open_attempt(self.context()).map(|attempt| attempt.stage);
+        let attempt = self.lectures.open_attempt(self.context()).map(|attempt| attempt.stage);
         let kept = self.player()?.kept_page().filter(|page| page.has_changes());
         let live = attempt.map(|_| &self.page).or(kept);
         let session = live.and_then(Page::session);
@@ -181,14 +179,13 @@ impl AppState {
     }
 
     /// The address of the slide or outline that a tab showed before a reload, if it was in a lecture.
-    #[doc(hidden)]
     pub fn slide_before_reload(tab: &str) -> Option<String> {
         let tab: Tab = serde_json::from_str(tab).ok()?;
         tab.lecture.map(|place| place.slide).or(tab.outline)
     }
 
     fn awaits_lecture(&self) -> bool {
-        matches!(self.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
+        matches!(self.page.section(), Some(Section::Lectures(LectureRoute::Slide(..))))
     }
 
     fn restore_live_run(&mut self, LecturePlace { slide, run, attempt, other_runs }: LecturePlace) {
@@ -196,16 +193,16 @@ impl AppState {
             return;
         }
         // Earlier releases stored links.
-        let open = |run: &str| match parse_route(run) {
+        let open = |run: &str| match run.parse::<Route>() {
             Ok(Route::Run(run)) => Session::of_run(&run).ok(),
             _ => Session::unpack(run),
         };
         let other_runs = other_runs.iter().filter_map(|(item, run)| Some((*item, open(run)?)));
-        let effects = self.lectures_mut().restore_live_runs(other_runs);
+        let effects = self.lectures.restore_live_runs(other_runs);
         self.perform(effects);
         let session = run.as_deref().and_then(open);
         if let Some(stage) = attempt {
-            let effect = self.lectures_mut().begin_attempt(stage, session.map(|session| session.history));
+            let effect = self.lectures.begin_attempt(stage, session.map(|session| session.history));
             self.perform(effect);
         } else if let (Some(session), Page::Sandbox(sandbox)) = (session, &mut self.page) {
             sandbox.session = session;
@@ -242,7 +239,7 @@ impl AppState {
         let lesson = CustomLesson {
             source: self.author.source.to_string(),
             is_editing: self.author.is_open,
-            file_name: self.extension().editor.file_name.clone(),
+            file_name: self.editor.file_name.clone(),
         };
         serde_json::to_string(&lesson).expect("a lesson is serializable")
     }
@@ -253,33 +250,34 @@ impl AppState {
             && !source.is_empty()
         {
             (self.author.source, self.author.is_open) = (source.into(), is_editing);
-            self.extension_mut().editor.file_name = file_name;
+            self.editor.file_name = file_name;
             self.load_draft(true);
         }
     }
 
     /// Returns the address to open after a reload. The URL lags behind the editor, so it may hold an older text.
     pub fn address_after_reload(&self, hash: &str) -> String {
-        let stop = match parse_route(hash) {
+        let stop = match hash.parse::<Route>() {
             Ok(Route::Own(place)) => place.stop,
             Ok(Route::Lesson { slug, stop }) if slug == OWN => stop,
             _ => return hash.to_owned(),
         };
-        let Some(course) = self.lesson_cache().course(OWN).filter(|_| self.author.is_open) else {
+        let Some(course) = self.lesson_cache.course(OWN).filter(|_| self.author.is_open) else {
             return hash.to_owned();
         };
         let stop = stop.min(course.last_stop());
-        write_route(&if course.code.is_empty() || !self.author.mistake.is_empty() {
+        if course.code.is_empty() || !self.author.mistake.is_empty() {
             Route::Lesson { slug: OWN.to_owned(), stop }
         } else {
             Route::Own(OwnPlace { code: course.code.to_string(), stop })
-        })
+        }
+        .to_string()
     }
 
     /// Restores counted hands and the challenge in progress. Call it after the address has been opened.
     pub fn restore_tab(&mut self, text: &str) {
         if self.awaits_lecture() {
-            self.lectures_mut().tab = Some(text.to_owned());
+            self.lectures.tab = Some(text.to_owned());
             return;
         }
         let tab: Tab = serde_json::from_str(text).unwrap_or_default();
@@ -324,7 +322,8 @@ impl AppState {
             }
             _ => {
                 if let Some(course) = self.library().load(&slug) {
-                    self.kept.put(Page::Lesson(LessonPage { hands, ..LessonPage::new(course, 0) }));
+                    self.kept
+                        .put(Page::Lesson(LessonPage { hands, ..LessonPage::new(course, 0) }), &mut self.lab);
                 }
             }
         }

@@ -5,16 +5,13 @@ use super::drafts::{Drafts, merge_drafts};
 use super::runs::merge_changed;
 use super::site::merge_fields;
 use crate::app::construction::Places;
-use crate::app::{
-    Alert, AppState, Backup, CourseAction, Download, Effect, LabAction, LabRecord, Progress, Scores,
-};
+use crate::app::{AppState, Backup, CourseAction, Effect, LabAction, LabRecord, Problem, Progress, Scores};
 use crate::text::say;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use strum::IntoEnumIterator;
 
 /// A kind of stored work. Its name is its field in a backup.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::EnumIter, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub enum Work {
@@ -35,7 +32,6 @@ pub enum Work {
 }
 
 /// What a tab finds in storage.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Stored {
     pub text: Rc<str>,
@@ -53,12 +49,10 @@ pub(crate) struct Storage {
 }
 
 impl Work {
-    #[doc(hidden)]
     pub fn all() -> impl Iterator<Item = Work> {
         Work::iter()
     }
 
-    #[doc(hidden)]
     pub fn key(self) -> &'static str {
         match self {
             Work::Progress => "paxoscope.progress.2",
@@ -73,7 +67,6 @@ impl Work {
     }
 
     /// Merges this tab's text with the stored one. Whatever differs from `base` is this tab's change.
-    #[doc(hidden)]
     pub fn merge(self, here: &str, base: &str, stored: &str) -> String {
         let texts = [here, base, stored];
         match self {
@@ -98,7 +91,6 @@ impl Work {
 
     /// Whether a tab shows other tabs' changes at once. Two tabs that each note their own place would otherwise take
     /// turns for ever.
-    #[doc(hidden)]
     pub fn is_followed(self) -> bool {
         match self {
             Work::Scores | Work::Lab | Work::Lectures => true,
@@ -109,22 +101,20 @@ impl Work {
 
 impl AppState {
     /// This tab's work of a kind, in its storage format.
-    #[doc(hidden)]
     pub fn work(&self, kind: Work) -> String {
         match kind {
             Work::Progress => self.progress.to_json(),
             Work::Scores => self.scores().to_json(),
             Work::Drafts => self.author.kept.to_string(),
-            Work::Lab => self.lab().record().to_json(),
+            Work::Lab => self.lab.record().to_json(),
             Work::Constructions => self.construction_places().to_json(),
             Work::Runs => self.to_save().unwrap_or_default(),
-            Work::Votes => self.extension().classroom.votes().to_json(),
-            Work::Lectures => self.lectures().saved.text().to_owned(),
+            Work::Votes => self.classroom.votes().to_json(),
+            Work::Lectures => self.lectures.saved.text().to_owned(),
         }
     }
 
     /// Whether there is anything of a kind that the user would miss.
-    #[doc(hidden)]
     pub fn has_work(&self, kind: Work) -> bool {
         match kind {
             Work::Progress => {
@@ -133,16 +123,15 @@ impl AppState {
             }
             Work::Scores => **self.scores() != Scores::default(),
             Work::Drafts => !self.author.kept.is_empty(),
-            Work::Lab => self.lab().record().has_code(),
+            Work::Lab => self.lab.record().has_code(),
             Work::Constructions => !self.construction_places().is_empty(),
             Work::Runs => self.page.has_changes() || self.has_earlier_runs(),
-            Work::Votes => !self.extension().classroom.votes().is_empty(),
-            Work::Lectures => !self.lectures().saved.text().is_empty(),
+            Work::Votes => !self.classroom.votes().is_empty(),
+            Work::Lectures => !self.lectures.saved.text().is_empty(),
         }
     }
 
     /// Whether a kind of work may differ from that of an earlier state. Unlike [`Self::work`], this is cheap.
-    #[doc(hidden)]
     pub fn has_changed(&self, kind: Work, earlier: &AppState) -> bool {
         let run = |state: &AppState| {
             let session = state.session()?;
@@ -159,45 +148,44 @@ impl AppState {
             Work::Progress => self.progress != earlier.progress,
             Work::Scores => self.scores() != earlier.scores(),
             Work::Drafts => self.author.kept != earlier.author.kept,
-            Work::Lab => self.lab().record() != earlier.lab().record(),
+            Work::Lab => self.lab.record() != earlier.lab.record(),
             Work::Constructions => self.construction_places() != earlier.construction_places(),
             Work::Runs => run(self) != run(earlier) || self.saved.runs != earlier.saved.runs,
-            Work::Votes => self.extension().classroom.votes() != earlier.extension().classroom.votes(),
-            Work::Lectures => self.lectures().saved != earlier.lectures().saved,
+            Work::Votes => self.classroom.votes() != earlier.classroom.votes(),
+            Work::Lectures => self.lectures.saved != earlier.lectures.saved,
         }
     }
 
     /// The last text that was reported for a kind. The page reports every kind when it starts.
     #[cfg(feature = "ui")]
     pub(crate) fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
-        &self.extension().storage.seen[&kind]
+        &self.storage.seen[&kind]
     }
 
-    #[doc(hidden)]
     pub fn refused_work(&self) -> &[Work] {
-        &self.extension().storage.refused
+        &self.storage.refused
     }
 
     /// Takes over the stored work of a kind, and keeps what this tab has not stored yet.
     pub(in crate::app) fn follow_storage(&mut self, kind: Work, stored: Stored) -> Vec<Effect> {
         let text = self.merged_with(kind, &stored);
-        self.extension_mut().storage.seen.insert(kind, stored.text);
+        self.storage.seen.insert(kind, stored.text);
         match kind {
             Work::Progress => self.progress = Progress::from_storage(&text, ""),
             Work::Scores => return vec![Effect::request(CourseAction::Restore(Scores::from_json(&text)))],
             Work::Drafts => self.author.kept = text.into(),
             Work::Lab => return vec![Effect::request(LabAction::Load(LabRecord::from_json(&text)))],
-            Work::Constructions => self.lectures_mut().places = Places::from_json(&text),
+            Work::Constructions => self.lectures.places = Places::from_json(&text),
             Work::Runs => self.take_up(&text),
-            Work::Votes => self.extension_mut().classroom.add_votes(&text),
-            Work::Lectures => return Vec::from_iter(self.lectures_mut().replace_saved(&text)),
+            Work::Votes => self.classroom.add_votes(&text),
+            Work::Lectures => return Vec::from_iter(self.lectures.replace_saved(&text)),
         }
         Vec::new()
     }
 
     /// The work of all tabs. Before its first report, a tab has none of its own.
     fn merged_with(&self, kind: Work, stored: &Stored) -> String {
-        match stored.written.as_ref().or(self.extension().storage.seen.get(&kind)) {
+        match stored.written.as_ref().or(self.storage.seen.get(&kind)) {
             Some(base) => kind.merge(&self.work(kind), base, &stored.text),
             None => stored.text.to_string(),
         }
@@ -205,11 +193,11 @@ impl AppState {
 
     /// Adds the work in a backup. Nothing is replaced by anything worse, and the settings stay.
     fn add_work(&mut self, kind: Work, text: &str) {
-        let catalogue = self.catalogue();
+        let catalogue = self.catalogue;
         match kind {
             Work::Progress => self.progress.add(&Progress::from_storage(text, "")),
             Work::Scores => {
-                let effects = self.extension_mut().study.add_scores(&Scores::from_json(text), catalogue);
+                let effects = self.study.add_scores(&Scores::from_json(text), catalogue);
                 self.perform(effects);
             }
             Work::Drafts => {
@@ -218,13 +206,13 @@ impl AppState {
             }
             Work::Lab => {
                 let record = LabRecord::from_json(text);
-                let effects = self.kept.extension.lab.add_record(&record, &mut self.page, catalogue);
+                let effects = self.lab.add_record(&record, &mut self.page, catalogue);
                 self.perform(effects);
             }
-            Work::Constructions => self.lectures_mut().places.add(&Places::from_json(text)),
+            Work::Constructions => self.lectures.places.add(&Places::from_json(text)),
             Work::Runs => self.add_runs(text),
-            Work::Votes => self.extension_mut().classroom.add_votes(text),
-            Work::Lectures => _ = self.lectures_mut().saved.import(Drafts::parse(text).into_iter()),
+            Work::Votes => self.classroom.add_votes(text),
+            Work::Lectures => _ = self.lectures.saved.import(Drafts::parse(text).into_iter()),
         }
     }
 
@@ -232,40 +220,36 @@ impl AppState {
     pub(crate) fn export_backup(&self, stored: &BTreeMap<Work, Stored>) -> Effect {
         let text_of =
             |kind| stored.get(&kind).map_or_else(|| self.work(kind), |stored| self.merged_with(kind, stored));
-        Effect::Download {
-            kind: Download::Backup,
-            name: "paxoscope-backup.json".to_owned(),
-            text: Backup::write(text_of).into(),
-        }
+        Effect::Download { name: "paxoscope-backup.json".to_owned(), text: Backup::write(text_of).into() }
     }
 
     /// Adds the contents of a backup file, and says what it held.
     pub(crate) fn import_backup(&mut self, text: &str) {
-        self.set_dialog(None);
+        self.dialog = None;
         match Backup::parse(text) {
             Ok(backup) => {
                 for (kind, text) in backup.contents() {
                     self.add_work(kind, text);
                 }
                 let notice = backup.import_notice();
-                self.extension_mut().import_notice = Some(notice.clone());
-                self.extension_mut().notice = Some(notice);
+                self.import_notice = Some(notice.clone());
+                self.notice = Some(notice);
             }
-            Err(reason) => self.alert(Alert::Unreadable(reason)),
+            Err(reason) => self.problem = Some(Problem::Refused(reason)),
         }
     }
 
     pub(crate) fn has_just_imported(&self) -> bool {
-        self.notice().is_some() && self.notice() == self.extension().import_notice.as_deref()
+        self.notice.is_some() && self.notice.as_deref() == self.import_notice.as_deref()
     }
 
     /// Notes what the browser refuses to store, and then takes back the notice of a successful import.
     pub(crate) fn note_refusals(&mut self, refused: Vec<Work>) {
         let is_import_refused = !refused.is_empty() && self.has_just_imported();
-        self.extension_mut().storage.refused = refused;
+        self.storage.refused = refused;
         if is_import_refused {
-            self.extension_mut().notice = None;
-            self.alert(Alert::Warning(say("backup-not-stored", &[])));
+            self.notice = None;
+            self.problem = Some(Problem::Warning(say("backup-not-stored", &[])));
         }
     }
 }

@@ -1,11 +1,11 @@
 //! Handles selection, dialogs and the other changes to what is shown.
 
 use crate::app::{
-    AppState, DialogKind, FIRST_LESSON, KeyHint, Locale, LocaleSource, PreferenceChange, Problem, ViewChange,
+    AppState, DialogKind, FIRST_LESSON, KeyHint, Locale, LocaleSource, PreferenceChange, Problem, Route,
+    ViewChange,
 };
 use crate::protocol::NodeId;
 use crate::scene::Target;
-use crate::share::Route;
 use crate::text::{languages, speak, spoken};
 
 impl AppState {
@@ -16,36 +16,35 @@ impl AppState {
             ViewChange::SelectInDiagram(target) => self.select(Some(target), true),
             ViewChange::Inspect(node) => {
                 self.select(Some(Target::Node(node)), false);
-                self.extension_mut().layout.is_inspector_open = true;
-                self.extension_mut().layout.is_menu_closed = true;
+                self.layout.is_inspector_open = true;
+                self.layout.is_menu_closed = true;
             }
             ViewChange::ShowKeyHint(hint) => self.show_key_hint(hint),
             ViewChange::ShowKnowledge(node) => self.page.with_session(|session| session.ask(node)),
             ViewChange::ToggleTable => self.toggle_table_view(),
             ViewChange::ToggleDialog(dialog) => {
-                self.set_dialog((self.dialog() != Some(dialog)).then_some(dialog));
+                self.dialog = (self.dialog != Some(dialog)).then_some(dialog);
             }
             ViewChange::Tour(is_wanted) => self.set_tour(is_wanted),
             ViewChange::ShowError(problem) => self.problem = Some(problem),
             // One of the modes has taken it.
             ViewChange::Close => {}
             ViewChange::FocusSearch => self.asked_to_search += 1,
-            ViewChange::Search(text) => self.set_search_query(text),
+            ViewChange::Search(text) => self.search_query = text,
             ViewChange::Resize(size) => self.stage_size = size,
-            ViewChange::NextRound(row) => self.extension_mut().round_bar.rows.turn(row),
-            ViewChange::ResizeScreen(size) => self.extension_mut().slides.screen = size,
+            ViewChange::NextRound(row) => self.round_bar.rows.turn(row),
+            ViewChange::ResizeScreen(size) => self.slides.screen = size,
         }
     }
 
     fn select(&mut self, target: Option<Target>, is_in_diagram: bool) {
         self.time.has_menu = is_in_diagram;
-        self.extension_mut().layout.is_inspector_open = false;
-        self.extension_mut().layout.is_menu_closed = false;
+        self.layout.is_inspector_open = false;
+        self.layout.is_menu_closed = false;
         self.page.with_session(|session| session.selection = target.filter(|target| session.has(*target)));
     }
 
     /// The node whose full state the user has asked for.
-    #[doc(hidden)]
     pub fn inspected_node(&self) -> Option<NodeId> {
         match self.marks().selected? {
             Target::Node(node) if self.layout().is_inspector_open => Some(node),
@@ -54,14 +53,13 @@ impl AppState {
     }
 
     pub(in crate::app) fn show_key_hint(&mut self, hint: KeyHint) {
-        self.extension_mut().key_hint = Some(hint);
-        self.extension_mut().key_hint_count += 1;
+        self.key_hint = Some(hint);
+        self.key_hint_count += 1;
     }
 
     /// The hint for the last key, and a number that tells it from an earlier hint with the same text.
-    #[doc(hidden)]
     pub fn key_hint(&self) -> Option<(KeyHint, u32)> {
-        Some((self.extension().key_hint?, self.extension().key_hint_count))
+        Some((self.key_hint?, self.key_hint_count))
     }
 
     pub(in crate::app) fn change_preference(&mut self, change: PreferenceChange) {
@@ -77,9 +75,9 @@ impl AppState {
     pub(crate) fn set_tour(&mut self, is_wanted: bool) {
         self.progress.has_toured = !is_wanted;
         self.is_touring = false;
-        self.extension_mut().layout.is_duel_guided = false;
+        self.layout.is_duel_guided = false;
         if is_wanted {
-            self.set_dialog(self.dialog().filter(|dialog| *dialog != DialogKind::Help));
+            self.dialog = self.dialog.filter(|dialog| *dialog != DialogKind::Help);
             self.go(&Route::Lesson { slug: FIRST_LESSON.to_owned(), stop: 0 });
         }
     }
@@ -90,7 +88,7 @@ impl AppState {
         let Some(language) = languages().find(|language| language.tag.eq_ignore_ascii_case(general)) else {
             return;
         };
-        *self.locale_mut() = Locale { wanted: language.tag, by };
+        self.locale = Locale { wanted: language.tag, by };
         if language.tag != spoken() && speak(language.tag) {
             self.retranslate();
         }

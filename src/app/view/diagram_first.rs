@@ -18,7 +18,6 @@ impl AppState {
     }
 
     /// The messages from earlier steps that the script never comes back to. An open question could be about any message.
-    #[doc(hidden)]
     pub fn leftover_messages(&self) -> Vec<MsgId> {
         let is_following = self.leads_with_diagram() && !self.is_driven_by_hand() && !self.keeps_secret();
         let Some((page, latest)) = self.page.shown_lesson().zip(self.step_group()).filter(|_| is_following)
@@ -40,37 +39,37 @@ impl AppState {
         if self.leads_with_diagram() {
             let is_wanted = !self.layout().preferences.stage_first;
             self.show_first(if is_wanted { PresentationView::Diagram } else { PresentationView::Stage });
-        } else if self.lectures().open_attempt(self.context()).is_some() {
+        } else if self.lectures.open_attempt(self.context()).is_some() {
             // The reader compares their own run with the construction's pictures, and needs the stage's buttons.
             self.show_first(PresentationView::Both);
             self.time.is_open = true;
             self.time.tab = TimeTab::Diagram;
-            self.extension_mut().layout.wants_grid = Some(false);
+            self.layout.wants_grid = Some(false);
         }
     }
 
     /// Goes from the diagram to the stage and back, and remembers that. A slide can also show both.
     pub(in crate::app) fn switch_first_view(&mut self) {
-        let is_presented = self.presentation().is_seen();
-        let next = match self.presentation().view {
+        let is_presented = self.presentation.is_seen();
+        let next = match self.presentation.view {
             PresentationView::Diagram if is_presented => PresentationView::Stage,
             PresentationView::Stage if is_presented => PresentationView::Both,
             _ if !is_presented && self.layout().is_board_enlarged => PresentationView::Stage,
             _ => PresentationView::Diagram,
         };
-        self.extension_mut().layout.preferences.stage_first = next != PresentationView::Diagram;
+        self.layout.preferences.stage_first = next != PresentationView::Diagram;
         self.show_first(next);
     }
 
     fn show_first(&mut self, view: PresentationView) {
         let is_diagram = view == PresentationView::Diagram;
-        self.presentation_mut().view = view;
+        self.presentation.view = view;
         if is_diagram {
             self.time.is_open = true;
             self.time.tab = TimeTab::Diagram;
         }
         let wants_table = self.page.lesson().and_then(|page| page.course.lesson.beside());
-        let layout = &mut self.extension_mut().layout;
+        let layout = &mut self.layout;
         layout.is_board_enlarged = is_diagram;
         layout.wants_grid =
             if is_diagram { Some(false) } else { wants_table.map(|beside| beside != Beside::Diagram) };

@@ -4,7 +4,6 @@ use crate::app::commands;
 use crate::scene::{Target, Verb};
 use crate::text::say;
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyHint {
     /// The command with this id does not apply to what is on the screen.

@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 /// The layout settings that persist between visits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "the settings are independent")]
 pub struct Preferences {
     /// Whether the full workbench is shown.
@@ -33,7 +32,6 @@ pub struct Preferences {
 
 /// The visibility of the page's panels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "each belongs to a different panel")]
 pub struct Layout {
     /// The persistent preferences.
@@ -70,7 +68,6 @@ pub struct Layout {
 
 /// A change to the [`Layout`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LayoutChange {
     /// Opens or closes the full workbench.
     ToggleDetails,
@@ -93,24 +90,18 @@ pub enum LayoutChange {
     /// Shows the grid.
     ShowGrid,
     /// Shows the diagram instead of the stage, or beside it again.
-    #[doc(hidden)]
     ToggleBoard,
-    #[doc(hidden)]
     ToggleExhibit(Exhibit),
     /// Opens a slot as an instance of Paxos, or returns to the log. A slide shows the proof for that slot.
-    #[doc(hidden)]
     OpenSlot(Option<u32>),
     /// Traces the answer to a question on the diagram, or ends that.
-    #[doc(hidden)]
     Explain(Option<Why>),
     /// Asks *Why?* about the focused or selected element, or about the run.
-    #[doc(hidden)]
     ToggleWhy(Option<Target>),
     /// Applies stored preferences.
     Restore(Preferences),
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum BoardPlace {
@@ -121,7 +112,6 @@ pub enum BoardPlace {
 }
 
 /// A view that explains Paxos or Multi-Paxos itself, with the open run as its example.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exhibit {
     Algorithm,
@@ -130,16 +120,15 @@ pub enum Exhibit {
 
 impl AppState {
     pub(crate) fn can_show_exhibits(&self) -> bool {
-        self.presentation().is_on
+        self.presentation.is_on
             && self.shows_cluster()
             && self.view().is_some_and(|view| has_exhibits(view.setup()))
     }
 
     /// The proof makes way for a question, because it could answer it.
-    #[doc(hidden)]
     pub fn exhibit(&self) -> Option<Exhibit> {
         let layout = self.layout();
-        let exhibit = layout.exhibit.filter(|_| self.presentation().is_on || layout.item_view.is_some())?;
+        let exhibit = layout.exhibit.filter(|_| self.presentation.is_on || layout.item_view.is_some())?;
         let is_added_question =
             self.page.shown_lesson().is_some_and(|page| page.course.is_own_question(page.at().part));
         let is_hidden = exhibit == Exhibit::Proof && (self.keeps_secret() || is_added_question);
@@ -147,7 +136,6 @@ impl AppState {
     }
 
     /// The slot that is open as an instance of Paxos. It makes way for a question, because it could answer it.
-    #[doc(hidden)]
     pub fn open_slot(&self) -> Option<u32> {
         let can_open = has_instances(self.view()?.setup()) && !self.keeps_secret();
         self.layout().open_slot.filter(|_| can_open)
@@ -157,12 +145,11 @@ impl AppState {
         // The stage has room for its buttons beside the algorithm, and the board has not.
         let is_diagram = matches!(view, ItemView::Diagram | ItemView::Why);
         let has_board = is_diagram || view == ItemView::Algorithm && self.page.lesson().is_some();
-        self.presentation_mut().view =
-            if has_board { PresentationView::Diagram } else { PresentationView::Stage };
+        self.presentation.view = if has_board { PresentationView::Diagram } else { PresentationView::Stage };
         self.time.is_open = true;
         self.time.tab = TimeTab::Diagram;
         self.time.follows = true;
-        let layout = &mut self.extension_mut().layout;
+        let layout = &mut self.layout;
         layout.item_view = Some(view);
         layout.wants_grid = Some(view != ItemView::Stage && !is_diagram);
         layout.is_board_enlarged = is_diagram;
@@ -175,7 +162,7 @@ impl AppState {
 
     /// The current layout.
     pub fn layout(&self) -> Layout {
-        self.extension().layout
+        self.layout
     }
 
     /// The kind of grid for the open run, if it has one.
@@ -186,8 +173,8 @@ impl AppState {
     /// Whether the grid is shown beside the stage.
     pub fn shows_grid(&self) -> bool {
         let layout = self.layout();
-        if self.presentation().is_seen() {
-            !self.presentation().has_diagram()
+        if self.presentation.is_seen() {
+            !self.presentation.has_diagram()
                 && self.slide_layout().is_some_and(|slides| slides.grid.is_some())
         } else {
             self.grid_kind().is_some()
@@ -200,18 +187,16 @@ impl AppState {
     }
 
     /// Beside the algorithm, the diagram has no room for its buttons. The stage takes its place in a run by hand.
-    #[doc(hidden)]
     pub fn slide_has_stage(&self) -> bool {
         let is_by_hand =
             self.page.shown_lesson().is_none_or(|page| !page.is_on_path()) || self.task().is_some();
-        self.presentation().has_stage() || is_by_hand && self.exhibit() == Some(Exhibit::Algorithm)
+        self.presentation.has_stage() || is_by_hand && self.exhibit() == Some(Exhibit::Algorithm)
     }
 
     /// Where the page shows the diagram.
-    #[doc(hidden)]
     pub fn board_place(&self) -> BoardPlace {
         let layout = self.layout();
-        if self.presentation().is_seen() {
+        if self.presentation.is_seen() {
             return if self.slide_has_stage() { BoardPlace::Beside } else { BoardPlace::Alone };
         }
         let is_shown = self.time.is_open && self.time.tab == TimeTab::Diagram && !self.shows_grid();
@@ -227,7 +212,6 @@ impl AppState {
     }
 
     /// Whether the stage offers the round bar and the cards' buttons. They would lead a student off a lesson's script.
-    #[doc(hidden)]
     pub fn is_driven_by_hand(&self) -> bool {
         let Some(page) = self.page.shown_lesson() else { return true };
         let has_just_moved = self.layout().moved_by_hand == Some(page.session.history.cursor());
@@ -235,7 +219,6 @@ impl AppState {
     }
 
     /// Whether the user has left a lesson's script, so that the way back is the main button.
-    #[doc(hidden)]
     pub fn is_off_script(&self) -> bool {
         self.page.shown_lesson().is_some_and(|page| !page.follows_script())
     }
@@ -292,36 +275,35 @@ impl AppState {
             LayoutChange::ToggleSafety => layout.is_safety_open ^= true,
             LayoutChange::ToggleGrid | LayoutChange::ShowGrid => {
                 layout.wants_grid = Some(change == LayoutChange::ShowGrid || !self.shows_grid());
-                (self.presentation_mut().view, self.time.is_open) = (PresentationView::Stage, true);
+                (self.presentation.view, self.time.is_open) = (PresentationView::Stage, true);
             }
             LayoutChange::Restore(preferences) => layout.preferences = preferences,
         }
-        self.extension_mut().layout = layout;
+        self.layout = layout;
     }
 
     /// Opens the companion view that the lesson requests, or reverts the previous lesson's request.
     pub(crate) fn open_companion(&mut self, left: &Page) {
         self.end_why();
-        self.extension_mut().layout.moved_by_hand = None;
-        self.extension_mut().layout.is_duel_guided = false;
-        self.extension_mut().layout.is_board_enlarged = false;
-        self.extension_mut().layout.exhibit = None;
-        self.extension_mut().layout.open_slot = None;
-        let had_first_view = std::mem::take(&mut self.extension_mut().layout.has_first_view);
-        if self.extension_mut().layout.item_view.take().is_some() || had_first_view {
-            self.extension_mut().layout.wants_grid = None;
-            self.presentation_mut().view = PresentationView::Stage;
+        self.layout.moved_by_hand = None;
+        self.layout.is_duel_guided = false;
+        self.layout.is_board_enlarged = false;
+        self.layout.exhibit = None;
+        self.layout.open_slot = None;
+        let had_first_view = std::mem::take(&mut self.layout.has_first_view);
+        if self.layout.item_view.take().is_some() || had_first_view {
+            self.layout.wants_grid = None;
+            self.presentation.view = PresentationView::Stage;
         }
         // The panel contains the scenario's notes.
-        self.extension_mut().layout.is_setup_open =
-            matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
+        self.layout.is_setup_open = matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
         let wanted = |page: &Page| page.lesson()?.course.lesson.beside().map(tab_for);
         if let Some(tab) = wanted(&self.page) {
             self.time.is_open = true;
             self.time.tab = tab.unwrap_or_default();
-            self.extension_mut().layout.wants_grid = Some(tab.is_none());
+            self.layout.wants_grid = Some(tab.is_none());
         } else if let Some(tab) = wanted(left) {
-            self.extension_mut().layout.wants_grid = None;
+            self.layout.wants_grid = None;
             if tab == Some(self.time.tab) {
                 self.time.tab = TimeTab::Diagram;
             }
@@ -336,7 +318,7 @@ impl AppState {
         if let Some(is_open) = panels.into_iter().find(|is_open| **is_open) {
             *is_open = false;
         }
-        self.extension_mut().layout = layout;
+        self.layout = layout;
     }
 }
 

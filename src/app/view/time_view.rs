@@ -3,7 +3,7 @@
 use crate::app::{Page, Session};
 use crate::protocol::{NodeId, Role};
 use crate::scene::typesetting::count;
-use crate::scene::{Metrics, Size, Stretch};
+use crate::scene::{Size, Stretch};
 use std::rc::Rc;
 
 /// The settings of the space–time panel.
@@ -91,6 +91,8 @@ impl TimeView {
     const COLUMNS: [f32; 8] = [4.0, 8.0, 13.0, 20.0, 30.0, 44.0, 64.0, 90.0];
     /// The number of steps drawn beyond the visible range, so that scrolling shows no gaps.
     const MARGIN: usize = 16;
+    /// The space after the last step, where the arrows of messages in flight end.
+    const LABEL_WIDTH: f32 = 90.0;
     /// The number of steps that the log shows before and after the current one.
     const LOG_REACH: usize = 60;
 
@@ -150,7 +152,7 @@ impl TimeView {
     pub(crate) fn follow(&mut self, now: usize, length: usize) {
         let visible_steps = self.visible_steps();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few hundred")]
-        let behind = (Metrics::RIGHT / self.column()) as usize + 2;
+        let behind = (Self::LABEL_WIDTH / self.column()) as usize + 2;
         let is_out = now < self.first
             || now + visible_steps.div_ceil(8) + behind.min(visible_steps / 4) > self.first + visible_steps;
         if self.is_large {

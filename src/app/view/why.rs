@@ -26,7 +26,6 @@ struct Views {
 
 impl AppState {
     /// The question that the diagram answers: the user's, or else the one that a lecture's item asks on every slide.
-    #[doc(hidden)]
     pub fn why(&self) -> Option<Why> {
         let history = &self.session().filter(|_| !self.keeps_secret())?.history;
         let layout = self.layout();
@@ -68,11 +67,11 @@ impl AppState {
                 is_board_enlarged: true,
             });
         }
-        self.extension_mut().layout.asked = Some(Asked { why, moment, replaced });
+        self.layout.asked = Some(Asked { why, moment, replaced });
     }
 
     pub(crate) fn end_why(&mut self) {
-        if let Some(views) = self.extension_mut().layout.asked.take().and_then(|asked| asked.replaced) {
+        if let Some(views) = self.layout.asked.take().and_then(|asked| asked.replaced) {
             self.show(views);
         }
     }
@@ -86,9 +85,9 @@ impl AppState {
     }
 
     fn shows_whole_board(&self) -> bool {
-        if self.presentation().is_seen() {
-            return self.presentation().has_diagram()
-                && !(self.exhibit().is_some() && self.presentation().has_stage());
+        if self.presentation.is_seen() {
+            return self.presentation.has_diagram()
+                && !(self.exhibit().is_some() && self.presentation.has_stage());
         }
         let is_open = self.time.is_open && self.time.tab == TimeTab::Diagram && !self.shows_grid();
         is_open && self.board_place() != BoardPlace::Below
@@ -97,7 +96,7 @@ impl AppState {
     fn views(&self) -> Views {
         let layout = self.layout();
         Views {
-            slide: self.presentation().view,
+            slide: self.presentation.view,
             tab: self.time.tab,
             is_panel_open: self.time.is_open,
             wants_grid: layout.wants_grid,
@@ -106,10 +105,10 @@ impl AppState {
     }
 
     fn show(&mut self, views: Views) {
-        self.presentation_mut().view = views.slide;
+        self.presentation.view = views.slide;
         self.time.tab = views.tab;
         self.time.is_open = views.is_panel_open;
-        let layout = &mut self.extension_mut().layout;
+        let layout = &mut self.layout;
         layout.wants_grid = views.wants_grid;
         layout.is_board_enlarged = views.is_board_enlarged;
     }

@@ -13,9 +13,10 @@ pub use view::WhatIfView;
 use super::feature::Claim;
 use super::lecture::LectureAction;
 use super::{
-    Alert, CheckAction, Context, Effect, Jump, LayoutChange, Location, Navigation, Page, Playback,
-    PresentationAction, Request, Section, Session, Simulation, Transfer, ViewChange,
+    CheckAction, Context, Effect, Jump, LayoutChange, Navigation, Page, Playback, PresentationAction,
+    Problem, Request, Section, Session, Simulation, Transfer, ViewChange,
 };
+use crate::app::Route;
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Changes, Topic, not_applicable};
 use crate::share::{Run, write_link};
@@ -26,7 +27,6 @@ use search::Search;
 use std::rc::Rc;
 
 /// A request about the detour.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub enum WhatIfAction {
     /// Asks about the run on the screen.
@@ -62,7 +62,6 @@ pub enum WhatIfAction {
 }
 
 /// A side of the comparison, in the order of the page.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ComparedProtocol {
     Raft,
@@ -252,7 +251,7 @@ impl WhatIf {
         };
         let edited = match question.with(change) {
             Ok(edited) => edited,
-            Err(refusal) => return vec![Effect::alert(Alert::Warning(refusal))],
+            Err(refusal) => return vec![Effect::Fail(Problem::Warning(refusal))],
         };
         let detour = self.detour.insert(Detour::new(question, Topic::Lose));
         vec![Effect::Cover, detour.ask(Ok(edited))]
@@ -270,11 +269,11 @@ impl WhatIf {
     }
 
     /// The address of the answer on the screen.
-    pub(super) fn location(&self) -> Option<Location> {
+    pub(super) fn route(&self) -> Option<Route> {
         let Question { subject, past } = &self.detour.as_ref().filter(|_| self.is_asking())?.question;
         let changes = &past.changes;
         let route = subject.route.clone().filter(|_| !changes.is_empty())?;
-        Some(Location::WhatIf(changes.clone(), route))
+        Some(Route::WhatIf(changes.clone(), Box::new(route)))
     }
 }
 
@@ -287,7 +286,7 @@ impl Detour {
     fn ask(&mut self, edited: Result<Question, String>) -> Effect {
         let mut question = match edited {
             Ok(question) => question,
-            Err(refusal) => return Effect::alert(Alert::Warning(refusal)),
+            Err(refusal) => return Effect::Fail(Problem::Warning(refusal)),
         };
         let refusals = std::mem::take(&mut question.past.refusals);
         self.edited.push(self.question.clone());
@@ -295,7 +294,7 @@ impl Detour {
         if refusals.is_empty() {
             Effect::DismissError
         } else {
-            Effect::alert(Alert::Warning(refusals.join(" ")))
+            Effect::Fail(Problem::Warning(refusals.join(" ")))
         }
     }
 
@@ -321,6 +320,6 @@ impl Detour {
 }
 
 fn compared(protocol: ComparedProtocol, context: Context<'_>) -> Option<Subject> {
-    let Section::Compare(script) = context.section? else { return None };
+    let Section::Compare(script) = context.page.section()? else { return None };
     Some(Subject::new(script.run_of(protocol), Terms::Standard))
 }

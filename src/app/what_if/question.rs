@@ -1,9 +1,8 @@
 //! A run, the changes that the user has made to it, and the answer.
 
 use super::linked;
-use crate::app::Page;
+use crate::app::{Page, Route};
 use crate::scene::what_if::{Change, Changes, Past};
-use crate::share::Route;
 use crate::sim::replay::Replay;
 use crate::sim::{Event, History};
 use crate::text::Terms;

@@ -12,9 +12,7 @@ use crate::tools::breaking::{BreakingPlan, parse_conclusion};
 use std::rc::Rc;
 
 /// The search as the answer shows it.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct SearchView {
     pub is_running: bool,
     /// The result so far, with which the answer begins.
@@ -23,9 +21,7 @@ pub struct SearchView {
 }
 
 /// The run that the search has found.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct FoundView {
     pub past: Past,
     /// Says how the run relates to the replay.

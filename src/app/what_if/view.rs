@@ -8,7 +8,6 @@ use crate::sim::History;
 use crate::text::say;
 
 /// The screen with the question. It has either options or an answer.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct WhatIfView {
     pub title: String,
@@ -60,7 +59,7 @@ impl WhatIf {
             topic,
             options,
             answer,
-            link: self.location().map(|location| locale.added_to(location.to_string())),
+            link: self.route().map(|location| locale.added_to(location.to_string())),
             search: self.search.view().filter(|_| topic.is_none()),
             why: detour.why,
             wants_replay: detour.phase == Phase::Replay,

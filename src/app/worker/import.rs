@@ -1,6 +1,6 @@
 //! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
 
-use crate::app::{Alert, Effect, Problem, RequestQueue, Sandbox, Session};
+use crate::app::{Effect, Problem, RequestQueue, Sandbox, Session};
 use crate::scene::erratum_notice;
 use crate::share::{Unpacker, ignored_settings};
 use crate::text::say;
@@ -25,7 +25,7 @@ impl Import {
 
 impl RequestQueue {
     /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
-    pub(crate) fn import_progress(&self) -> Option<usize> {
+    pub fn import_progress(&self) -> Option<usize> {
         self.import.as_ref().map(|import| import.unpacker.progress().0)
     }
 
@@ -50,7 +50,7 @@ impl RequestQueue {
             let mut warnings = ignored_settings(&import.source, &run);
             warnings.extend(erratum_notice(&run.setup));
             if !warnings.is_empty() {
-                effects.push(Effect::alert(Alert::Warning(warnings.join(" "))));
+                effects.push(Effect::Fail(Problem::Warning(warnings.join(" "))));
             }
             effects
         } else {

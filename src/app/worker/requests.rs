@@ -5,7 +5,7 @@
 
 use super::import::Import;
 use crate::app::storage::runs::SavedRun;
-use crate::app::{Alert, Effect, ExportFormat, Problem, Session};
+use crate::app::{Effect, ExportFormat, Problem, Session};
 use crate::picture::{Form, Wanted, mermaid_warning};
 use crate::scene::causes::Why;
 use crate::share::{FILE_MAX, Qr, STATES_MAX};
@@ -59,22 +59,12 @@ pub struct Waiting {
 pub struct Finished {
     /// The request id.
     pub id: u32,
-    /// The file format.
-    pub parcel: ExportFormat,
+    /// `None` if the page has written the file without the worker.
+    pub format: Option<ExportFormat>,
     /// The file name.
     pub name: String,
     /// The file contents.
     pub text: Rc<str>,
-}
-
-/// A file that the page writes without the worker.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Download {
-    Lesson,
-    /// The student's code in the lab.
-    Code,
-    Backup,
-    HandIn,
 }
 
 /// The action to take on a reply.
@@ -137,9 +127,9 @@ impl RequestQueue {
     }
 
     /// Queues a file that needs no conversion for download.
-    pub(crate) fn offer(&mut self, download: Download, name: String, text: Rc<str>) {
+    pub(crate) fn offer(&mut self, name: String, text: Rc<str>) {
         let id = self.next_id();
-        self.finished.push(Finished { id, parcel: download.into(), name, text });
+        self.finished.push(Finished { id, format: None, name, text });
     }
 
     /// Allocates a request id.
@@ -252,15 +242,15 @@ impl RequestQueue {
             (Purpose::Save(format, name), Ok(text)) => {
                 let states = session.map_or(0, |session| session.history.line().len());
                 let is_large = text.len() > FILE_MAX;
-                self.finished.push(Finished { id, parcel: format, name, text: Rc::clone(&text) });
+                self.finished.push(Finished { id, format: Some(format), name, text: Rc::clone(&text) });
                 match format {
                     ExportFormat::Picture(Wanted { form: Form::Mermaid, .. }) => {
-                        Vec::from_iter(mermaid_warning(&text).map(Alert::Warning).map(Effect::alert))
+                        Vec::from_iter(mermaid_warning(&text).map(Problem::Warning).map(Effect::Fail))
                     }
                     ExportFormat::Itf if is_large || states > STATES_MAX => {
-                        vec![Effect::alert(Alert::LargeTrace)]
+                        vec![Effect::Fail(Problem::LargeTrace)]
                     }
-                    ExportFormat::Run if is_large => vec![Effect::alert(Alert::LargeRunFile)],
+                    ExportFormat::Run if is_large => vec![Effect::Fail(Problem::LargeRunFile)],
                     _ => Vec::new(),
                 }
             }
@@ -270,7 +260,7 @@ impl RequestQueue {
             }
             // The run may come from a newer version, so it is left unchanged.
             (Purpose::Restore(_), Err(_)) => Vec::new(),
-            (_, Err(message)) => vec![Effect::Fail(Problem::Refused(message))],
+            (_, Err(message)) => vec![Effect::Fail(Problem::Refused(message.to_string()))],
         }
     }
 

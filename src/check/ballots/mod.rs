@@ -37,7 +37,6 @@ use std::rc::Rc;
 use summary::{Summary, Symmetry};
 
 /// A search of several clusters, one ballot at a time. The caller advances it in slices.
-#[doc(hidden)]
 pub struct BallotSearch {
     clusters: VecDeque<Setup>,
     /// The goals; empty for all properties.
@@ -51,9 +50,7 @@ pub struct BallotSearch {
 }
 
 /// What a ballot search has covered.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct BallotCoverage {
     /// The number of states visited.
     pub states: u64,

@@ -6,7 +6,6 @@ use crate::sim::{Event, World};
 
 /// A failing run from which no single step can be removed. A shorter one may exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Counterexample {
     /// The state in which the search of this cluster started.
     pub root: World,
@@ -18,7 +17,6 @@ pub struct Counterexample {
 
 /// The kind of failure that a random search or the ballot search found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Violation {
     /// A goal is reached.
     Goal(Goal),

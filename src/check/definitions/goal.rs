@@ -45,7 +45,6 @@ impl Goal {
     }
 
     /// Whether one search can look for all these goals. A livelock search looks for nothing else.
-    #[doc(hidden)]
     pub fn can_be_combined(goals: &[Goal]) -> bool {
         let is_loop = |goal: &Goal| matches!(goal, Goal::Livelock(_));
         goals.iter().all(is_loop) || !goals.iter().any(is_loop)

@@ -8,7 +8,6 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Invariant {
     /// The command in an executed slot never changes.
     ExecutedIsFinal,

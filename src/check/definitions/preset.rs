@@ -7,7 +7,6 @@ use crate::sim::Event;
 
 /// A ready-made search. It finds the flaw of a flawed protocol and completes for a correct one.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Preset {
     /// The cluster for the exhaustive search.
     pub setup: Setup,
@@ -20,10 +19,8 @@ pub struct Preset {
     /// The clusters for the random part of the standard check.
     pub sampled: Vec<Setup>,
     /// The clusters for its ballot search.
-    #[doc(hidden)]
     pub by_ballot: Vec<Setup>,
     /// The other kinds of cluster that lessons use. The random part gives them fewer but longer runs.
-    #[doc(hidden)]
     pub variants: Vec<Setup>,
 }
 

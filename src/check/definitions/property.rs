@@ -174,7 +174,6 @@ pub enum Verdict {
     /// This server has executed this request twice.
     ExecutedTwice(NodeId, Value),
     /// The property is violated. These are the arguments of its description in the text catalogue, `broken-<key>`.
-    #[doc(hidden)]
     Violated(Vec<(&'static str, crate::protocol::Fact)>),
 }
 
@@ -185,7 +184,6 @@ impl Verdict {
     }
 
     /// Whether the property is known to be violated.
-    #[doc(hidden)]
     pub fn is_violated(&self) -> bool {
         if *self == Verdict::Unchecked {
             return false;

@@ -5,7 +5,6 @@ use crate::sim::{Event, Packet, Step, World};
 
 /// The first step that went wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// The step, from 1. It is 0 if the code fails before the run begins.
     pub step: usize,
@@ -17,8 +16,6 @@ pub struct Diagnosis {
 
 /// What a node did wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Mistake {
     /// The code fails with an error.
     Error(script::ScriptError),

@@ -9,8 +9,6 @@ mod report;
 mod stall;
 
 pub use super::properties::first_error;
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::renamed::lab::Report;
 pub use diagnosis::{Diagnosis, Mistake};
 pub use mistake::diagnose;
 pub use report::{Exhaustive, Grade, LabReport, Requirement, Status};

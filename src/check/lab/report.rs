@@ -9,7 +9,6 @@ use strum::{IntoStaticStr, VariantArray};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Requirement {
     /// The code runs without errors.
     Runs,
@@ -50,7 +49,6 @@ impl Requirement {
 
 /// The verdict on one requirement. `R` holds a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Status<R = History> {
     /// The check is still looking for a failure.
     Pending,
@@ -77,7 +75,6 @@ impl<R> Status<R> {
 /// The verdict on a whole program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Grade {
     /// Every requirement passed.
     Safe,
@@ -98,7 +95,6 @@ impl Grade {
 
 /// The result of the search of all schedules of two ballots on three acceptors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Exhaustive {
     /// The search has not ended.
     Unfinished,
@@ -113,7 +109,6 @@ pub enum Exhaustive {
 
 /// The state of a check. `R` holds a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LabReport<R = History> {
     /// The verdict on each requirement.
     pub verdicts: Vec<(Requirement, Status<R>)>,
@@ -122,7 +117,6 @@ pub struct LabReport<R = History> {
     /// The length up to which the exhaustive search has covered every run.
     pub(crate) exhaustive_steps: u32,
     /// What the ballot search has covered, once it has ended.
-    #[doc(hidden)]
     pub ballots: Option<BallotCoverage>,
     /// The number of random runs.
     pub runs: u64,

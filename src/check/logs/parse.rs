@@ -9,7 +9,6 @@ use crate::protocol::{NodeId, Quorums};
 use std::fmt;
 
 /// Each acceptor's last vote in every slot.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogTable(pub(super) Vec<Vec<Option<LastVote>>>);
 

@@ -19,7 +19,6 @@ enum Kind {
 
 /// Generates four tables in random order: two that are reachable, one with an impossible slot, and one whose slots are
 /// possible only apart.
-#[doc(hidden)]
 pub fn log_problems(seed: u32) -> Vec<LogTable> {
     log_tables(seed).collect()
 }

@@ -83,7 +83,6 @@ pub struct RandomSearch {
 
 /// Statistics of a random search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RandomProgress {
     /// The number of walks.
     pub runs: u64,
@@ -187,14 +186,12 @@ impl RandomSearch {
     }
 
     /// Also checks progress, in the protocols that promise it. This has no effect on a search with goals.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_progress_checks(self) -> Self {
         RandomSearch { recovery_rng: Some(SeededRng::for_search(!self.seed)), ..self }
     }
 
     /// Adds clusters that get fewer but longer runs. The other runs stay as they are.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_variants(mut self, clusters: &[Setup], goals: &[Goal]) -> Self {
         let first = self.targets.len();

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 /// The progress made by the explored runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Coverage {
     /// The kind of result that is counted, or `None` if the protocol only elects leaders.
     pub(crate) milestone: Option<Milestone>,
@@ -23,7 +22,6 @@ pub struct Coverage {
 }
 
 /// Why a search could decide nothing.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortage {
     /// The bound with this key is too low.
@@ -52,7 +50,6 @@ impl Coverage {
     }
 
     /// A complete search for violations shows nothing if no run reached a result. Returns what is then in the way.
-    #[doc(hidden)]
     pub fn shortage(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Shortage> {
         let has_result = if self.milestone.is_some() { self.slots > 0 } else { self.has_leader };
         if has_result || goals.iter().any(|goal| matches!(goal, Goal::Stuck | Goal::Livelock(_))) {

@@ -4,12 +4,10 @@
 //! searched or opened.
 //!
 //! The command writes a course's `Syllabus` into `index.html` as JSON. The page makes a `Catalogue` of it,
-//! and passes that to the state, the views and the parser. Released functions such as `lesson::index` take no
-//! catalogue, and use the one that a program has installed for its thread.
+//! and passes that to the state, the views and the parser.
 
 pub(super) mod decks;
 pub(super) mod index;
-pub(super) mod installed;
 pub(super) mod library;
 mod listing;
 pub(super) mod site;

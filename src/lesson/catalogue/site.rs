@@ -6,7 +6,7 @@ use crate::protocol::script::Stage;
 
 /// The lessons and files of a site. The default has only the built-in ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Catalogue {
+pub struct Catalogue {
     syllabus: Option<&'static Syllabus>,
     /// The course's own lessons, in teaching order.
     pub(super) own: &'static [Listing],

@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The contents of a course folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Syllabus {
     /// The name of the site.
     pub title: String,
@@ -22,18 +21,14 @@ pub struct Syllabus {
     /// The URL of each picture or lesson file, by the path with which lessons refer to it.
     pub addresses: BTreeMap<String, String>,
     /// What the course folder says about each of its lessons, by slug.
-    #[doc(hidden)]
     pub files: BTreeMap<String, CourseFile>,
     /// The slug and source of each of the course's lectures, in teaching order.
-    #[doc(hidden)]
     pub lectures: Vec<(String, String)>,
     /// The course's own starting code for stages of the lab.
     pub lab: BTreeMap<Stage, String>,
     /// Whether each student's final test is seeded by their number.
-    #[doc(hidden)]
     pub personal_test: bool,
     /// Whether the final test keeps its answers, and the lab its solutions.
-    #[doc(hidden)]
     pub hides_solutions: bool,
     /// The errors and warnings that a preview shows.
     pub diagnostics: Vec<String>,
@@ -42,7 +37,6 @@ pub struct Syllabus {
 /// The facts about a lesson that follow from its place in the course folder.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[doc(hidden)]
 pub struct CourseFile {
     /// The title, if the text has none.
     pub name: String,
@@ -56,7 +50,6 @@ pub struct CourseFile {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[doc(hidden)]
 pub enum Destination {
     /// A route of the page, or another address relative to it.
     Link(String),

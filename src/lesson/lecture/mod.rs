@@ -9,7 +9,6 @@ mod content;
 pub(super) mod lint;
 mod heading;
 mod passages;
-#[doc(hidden)]
 pub mod pictures;
 mod read;
 mod show;

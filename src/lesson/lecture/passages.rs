@@ -22,7 +22,6 @@ enum Kind {
 }
 
 /// A passage within a part, such as its second text.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Passage {
     kind: Kind,

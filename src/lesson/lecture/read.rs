@@ -14,7 +14,6 @@ use crate::protocol::saturating_u32;
 const FIRST_LINE: SourceLine = SourceLine(1);
 
 /// Whether a file is meant to be a lecture, even if it has errors.
-#[doc(hidden)]
 pub fn is_lecture(source: &str) -> bool {
     let mut lines = source.trim_start_matches('\u{feff}').trim_start().split(['\n', '\r']).map(str::trim);
     lines.next() == Some("---")

@@ -20,7 +20,6 @@ use std::rc::Rc;
 
 /// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
 /// opened by mistake.
-#[doc(hidden)]
 pub const LENGTH_MAX: usize = 100_000;
 
 impl Catalogue {
@@ -74,6 +73,14 @@ pub(crate) fn could_be_repaired(text: &str) -> bool {
     let rest = text.trim_start_matches('\u{feff}').trim().strip_prefix("---");
     let has_body = |rest: &str| rest.split_once("\n---").is_none_or(|(_, body)| !body.is_empty());
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
+}
+
+/// Parses a lesson outside any course. Any input yields either a lesson or an error with its position.
+///
+/// A lesson that holds only under a rule that has since been corrected gets that rule as a deliberate bug, and a
+/// [warning](warnings).
+pub fn parse(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+    Catalogue::default().parse(slug, source)
 }
 
 /// Parses a lesson. If it holds only as an earlier release played it, it is read that way, with a warning.
@@ -172,8 +179,8 @@ fn read_parts(
             }
             Piece::Prose(block) if parts.is_empty() && block.is_title(&title) => {}
             Piece::Prose(block) => match parts.last_mut() {
-                Some(part) => part.items.push(Item::Prose((&block).into())),
-                None => intro.push((&block).into()),
+                Some(part) => part.items.push(Item::Prose(block)),
+                None => intro.push(block),
             },
             Piece::Fence(content, fence) => {
                 if let (Fence::Ask | Fence::Task, Some(id)) = (fence, fence_id(source, content)) {

@@ -11,10 +11,9 @@ pub(in crate::lesson) use inline::is_safe;
 use super::mask::{OPTIONS, mask, unmask};
 use super::structure::{Fence, language, split_id};
 use crate::lesson::Place;
-use crate::lesson::prose::convert;
 use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle, Rank};
 use crate::lesson::source::Span;
-use crate::lesson::{self, Catalogue, LessonError, Reference};
+use crate::lesson::{Catalogue, LessonError, Reference};
 use crate::protocol::spelling::{Tolerance, suggestion};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, OffsetIter, Parser, Tag};
 use std::collections::BTreeMap;
@@ -99,11 +98,11 @@ pub(in crate::lesson) fn parse<'a>(
 }
 
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
-pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<lesson::Inline> {
+pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<Inline> {
     let masked = mask(text.text);
     match &Reader::new(text, &masked, catalogue, &mut Findings::default()).blocks(0)[..] {
-        [Block::Paragraph(content)] if !text.text.starts_with('#') => convert(content),
-        _ => vec![lesson::Inline::Text(text.text.to_owned())],
+        [Block::Paragraph(content)] if !text.text.starts_with('#') => content.to_vec(),
+        _ => vec![Inline::Text(text.text.to_owned())],
     }
 }
 

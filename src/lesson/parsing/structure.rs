@@ -66,7 +66,6 @@ pub(in crate::lesson) fn has_script(body: &str) -> bool {
 
 /// Returns the byte ranges of code spans and code blocks. Questions, tasks, speaker notes and a lecture's rewordings
 /// count as prose.
-#[doc(hidden)]
 pub fn code_ranges(body: &str) -> Vec<Range<usize>> {
     let is_code = |event: &Event<'_>| match event {
         Event::Start(Tag::CodeBlock(kind)) => {

@@ -39,7 +39,6 @@ pub struct Run {
 
 impl Run {
     /// Plays the events of a lesson's run. The cursor is at their end.
-    #[doc(hidden)]
     pub fn history(&self, lesson: &Lesson) -> Result<History, NotEnabled> {
         self.marked_history(&lesson.setup, self.unsent(lesson))
     }
@@ -88,7 +87,7 @@ impl Run {
 
 /// A point at which the reader pauses. There is one stop at the start of each part and one after each command. A
 /// command that affects every message or timer of a kind has a single stop.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stop {
     /// The index of the part.
     pub part: usize,

@@ -7,7 +7,7 @@ use crate::protocol::saturating_u32;
 use crate::text::Arg;
 
 /// The answer to a question that the simulator found to be correct.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// The index of the part that contains the question.
     pub part: usize,

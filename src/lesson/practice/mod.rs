@@ -15,7 +15,6 @@ use situation::Case;
 /// The node that the student plays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum PracticeRole {
     /// Decides whether to promise, accept or refuse.
     Acceptor,
@@ -58,7 +57,6 @@ impl PracticeRole {
 }
 
 /// A situation with a question about it, in the current language.
-#[non_exhaustive]
 pub struct Exercise {
     /// The run that leads to the situation.
     pub history: History,
@@ -73,7 +71,6 @@ pub struct Exercise {
 }
 
 /// One answer to an [`Exercise`].
-#[non_exhaustive]
 pub struct PracticeAnswer {
     /// The label of the answer.
     pub text: String,
@@ -87,7 +84,6 @@ pub struct PracticeAnswer {
 
 /// The assessment of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Judgement {
     /// The answer follows the rules of Paxos.
     Correct,

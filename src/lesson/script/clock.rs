@@ -12,9 +12,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// A command that concerns the clock.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClockCommand {
     Wait(Time),
     WaitUntil(Until),
@@ -24,7 +22,6 @@ pub enum ClockCommand {
 }
 
 /// The condition that ends a wait, and its text.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Until {
     pub(super) text: String,

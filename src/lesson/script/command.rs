@@ -39,32 +39,24 @@ pub enum Command {
     /// Wipes a node's disk. A running node crashes first and restarts afterwards.
     Wipe(NodeId),
     /// Repeats the latest request with this text. A request in [`Command::Happen`] is a new one.
-    #[doc(hidden)]
     Retry(NodeId, Value),
     /// Gives a node a request without a sequence number, so that only its text identifies it.
-    #[doc(hidden)]
     Submit(NodeId, Value),
     /// Like [`Command::MoveEvery`], for the messages of a kind with these arguments, or else for all messages.
-    #[doc(hidden)]
     MoveAll(Verb, Option<(MessageKind, Value)>),
     /// A node's step, which must send a message of this kind with these arguments.
-    #[doc(hidden)]
     Sending(Box<Command>, MessageKind, Value),
     /// Has no events, and starts a group of steps that a presentation takes with one press.
     Together,
     /// Lets time pass, or changes the timing.
-    #[doc(hidden)]
     Clock(super::clock::ClockCommand),
     /// Runs the clock to a time, and then another command.
-    #[doc(hidden)]
     At(Box<Appointment>),
     /// A command with the meaning that it had in the first release with a clock.
-    #[doc(hidden)]
     UnderFirstClock(Box<Command>),
 }
 
 /// A command with its time. See `timeline.rs`.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Appointment {
     pub(super) time: crate::sim::Time,

@@ -37,7 +37,6 @@ mod retransmission;
 mod rule;
 mod rungs;
 mod server;
-#[doc(hidden)]
 pub mod textbook;
 mod variants;
 mod votes;

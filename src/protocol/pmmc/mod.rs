@@ -51,8 +51,6 @@ pub use rule::Rule;
 pub use scout::{Answers, Commander, Scout};
 pub use storage::Keeps;
 
-pub use crate::compat::renamed::Office;
-
 use super::log_entry::{Entry, Status};
 use super::synod::Adoption;
 use super::{Act, Ballot, Bug, Field, FieldKey, NodeId, NodeSet, Phase, Role, Sequence, Timer, Value, store};

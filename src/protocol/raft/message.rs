@@ -7,7 +7,6 @@ use crate::protocol::{
 
 /// A message of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Message {
     /// A call or a reply between servers.
     Rpc(Rpc),

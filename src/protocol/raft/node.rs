@@ -11,7 +11,6 @@ use crate::protocol::{
 
 /// A node of a Raft cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Node {
     /// A server.
     Server(Server),

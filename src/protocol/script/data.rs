@@ -6,7 +6,6 @@ use std::fmt;
 
 /// A script's value. Unlike the interpreter's own type, it can always be compared and hashed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
 pub enum Data {
     /// `()`, which stands for no value.
     Unit,

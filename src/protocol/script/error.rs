@@ -5,7 +5,6 @@ use crate::protocol::MessageKind;
 
 /// An error in a student's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
 pub struct ScriptError {
     /// The line in the student's code, from 1.
     pub line: Option<u32>,
@@ -44,8 +43,6 @@ type Operator = &'static str;
 
 /// The cause of a [`ScriptError`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Cause {
     /// A syntax error, in the parser's words.
     Syntax(String),
@@ -123,26 +120,20 @@ pub enum Cause {
     /// A step sends too many messages.
     Messages,
     /// The worker that ran the step did not answer, and was ended.
-    #[doc(hidden)]
     Stopped,
     /// A syntax error that comes from Python.
-    #[doc(hidden)]
     PythonSyntax(PythonHabit),
     /// A call of one of Python's functions.
-    #[doc(hidden)]
     PythonCall(PythonHabit),
     /// Any other error, in the interpreter's words.
     Other(String),
 }
 
 /// A construct of Python that Rhai writes differently. Its name is a key in the text catalogue.
-#[doc(hidden)]
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Hash, strum::IntoStaticStr, serde::Serialize, serde::Deserialize,
 )]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "each is named after the construct")]
 pub enum PythonHabit {
     NotIn,
     Is,
@@ -162,9 +153,7 @@ pub enum PythonHabit {
 }
 
 /// A change to a variable that holds a copy of a node's state, and is not stored afterwards. The code still runs.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LostChange {
     /// The line of the change, from 1.
     pub line: u32,
@@ -174,7 +163,6 @@ pub struct LostChange {
 
 /// A field that is assigned but never read, and whose name is close to that of another field. The code still runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Misspelling {
     /// The line of the assignment, from 1.
     pub line: u32,

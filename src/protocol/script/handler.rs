@@ -8,7 +8,6 @@ use strum::{IntoStaticStr, VariantArray};
     Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantArray, serde::Serialize, serde::Deserialize,
 )]
 #[strum(serialize_all = "snake_case")]
-#[non_exhaustive]
 pub enum Handler {
     /// Returns an acceptor's initial state.
     Acceptor,

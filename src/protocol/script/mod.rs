@@ -24,7 +24,6 @@ pub use cluster::Config;
 pub use data::Data;
 pub(crate) use data::shortened;
 pub use error::{Cause, Misspelling, ScriptError};
-#[doc(hidden)]
 pub use error::{LostChange, PythonHabit};
 pub use handler::Handler;
 pub use message::Message;

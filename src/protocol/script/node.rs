@@ -34,7 +34,6 @@ pub struct Node {
 
 /// A field of a script's state. The fields of `this.disk` count separately.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Variable<'a> {
     /// The path below `this`, such as `disk.promised`.
     pub name: String,

@@ -25,7 +25,6 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Stage {
     /// Write `on_prepare`.
     Promise,

@@ -32,9 +32,6 @@ pub(crate) use switches::{
     Ties,
 };
 
-#[expect(deprecated, reason = "released names")]
-pub use crate::compat::switch::Switch;
-
 use super::{Act, Actor, Ballot, Bug, Field, NodeId, Phase, Proposal, Timer, Value};
 
 /// The effects of a handler.

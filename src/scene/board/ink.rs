@@ -3,7 +3,7 @@
 use crate::scene::typesetting::Weight;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tone {
+pub enum Tone {
     /// The colour of a ballot's owner, by palette index.
     Owner(usize),
     Ink,
@@ -17,7 +17,7 @@ pub(crate) enum Tone {
 
 /// What a thread explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Glow {
+pub enum Glow {
     Step,
     Violation,
     /// The steps in which a new rule takes effect.
@@ -26,7 +26,7 @@ pub(crate) enum Glow {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum BoardInk {
+pub enum BoardInk {
     Lane,
     LaneDown,
     /// The stripe along a lane whose links are cut.

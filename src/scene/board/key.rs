@@ -1,7 +1,7 @@
 //! The key to a board: the kinds of marks on it, each with a sample and its meaning.
 
 use super::{Board, BoardInk, Glow, draw};
-use crate::scene::ExportInk;
+use crate::scene::Ink;
 use crate::text::say;
 use std::collections::BTreeSet;
 
@@ -86,7 +86,7 @@ impl Mark {
 
 impl Board {
     pub fn marks(&self) -> BTreeSet<Mark> {
-        let mark = |ink| if let ExportInk::Board(ink) = ink { Mark::of(ink) } else { None };
+        let mark = |ink| if let Ink::Board(ink) = ink { Mark::of(ink) } else { None };
         self.drawing.parts.iter().filter_map(|part| mark(part.ink)).collect()
     }
 }

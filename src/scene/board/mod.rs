@@ -24,11 +24,11 @@ mod ruler;
 mod time_axis;
 mod wording;
 
-pub(crate) use ink::{BoardInk, Glow, Tone};
+pub use ink::{BoardInk, Glow, Tone};
 pub use plan::{Note, Plan, PlannedRun};
 
 use super::causes::Why;
-use super::{Drawing, ExportInk, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};
+use super::{Drawing, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};
 use crate::protocol::NodeId;
 use crate::sim::{History, MsgId};
 use crate::text::Terms;
@@ -180,7 +180,7 @@ pub struct Landmark {
 /// A board in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Board {
-    pub(crate) drawing: Drawing<ExportInk>,
+    pub drawing: Drawing,
     pub handles: Vec<Handle>,
     pub trails: Vec<Trail>,
     pub landmarks: Vec<Landmark>,

@@ -44,7 +44,6 @@ pub(crate) struct RoundRows {
 
 /// A row as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct RoundRow {
     /// The owner's name, or nothing for a row that has not been used.
     pub owner: String,

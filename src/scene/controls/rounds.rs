@@ -15,7 +15,6 @@ const ROUNDS_MAX: usize = 8;
 
 /// A broadcast, or the replies to one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Round {
     /// The round's description, such as "prepare 1 from A".
     pub label: String,

@@ -81,7 +81,6 @@ pub struct Tick {
 }
 
 /// Returns the palette index of the owner of the message that led to a moment, unless it was lost or decisive.
-#[doc(hidden)]
 pub fn arrival_owner(history: &History, id: MomentId) -> Option<usize> {
     let moment = Some(id)
         .filter(|&id| matches!(history.glance(id).mark, Mark::Arrival(_)))

@@ -1,7 +1,7 @@
 //! The chart of a measurement: for each timing, the share of its runs that have finished by a given time.
 
 use super::rows;
-use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
+use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
 use crate::scene::typesetting::{Font, Placer};
 use crate::scene::{Point, Rect, Size};
 use crate::sim::{Distribution, Finish, Measurement, Sample, Time};
@@ -109,25 +109,24 @@ impl<'a> Chart<'a> {
         say(key, &[])
     }
 
-    pub fn drawing(&self) -> Drawing<ExportInk> {
+    pub fn drawing(&self) -> Drawing {
         let mut parts = self.axes();
         parts.extend(self.legend());
         for index in (0..self.results.len()).filter(|&index| self.results[index].measured() > 0) {
-            parts.push(Part::inked(Shape::Polygon(self.curve(index)), ExportInk::Curve(index)));
+            parts.push(Part::new(Shape::Polygon(self.curve(index)), Ink::Curve(index)));
         }
-        Drawing { size: self.size, unit: self.unit, window: None, parts }
+        Drawing { size: self.size, unit: self.unit, parts }
     }
 
-    fn axes(&self) -> Vec<Part<ExportInk>> {
-        let text =
-            |x, y, anchor, text| Part::inked(Shape::Text(Point { x, y }, anchor, text), ExportInk::AxisText);
+    fn axes(&self) -> Vec<Part> {
+        let text = |x, y, anchor, text| Part::new(Shape::Text(Point { x, y }, anchor, text), Ink::AxisText);
         let mut parts =
             vec![text(self.plot.x, self.plot.y - 0.55 * LINE * self.unit, Anchor::Start, self.title())];
         for percent in [0, 50, 100] {
             let y = self.y(percent, 100);
             let line =
                 Shape::Line(Point { x: self.plot.x, y }, Point { x: self.plot.x + self.plot.width, y });
-            parts.push(Part::inked(line, Ink::Lane));
+            parts.push(Part::new(line, Ink::Lane));
             let label = say("percent", &[("number", percent.into())]);
             parts.push(text(self.plot.x - 8.0 * self.unit, y + 4.0 * self.unit, Anchor::End, label));
         }
@@ -145,17 +144,17 @@ impl<'a> Chart<'a> {
         parts
     }
 
-    fn legend(&self) -> Vec<Part<ExportInk>> {
+    fn legend(&self) -> Vec<Part> {
         let mut parts = Vec::new();
         let mut y = 0.6 * LINE * self.unit;
         for (index, row) in rows(self.measurement, self.results).into_iter().enumerate() {
             let at = |x: f32, below: f32| Point { x: x * self.unit, y: y + below * self.unit };
             let unfinished = self.results.get(index).map_or(0, Distribution::unfinished);
             let text = legend_text(&row.label, unfinished, self.size.width / self.unit - LEGEND_INDENT);
-            parts.push(Part::inked(Shape::Line(at(8.0, 0.0), at(44.0, 0.0)), ExportInk::Curve(index)));
-            parts.push(Part::inked(
+            parts.push(Part::new(Shape::Line(at(8.0, 0.0), at(44.0, 0.0)), Ink::Curve(index)));
+            parts.push(Part::new(
                 Shape::Text(at(LEGEND_INDENT, 5.0), Anchor::Start, text),
-                ExportInk::CurveText(index),
+                Ink::CurveText(index),
             ));
             y += LINE * self.unit;
         }

@@ -16,7 +16,6 @@ use strum::VariantArray as _;
 
 /// The figures of one timing.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Row {
     /// The settings in which the timing differs from the others.
     pub label: String,
@@ -31,7 +30,6 @@ pub struct Row {
 
 /// A time, and the seed of a run that took it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Figure {
     pub text: String,
     pub seed: Option<u64>,

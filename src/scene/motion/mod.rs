@@ -12,7 +12,6 @@ use group::StepGroup;
 /// The kind of a phase. A wave of steps passes through them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum PhaseKind {
     /// Messages travel, or a timer runs out. No state has changed yet.
     Travel,
@@ -39,7 +38,6 @@ impl PhaseKind {
 
 /// One phase of a transition.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MotionPhase {
     /// The kind of phase.
     pub kind: PhaseKind,
@@ -66,7 +64,6 @@ impl MotionPhase {
 
 /// The phases that lead from one moment to a later one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Transition {
     /// The phases, in order.
     pub phases: Vec<MotionPhase>,

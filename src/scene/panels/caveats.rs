@@ -190,7 +190,6 @@ pub(crate) fn early_expiry_notice(view: &View<'_>) -> Option<String> {
 }
 
 /// Says what a search, or a continuation without time, assumes about the clocks; empty if nothing.
-#[doc(hidden)]
 pub fn clock_assumption(setup: &Setup) -> String {
     if setup.cluster().has_leases() { say("caveat-lease-order", &[]) } else { String::new() }
 }

@@ -223,7 +223,5 @@ pub fn step_panel(view: &View<'_>) -> StepPanel {
     }
     StepPanel { sentence: spoken(view), reasons }
 }
-#[doc(hidden)]
 pub(crate) mod algorithm;
-#[doc(hidden)]
 pub(crate) mod sheet;

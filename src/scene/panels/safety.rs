@@ -56,7 +56,6 @@ pub struct PropertyRow {
 
 impl PropertyRow {
     /// Whether the run is too large to decide the property.
-    #[doc(hidden)]
     pub fn is_unchecked(&self) -> bool {
         self.holds && !self.reason.is_empty()
     }

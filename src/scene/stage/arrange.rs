@@ -26,7 +26,6 @@ const FLAT_HEIGHT: f32 = 26.0;
 
 /// The place where the stage is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Medium {
     /// The user's own screen. Messages get room before the text grows.
     Screen,

@@ -24,7 +24,6 @@ const SHAPES: [Shape; 2] = [|node| node.footprint, |node| node.rect];
 
 impl StageLayout {
     /// Returns the lines between the sides of the partition, each as a series of points.
-    #[doc(hidden)]
     pub fn dividers(&self, regions: &[Region]) -> Vec<Vec<Point>> {
         if let [one, other] = regions {
             let straight =

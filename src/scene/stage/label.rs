@@ -22,7 +22,6 @@ const NAMES_MAX: u32 = 2;
 
 /// The text on a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Label {
     /// The rows, from top to bottom. The first one starts with the message's kind.
     pub rows: Vec<LabelRow>,
@@ -30,7 +29,6 @@ pub struct Label {
 
 /// A row of a token's label.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LabelRow {
     /// The row's words.
     pub text: String,

@@ -15,7 +15,6 @@ impl StageLayout {
     }
 
     /// Places a menu of this size next to its target, where it hides the least.
-    #[doc(hidden)]
     pub fn menu_rect(&self, target: Target, menu: Size) -> Option<Rect> {
         let in_flight = self.tokens.iter().filter(|token| token.state.is_in_flight());
         let messages = in_flight.map(|token| Obstacle::major(token.rect(self.unit)));
@@ -30,7 +29,6 @@ impl StageLayout {
     }
 
     /// Returns the bounds of a selected target.
-    #[doc(hidden)]
     pub fn rect_of(&self, target: Target) -> Option<Rect> {
         Some(match target {
             Target::Message(id) => {

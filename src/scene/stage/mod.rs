@@ -41,7 +41,7 @@ use place::{Point, Rect};
 use tokens::Token;
 
 /// The size of the stage in CSS pixels.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Size {
     /// The width.
     pub width: f32,
@@ -51,7 +51,6 @@ pub struct Size {
 
 /// The layout of the stage.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct StageLayout {
     /// The stage's size.
     pub size: Size,
@@ -154,7 +153,6 @@ impl StageLayout {
 
     /// Lays out the stage that follows this one. No message moves backwards between the two, but a dot may give way to a
     /// label further back.
-    #[doc(hidden)]
     #[must_use]
     pub fn followed_by(&self, view: &View<'_>, group: &StepGroup<'_>, medium: Medium) -> Self {
         Self::during(
@@ -190,25 +188,6 @@ impl StageLayout {
         Self::after(
             &view,
             &Recent { group: Some(*group), steps, wave_length, choices, flow, earlier, task },
-            size,
-            medium,
-        )
-    }
-
-    /// Lays out the stage without a history, and therefore without reports and effects of a choice.
-    pub(crate) fn of_view(view: &View<'_>, size: Size, medium: Medium) -> Self {
-        let steps: Vec<&Step> = view.step.into_iter().collect();
-        Self::after(
-            view,
-            &Recent {
-                group: None,
-                wave_length: steps.len(),
-                steps,
-                choices: Vec::new(),
-                flow: paused(view),
-                earlier: &[],
-                task: None,
-            },
             size,
             medium,
         )
@@ -257,7 +236,6 @@ impl StageLayout {
     }
 
     /// Returns each button of the cards with its node and its kind, whether it is visible or appears on demand.
-    #[doc(hidden)]
     pub fn button_boxes(&self) -> Vec<(NodeId, &'static str, Rect)> {
         let buttons =
             self.nodes.iter().flat_map(|node| node.buttons.iter().map(|placed| (node.card.node, placed)));
@@ -265,7 +243,6 @@ impl StageLayout {
     }
 
     /// Returns each piece of text that is visible at rest, with its bounds. A card counts as one piece.
-    #[doc(hidden)]
     pub fn text_boxes(&self) -> Vec<(String, Rect)> {
         let unit = self.unit;
         let cards =

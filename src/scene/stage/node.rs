@@ -19,7 +19,6 @@ const SPOKEN_REPORTS_MAX: usize = 5;
 
 /// A node's card and its position.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct NodeLayout {
     /// The card's content.
     pub card: Card,
@@ -76,7 +75,6 @@ impl NodeLayout {
 /// An event at a node that has a motion of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Effect {
     /// The node crashed.
     Crash,

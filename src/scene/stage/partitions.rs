@@ -6,7 +6,6 @@ use crate::scene::{Point, Size, StageLayout};
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Region {
     /// The nodes on this side.
     pub nodes: Vec<NodeId>,

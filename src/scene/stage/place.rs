@@ -69,7 +69,6 @@ impl Rect {
     }
 
     /// Whether a line passes through the rectangle: their bounds overlap, and it has corners on both sides.
-    #[doc(hidden)]
     pub fn is_crossed_by(&self, from: Point, to: Point) -> bool {
         let is_near = from.x.min(to.x) < self.right()
             && self.x < from.x.max(to.x)

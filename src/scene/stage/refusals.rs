@@ -63,7 +63,6 @@ pub(crate) fn ground(setup: &Setup, step: &Step) -> Option<Ground> {
 
 /// Whether ignoring a message denies its sender anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Severity {
     /// The message was surplus, such as a reply beyond the quorum or a duplicate.
     Harmless,
@@ -73,7 +72,6 @@ pub enum Severity {
 
 /// The tag on a node that has just ignored or refused a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RefusalTag {
     /// The reason, such as "8 < 9".
     pub text: String,

@@ -18,7 +18,6 @@ const STEPS_MAX: usize = 500;
 
 /// A line of a proposer's card that shows what one or more promises reported.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ReportLine {
     /// The line's content, such as "A₁ voted (1, x)".
     pub line: Line,

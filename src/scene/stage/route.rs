@@ -5,7 +5,6 @@ use crate::scene::drawing::distance;
 
 /// A straight line, or a cubic Bézier curve for a loop or a detour around another card.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Route {
     /// The start, on the sender's card.
     pub from: Point,

@@ -8,9 +8,9 @@ use super::fit::{DOT, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, line_width, pill_w
 use super::place::{Point, Rect};
 use super::{NodeLayout, StageLayout, Wire};
 use crate::protocol::Role;
-use crate::scene::drawing::{Anchor, Drawing, ExportInk, Ink, Part, Shape};
+use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
 use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Dots, Severity, Target, TokenState, ValuePill};
+use crate::scene::{Dots, Severity, TokenState, ValuePill};
 use crate::text::say;
 
 /// The distance from the middle of a line to its baseline, at unit 1.
@@ -18,7 +18,7 @@ const BASELINE: f32 = 4.6;
 
 impl StageLayout {
     /// Converts the stage to a drawing.
-    pub(crate) fn drawing(&self) -> Drawing<ExportInk> {
+    pub fn drawing(&self) -> Drawing {
         let mut pen = Pen { unit: self.unit, parts: Vec::new(), placer: Placer::new(self.size) };
         pen.placer.occupy(self.text_boxes().into_iter().map(|(_, rect)| rect));
         let regions = self.regions();
@@ -39,24 +39,24 @@ impl StageLayout {
         if let Some(note) = &self.overflow {
             pen.text(note.rect.centre(), Anchor::Middle, &note.text, Ink::Quiet);
         }
-        Drawing { size: self.size, unit: self.unit, window: None, parts: pen.parts }
+        Drawing { size: self.size, unit: self.unit, parts: pen.parts }
     }
 }
 
 struct Pen {
     placer: Placer,
     unit: f32,
-    parts: Vec<Part<ExportInk>>,
+    parts: Vec<Part>,
 }
 
 impl Pen {
-    fn add(&mut self, shape: Shape, ink: impl Into<ExportInk>) -> &mut Part<ExportInk> {
-        self.parts.push(Part::inked(shape, ink));
+    fn add(&mut self, shape: Shape, ink: impl Into<Ink>) -> &mut Part {
+        self.parts.push(Part::new(shape, ink));
         self.parts.last_mut().expect("just added")
     }
 
     /// Writes text that is vertically centred on a point.
-    fn text(&mut self, at: Point, anchor: Anchor, text: &str, ink: impl Into<ExportInk>) {
+    fn text(&mut self, at: Point, anchor: Anchor, text: &str, ink: impl Into<Ink>) {
         self.add(Shape::Text(Point { y: at.y + BASELINE * self.unit, ..at }, anchor, text.to_owned()), ink);
     }
 
@@ -69,7 +69,7 @@ impl Pen {
     }
 
     fn cut(&mut self, wire: &Wire) {
-        self.add(Shape::Line(wire.from, wire.to), Ink::WireCut).target = Some(Target::Link(wire.link));
+        self.add(Shape::Line(wire.from, wire.to), Ink::WireCut);
         let Point { x, y } = wire.from.towards(wire.to, 0.5);
         let arm = 7.0 * self.unit;
         for side in [-arm, arm] {
@@ -88,7 +88,6 @@ impl Pen {
         }
         let part =
             self.add(outline.clone(), if card.is_down { Ink::CardDown } else { Ink::Card(card.owner) });
-        part.target = Some(Target::Node(card.node));
         part.title.clone_from(&card.spoken);
         if card.chose.is_some() && !card.is_down {
             self.add(outline, Ink::Approval);

@@ -26,7 +26,6 @@ const FAINT_HEAD_LENGTH: f32 = 6.0;
 
 /// A message on the stage.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Token {
     /// The message's ID.
@@ -63,7 +62,6 @@ pub struct Token {
 /// The delivery state of a message on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum TokenState {
     /// In flight.
     Flying,

@@ -1,6 +1,6 @@
 //! The journal: a description of each step.
 
-use crate::scene::diagram::Stretch;
+use crate::scene::Stretch;
 use crate::scene::{Marks, Target, View, spoken};
 use crate::sim::{History, Mark, MomentId};
 use crate::text::Terms;

@@ -6,7 +6,7 @@ const REGULAR: Advances = include!(concat!(env!("OUT_DIR"), "/regular_advances.r
 const BOLD: Advances = include!(concat!(env!("OUT_DIR"), "/bold_advances.rs"));
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Weight {
+pub enum Weight {
     Regular,
     Bold,
 }

@@ -5,7 +5,6 @@ use crate::text::say;
 /// A file is neither UTF-8 nor UTF-16.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", say("file-encoding", &[("line", .line.to_string().into())]))]
-#[non_exhaustive]
 pub struct EncodingError {
     /// The first line that cannot be decoded, from 1.
     pub line: usize,

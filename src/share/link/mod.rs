@@ -116,7 +116,7 @@ pub fn parse_link(link: &str) -> Result<Run, LinkError> {
 }
 
 /// Parses the text after `#/run/`.
-pub(super) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
+pub(crate) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     let length = PREFIX.len() + payload.len();
     if length > CODE_LINK_MAX {
         return Err(LinkError::TooLong(length));

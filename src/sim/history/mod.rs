@@ -330,7 +330,6 @@ impl History {
     }
 
     /// Returns what the handlers reported in the step that leads to a position on the line.
-    #[doc(hidden)]
     pub fn report_at(&self, position: usize) -> &Report {
         self.moments.report(self.line[position])
     }
@@ -352,7 +351,6 @@ impl History {
     }
 
     /// Marks the drops at these positions on the line as copies that a script has left out of a broadcast.
-    #[doc(hidden)]
     pub fn mark_unsent(&mut self, positions: impl IntoIterator<Item = usize>) {
         for id in positions.into_iter().filter_map(|position| self.line.get(position)) {
             self.moments.mark_unsent(*id);

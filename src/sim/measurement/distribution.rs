@@ -27,7 +27,6 @@ struct Bin {
 
 /// A run at some rank of a distribution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sample {
     pub seed: u64,
     /// `None` if the run did not finish.

@@ -23,7 +23,6 @@ pub struct Measurement {
 
 /// The event that ends a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Finish {
     /// A value or command is chosen.
     Decision,
@@ -33,7 +32,6 @@ pub enum Finish {
 
 /// How a run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Ending {
     Finished,
     Unfinished(Cutoff),
@@ -43,7 +41,6 @@ pub enum Ending {
 
 /// The result of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outcome {
     pub seed: u64,
     /// The time since the last planned crash, or else since the start. `None` if the run did not finish.

@@ -4,7 +4,6 @@ use crate::sim::{ClockEvent, Event, Step, Time, World};
 use serde::{Deserialize, Serialize};
 
 /// The most steps that one wait, or one run of a measurement, may take.
-#[doc(hidden)]
 pub const TIMED_STEPS_MAX: u32 = 20_000;
 /// Messages pile up when delays are far above the timeouts, and each one slows down every step.
 pub(crate) const IN_FLIGHT_MAX: u32 = 1_000;
@@ -14,7 +13,6 @@ pub(crate) const IN_FLIGHT_MAX: u32 = 1_000;
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::IntoStaticStr,
 )]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Cutoff {
     /// The next event is due too late.
     Time,

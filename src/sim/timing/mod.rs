@@ -27,7 +27,6 @@ const USUAL_LEASE: TimeRange = TimeRange::exactly(Time::ms(100));
 
 /// An event that concerns the clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum ClockEvent {
     /// Turns time on, or changes its settings.
     Set(Rc<Timing>),

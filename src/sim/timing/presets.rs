@@ -6,7 +6,6 @@ use crate::protocol::{Link, NodeId, Setup, Timer};
 /// A kind of network, with timeouts that suit it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case")]
-#[non_exhaustive]
 pub enum NetworkPreset {
     DataCentre,
     Continents,

@@ -16,7 +16,6 @@ const DRAWS: &str = "draws";
 /// The name of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case", ascii_case_insensitive)]
-#[non_exhaustive]
 pub enum TimingKey {
     Delays,
     Timeouts,

@@ -31,7 +31,6 @@ impl World {
     }
 
     /// Whether an event keeps to the assumption. Only the expiry of a lease timer can break it.
-    #[doc(hidden)]
     pub fn keeps_lease_order(&self, event: &Event) -> bool {
         match *event.bare() {
             Event::Fire(node, timer) if self.is_lease_timer(timer) => {

@@ -46,7 +46,6 @@ impl World {
     }
 
     /// Returns the event that gives a node a new request, even if an earlier one had the same text.
-    #[doc(hidden)]
     pub fn new_request(&self, node: NodeId, text: &str) -> Event {
         let last = self.numbered_by(node).filter_map(Value::sequence_number).max().unwrap_or(0);
         let number = self.needs_number(node, text).then(|| last.saturating_add(1));

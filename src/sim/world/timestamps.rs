@@ -32,7 +32,6 @@ impl World {
     }
 
     /// Returns the event as a move by hand, which does not advance the clock.
-    #[doc(hidden)]
     pub fn by_hand(&self, event: Event) -> Event {
         self.at(self.time().unwrap_or_default(), event)
     }

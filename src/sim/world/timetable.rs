@@ -189,13 +189,11 @@ impl World {
     }
 
     /// The settings of the clock, if time is on.
-    #[doc(hidden)]
     pub fn timing(&self) -> Option<&Rc<Timing>> {
         self.timetable().map(|timetable| &timetable.timing)
     }
 
     /// The time since the clock was turned on, if it is.
-    #[doc(hidden)]
     pub fn time(&self) -> Option<Time> {
         self.timetable().map(|timetable| timetable.now)
     }

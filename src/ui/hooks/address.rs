@@ -2,7 +2,7 @@
 
 use super::focus::leave_field;
 use crate::app::{
-    AppState, LocaleSource, Location, Navigation, PreferenceChange, Problem, Request, WhatIfAction,
+    AppState, LocaleSource, Navigation, PreferenceChange, Problem, Request, Route, WhatIfAction,
 };
 use crate::share::{language_of, repaired};
 use crate::ui::platform::{url, window};
@@ -151,7 +151,7 @@ impl AddressBar {
             }
         } else {
             // A redirect replaces its history entry, because the Back button would otherwise lead forward again.
-            let is_redirect = url::hash().parse().is_ok_and(|current: Location| current.is_redirect());
+            let is_redirect = url::hash().parse().is_ok_and(|current: Route| current.is_redirect());
             url::show_hash(
                 &self.place.address,
                 !has_entry && !is_redirect && left.entry != HistoryEntry::WhatIf,

@@ -52,8 +52,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
             // The same gesture cannot also open the speaker window.
             let is_other =
                 request == ViewChange::Close.into() || request == PresentationAction::Speaker.into();
-            let enters_fullscreen =
-                store.0.presentation().is_on && !is_other && system::can_enter_fullscreen();
+            let enters_fullscreen = store.0.presentation.is_on && !is_other && system::can_enter_fullscreen();
             if enters_fullscreen {
                 system::set_fullscreen(true);
             }
@@ -101,7 +100,8 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
         return false;
     }
     // While a timed run is presented, Space plays whatever the lecturer has clicked last. Enter still presses a button.
-    let is_on_timed_stage = dom::is_within(event, ".hall [data-clock=timed] :is(button, [type=range])");
+    let is_on_timed_stage =
+        dom::is_within(event, ".presentation [data-clock=timed] :is(button, [type=range])");
     if press.key == " " && is_on_timed_stage {
         return false;
     }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[hook]
 pub fn use_lecture_files(state: &AppState, dispatch: &Dispatch) {
     let in_flight = use_mut_ref(BTreeSet::new);
-    for path in state.lectures().pending(state.context()) {
+    for path in state.lectures.pending(state.context()) {
         if in_flight.borrow_mut().insert(path.clone()) {
             let in_flight = in_flight.clone();
             let dispatch = dispatch.clone();
@@ -31,7 +31,7 @@ pub fn use_lecture_files(state: &AppState, dispatch: &Dispatch) {
 /// Loads the open lecture's pictures ahead of their slides. A browser does not wait for them when it prints.
 #[hook]
 pub fn use_lecture_pictures(state: &AppState) -> Html {
-    let source = state.lectures().open(state.context()).map_or("", |lecture| &lecture.source);
+    let source = state.lectures.open(state.context()).map_or("", |lecture| &lecture.source);
     let wanted: Vec<String> = names(source).map(|(_, name)| name.to_owned()).collect();
     use_effect_with(wanted.clone(), |wanted| {
         if !wanted.is_empty() {
@@ -45,7 +45,7 @@ pub fn use_lecture_pictures(state: &AppState) -> Html {
 #[hook]
 pub fn use_copies_of_course_pictures(state: &AppState, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
-    use_effect_with(pictures::of_course(state.lectures().saved.text()), move |paths| {
+    use_effect_with(pictures::of_course(state.lectures.saved.text()), move |paths| {
         let paths = paths.clone();
         wasm_bindgen_futures::spawn_local(async move {
             let fetched = pictures::fetch_from_course(&paths).await;

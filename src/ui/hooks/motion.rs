@@ -89,7 +89,7 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let phase = phases.current.as_ref();
     use_interruption(phase.map(|phase| Interruption {
         finish: phases.finish.clone(),
-        is_wait_on_slide: phase.flow.is_some() && actual.presentation().is_on,
+        is_wait_on_slide: phase.flow.is_some() && actual.presentation.is_on,
     }));
     let shown = phase.map_or_else(|| actual.clone(), |phase| playing.state_at(phase.shown(), actual));
     let travel = phase

@@ -14,7 +14,7 @@ const WARNED_KEY: &str = "paxoscope.expiry-warning.1";
 /// visit. Other browsers often refuse too, but erase it only when the disk is full.
 #[hook]
 pub fn use_persistence(state: &AppState, dispatch: &Dispatch) -> Html {
-    let is_presenting = state.presentation().is_on;
+    let is_presenting = state.presentation.is_on;
     let has_asked = use_mut_ref(|| false);
     let is_shown = use_state_eq(|| false);
     let show = is_shown.setter();

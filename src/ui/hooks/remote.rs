@@ -137,7 +137,7 @@ pub fn use_remote(store: &Store, dispatch: &Dispatch) {
             send_report(&mut subscribers.borrow_mut(), report, &state);
         }
     });
-    let presentation = store.0.presentation();
+    let presentation = store.0.presentation;
     // Opening a window exits full screen, which must not end the presentation.
     let has_opened = use_mut_ref(|| false);
     let opens = Rc::clone(&has_opened);
@@ -309,7 +309,7 @@ fn report_to_js(report: &PresenterReport, state: &AppState, is_first: bool) -> J
     set("noNotes", state.context().why_no_notes(state.player(), report).into());
     set("blank", report.is_blank.into());
     set("first", is_first.into());
-    if let Some((player, plan)) = state.player().zip(state.lectures().plan()) {
+    if let Some((player, plan)) = state.player().zip(state.lectures.plan()) {
         let minutes = [("start", plan.start.into()), ("end", plan.end.into()), ("total", plan.total.into())];
         set("slide", player.counter().into());
         set("plan", say("lecture-plan", &minutes).into());
@@ -346,6 +346,6 @@ fn open_speaker() {
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.
 pub fn apply_presentation_styles(state: &AppState) {
     let is_seen = crate::ui::titles::shows_presentation(state);
-    let mode = if state.presentation().is_framed { "framed" } else { "on" };
+    let mode = if state.presentation.is_framed { "framed" } else { "on" };
     document::set_root_attr("data-hall", is_seen.then_some(mode));
 }

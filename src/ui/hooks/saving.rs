@@ -95,7 +95,7 @@ impl Saver {
 }
 
 fn unsaved_pictures(state: &AppState) -> usize {
-    pictures::count_unsaved(state.lectures().saved.text())
+    pictures::count_unsaved(state.lectures.saved.text())
 }
 
 /// Saves work as soon as it changes. Runs take longer, so they wait for a pause, or until the page is hidden or left: some
@@ -180,7 +180,7 @@ pub fn use_storage_warning(state: &AppState, dispatch: &Dispatch) -> Html {
     let dismissed = use_state_eq(Vec::new);
     let refused = state.refused_work().to_vec();
     // It would cover the slide, so it interrupts a presentation only for the work that is made there.
-    let is_due = |kind: &Work| !state.presentation().is_on || matches!(kind, Work::Runs | Work::Votes);
+    let is_due = |kind: &Work| !state.presentation.is_on || matches!(kind, Work::Runs | Work::Votes);
     if !refused.iter().any(|kind| is_due(kind) && !dismissed.contains(kind)) {
         return Html::default();
     }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 /// take long and are cancelled by terminating it.
 #[hook]
 pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
-    let queue = &state.requests();
+    let queue = &state.requests;
     let waiting = queue.waiting().iter().map(|waiting| (waiting.id, Rc::clone(&waiting.request)));
     let requests = Requests { pending: waiting.collect(), generation: queue.calls(), on_main_thread: false };
     let to_files = dispatch.clone();
@@ -30,7 +30,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(_) | WorkerEvent::Unavailable => return,
         }));
     });
-    use_effect_with(state.requests().import_progress(), {
+    use_effect_with(state.requests.import_progress(), {
         let dispatch = dispatch.clone();
         move |progress| {
             let next = progress.map(|_| Timeout::new(0, move || dispatch.dispatch(Transfer::ContinueImport)));
@@ -56,8 +56,8 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         }));
     });
     let requests = Requests {
-        pending: state.lab().request().into_iter().collect(),
-        generation: state.lab().worker_generation(),
+        pending: state.lab.request().into_iter().collect(),
+        generation: state.lab.worker_generation(),
         on_main_thread: false,
     };
     use_lab_watchdog(state, dispatch);
@@ -79,8 +79,8 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
         let dispatch = dispatch.clone();
         move |last: &Option<u32>| {
             for file in finished {
-                match file.parcel {
-                    ExportFormat::Png(_) => download_png(dispatch.clone(), file.name, &file.text),
+                match file.format {
+                    Some(ExportFormat::Png(_)) => download_png(dispatch.clone(), file.name, &file.text),
                     _ => download_with_pictures(dispatch.clone(), file.name, &file.text),
                 }
             }
@@ -95,8 +95,8 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
 #[hook]
 fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
     let requests = Requests {
-        pending: state.measuring().request().into_iter().collect(),
-        generation: state.measuring().generation,
+        pending: state.measuring.request().into_iter().collect(),
+        generation: state.measuring.generation,
         on_main_thread: false,
     };
     let dispatch = dispatch.clone();
@@ -115,7 +115,7 @@ fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
 /// Searches for a run that a *What if…* change breaks, in a worker of its own.
 #[hook]
 fn use_what_if_worker(state: &AppState, dispatch: &Dispatch) {
-    let search = &state.what_if().search;
+    let search = &state.what_if.search;
     let requests = Requests {
         pending: search.request().into_iter().collect(),
         generation: search.generation,
@@ -139,8 +139,8 @@ fn use_what_if_worker(state: &AppState, dispatch: &Dispatch) {
 fn use_lab_watchdog(state: &AppState, dispatch: &Dispatch) {
     const SILENCE_MS: u32 = 60_000;
     let dispatch = dispatch.clone();
-    let id = state.lab().request().map(|(id, _)| id);
-    use_effect_with((id, state.lab().report_count()), move |&(id, _)| {
+    let id = state.lab.request().map(|(id, _)| id);
+    use_effect_with((id, state.lab.report_count()), move |&(id, _)| {
         let give_up = |id| move || dispatch.dispatch(LabAction::Refused(id, say("lab-too-slow", &[]).into()));
         let timeout = id.map(|id| Timeout::new(SILENCE_MS, give_up(id)));
         move || drop(timeout)
@@ -158,5 +158,5 @@ pub fn retry_button(dispatch: &Dispatch) -> Html {
 
 /// Renders a status message while a file is being read or written. An open dialog shows its own.
 pub fn busy_note(state: &AppState) -> Html {
-    html! { <p class="fetching" aria-live="polite">{ state.requests().words().filter(|_| state.dialog().is_none()) }</p> }
+    html! { <p class="fetching" aria-live="polite">{ state.requests.words().filter(|_| state.dialog.is_none()) }</p> }
 }

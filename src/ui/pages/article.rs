@@ -1,8 +1,8 @@
 //! A lesson as an article: a note on the screen, or any lesson on paper.
 
-use crate::app::LessonPage;
+use crate::app::{LessonPage, Route};
 use crate::article::lesson::Article;
-use crate::share::{OWN, Route, heading_of, parse_route};
+use crate::share::{OWN, heading_of};
 use crate::text::spoken;
 use crate::ui::components::common::prose;
 use crate::ui::components::lesson::author::author_bar;
@@ -44,7 +44,7 @@ pub fn NotePage(StateProps { state }: &StateProps) -> Html {
 }
 
 fn follow_address() {
-    if let Ok(Route::Lesson { stop, .. }) = parse_route(&url::hash()) {
+    if let Ok(Route::Lesson { stop, .. }) = url::hash().parse::<Route>() {
         scroll_to(stop);
     }
 }

@@ -3,7 +3,6 @@
 use crate::app::{Chapter, HomeEntry, Progress, Reading, Section, StartGroup};
 use crate::lesson::Deck;
 use crate::lesson::construction::Construction;
-use crate::share::write_route;
 use crate::text::{ENGLISH, say};
 use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
 use crate::ui::platform::document::site_catalogue;
@@ -144,7 +143,7 @@ pub fn entry(entry: &HomeEntry) -> Html {
     let state = entry.reading.map(reading_keys);
     html! {
         <li data-reading={state.map(|(state, _)| state)}>
-            <a href={write_route(&entry.route)}>
+            <a href={entry.route.to_string()}>
                 <i aria-hidden="true"></i>
                 <span class="lesson-title" lang={lang_attr(entry.languages[0])}>{ &entry.title }
                     if let Some(tag) = lang_attr(entry.languages[1]) {

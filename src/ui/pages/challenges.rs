@@ -1,6 +1,6 @@
 //! *Break it*: one page for the scenarios, the experiments and the challenges.
 
-use crate::app::{ChallengeView, Location, Progress, Section};
+use crate::app::{ChallengeView, Progress, Route, Section};
 use crate::check::Experiment;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -28,7 +28,7 @@ pub fn challenges(progress: &Progress) -> Html {
             <p class="lead">{ localized("challenges-lead") }</p>
             <div class="tiles wide">
                 for challenge in ChallengeView::all(None, progress) {
-                    <a class="tile" href={Location::Challenge(challenge.key).to_string()}>
+                    <a class="tile" href={Route::Challenge(challenge.key).to_string()}>
                         <b>{ challenge.title }</b>
                         <p>{ challenge.lead }</p>
                         <span>{ challenge.par }</span>
@@ -61,7 +61,7 @@ fn group(experiments: &[&Experiment]) -> Html {
             <h2>{ localized(&format!("protocol-{protocol}")) }</h2>
             <div class="tiles wide">
                 for experiment in experiments {
-                    <a class="tile" href={Location::Experiment(experiment.key).to_string()}>
+                    <a class="tile" href={Route::Experiment(experiment.key).to_string()}>
                         <b>{ localized(&experiment.name_key()) }</b>
                         <span>{ outcome(experiment) }</span>
                     </a>

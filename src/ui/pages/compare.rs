@@ -1,8 +1,8 @@
 //! Raft beside Multi-Paxos: both logs after each move of a script, and buttons for the student's own moves.
 
 use crate::app::{
-    ComparedProtocol, ComparedScript, Jump, Location, Navigation, Playback, PresentationAction,
-    PresentationState, SCRIPTS, Section, WhatIfAction,
+    ComparedProtocol, ComparedScript, Jump, Navigation, Playback, PresentationAction, PresentationState,
+    Route, SCRIPTS, Section, WhatIfAction,
 };
 use crate::protocol::{NodeId, NodeSet};
 use crate::scene::comparison::{Comparison, last_move_text, server_name};
@@ -96,7 +96,7 @@ fn controls(dispatch: &Dispatch, script: &ComparedScript, comparison: &Compariso
     let is_down = |id| comparison.sides[0].world().is_down(id);
     let leads = |id| comparison.sides.iter().any(|side| side.world().node(id).leads());
     let chip = |id, key: &str, next: Option<Move>, is_pressed: Option<bool>| {
-        let go = |next| Navigation::Go(Location::Section(Section::Compare(script.then(next))));
+        let go = |next| Navigation::Go(Route::Section(Section::Compare(script.then(next))));
         let onclick = next.filter(|_| !is_full).map(|next| send(dispatch, go(next)));
         html! {
             <button type="button" class="line small" aria-label={format!("{}: {}", server_name(id), say(key, &[]))}

@@ -1,8 +1,8 @@
 //! The glossary page, and links to it from the first mention of each term in lessons, rules and properties. Shared
 //! listeners show a definition on hover, focus or touch.
 
+use crate::app::{Route, Section};
 use crate::lesson::{Deck, decks};
-use crate::share::{Route, write_route};
 use crate::text::{Met, Piece, Term, mentions, terms};
 use crate::ui::components::common::words::{flag, leaf, localized, nothing};
 use crate::ui::platform::beside::put_beside;
@@ -15,7 +15,7 @@ use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 fn address(term: Term) -> String {
-    write_route(&Route::Glossary(term.key.to_owned()))
+    Route::Section(Section::Glossary(term.key.to_owned())).to_string()
 }
 
 /// Renders text in which the first mention of each term links to the glossary.

@@ -2,10 +2,9 @@
 
 use super::learn::{self, Record, score_text};
 use crate::app::homework::Student;
-use crate::app::{CourseAction, Score, Scores, Section};
+use crate::app::{CourseAction, Route, Score, Scores, Section};
 use crate::lesson::Entry;
 use crate::protocol::saturating_u32;
-use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{lang_attr, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
@@ -68,7 +67,7 @@ pub fn back(course: &Section) -> Html {
 }
 
 fn lesson_link(entry: &Entry) -> Html {
-    let href = write_route(&Route::Lesson { slug: entry.slug.to_owned(), stop: 0 });
+    let href = Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }.to_string();
     html! { <a {href} lang={lang_attr(entry.language)}>{ entry.title }</a> }
 }
 

@@ -4,11 +4,10 @@ use super::learn::{self, Record};
 use super::{catalogue, lectures, section};
 use crate::app::lecture::LectureRoute;
 use crate::app::{
-    AuthorAction, FIRST_LESSON, Home, LabRecord, Location, Navigation, Progress, Score, Scores, Section,
+    AuthorAction, FIRST_LESSON, Home, LabRecord, Navigation, Progress, Route, Score, Scores, Section,
     Simulation, SyllabusView, ViewChange, new_sandbox,
 };
 use crate::protocol::saturating_u32;
-use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::shell::backup::backup_controls;
@@ -61,7 +60,7 @@ pub fn HomePage(HomeProps { progress, scores, lab, query, draft, run }: &HomePro
                 if say("search-deck-words", &[]).contains(&query.trim().to_lowercase()) {
                     <p class="starts">{ section::link(&Section::Constructions) }{ section::link(&Section::Lectures(LectureRoute::List)) }</p>
                 }
-                <ul class="deck results">{ for results.ranked_in(site_catalogue(), query).into_iter().map(catalogue::entry) }</ul>
+                <ul class="deck results">{ for results.ranked(site_catalogue(), query).into_iter().map(catalogue::entry) }</ul>
             } else {
                 { built_in_lessons(dispatch, record) }
                 { activities() }
@@ -129,7 +128,7 @@ fn activities() -> Html {
             <section>
                 <h2>{ localized("nav-sandbox") }</h2>
                 <div class="tiles">
-                    { tile(write_route(&new_sandbox()), say("home-by-hand", &[]), "home-sandbox") }
+                    { tile(new_sandbox().to_string(), say("home-by-hand", &[]), "home-sandbox") }
                     { tile(Section::Scenarios.address(), say("home-break", &[]), "home-break-lead") }
                     { tile("#/compare".to_owned(), say("compare-title", &[]), "compare-lead") }
                 </div>
@@ -138,7 +137,7 @@ fn activities() -> Html {
             <section>
                 <h2>{ localized("home-exercises") }</h2>
                 <div class="tiles">
-                    { tile(Location::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
+                    { tile(Route::Lab(None).to_string(), say("lab-title", &[]), "lab-lead") }
                     { section(learn::PRACTICE, "practice-lead") }
                     { section(Section::Reach(Vec::new()), "home-reach") }
                 </div>
@@ -148,7 +147,7 @@ fn activities() -> Html {
 }
 
 fn link(class: &'static str, route: &Route, label: String) -> Html {
-    html! { <a {class} href={write_route(route)}>{ label }</a> }
+    html! { <a {class} href={route.to_string()}>{ label }</a> }
 }
 
 /// Renders the ways in.
@@ -198,13 +197,13 @@ fn search(dispatch: &Dispatch, results: Option<&Home>, query: &str) -> Html {
         typing.dispatch(ViewChange::Search(field.map(|field| field.value()).unwrap_or_default()));
     };
     let first = results
-        .and_then(|search| search.ranked_in(site_catalogue(), query).first().copied())
+        .and_then(|search| search.ranked(site_catalogue(), query).first().copied())
         .map(|entry| entry.route.clone());
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(route) = &first {
-            opening.dispatch(Navigation::Go(route.clone().into()));
+            opening.dispatch(Navigation::Go(route.clone()));
         }
     };
     let found = results.and_then(|search| search.found).map(|(lessons, starts)| match (lessons, starts) {

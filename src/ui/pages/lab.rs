@@ -55,9 +55,9 @@ pub fn LabPage(RunProps { state, deferred }: &RunProps) -> Html {
 fn Below(StateProps { state }: &StateProps) -> Html {
     let dispatch = &use_dispatch();
     let actual = use_context::<Motion>().map(|motion| motion.actual);
-    let results = actual.as_ref().and_then(|actual| actual.lab().verdicts(&actual.page));
+    let results = actual.as_ref().and_then(|actual| actual.lab.verdicts(&actual.page));
     use_lab_reveal(results.as_ref());
-    let Some(view) = actual.and_then(|actual| actual.lab().view(actual.context())) else { return nothing() };
+    let Some(view) = actual.and_then(|actual| actual.lab.view(actual.context())) else { return nothing() };
     let tab = if matches!(state.marks().selected, Some(Target::Node(_))) { LabTab::Run } else { view.tab };
     let choice = |offered: LabTab, label| {
         html! { <button type="button" class="small" aria-pressed={flag(offered == tab)} onclick={send(dispatch, LabAction::Tab(offered))}>{ localized(label) }</button> }
@@ -76,7 +76,7 @@ fn Below(StateProps { state }: &StateProps) -> Html {
                 (LabTab::Run, _) => html! { <Beside state={state.clone()} /> },
                 (LabTab::Verdicts, Some(results)) => html! {
                     <div key="verdicts" class="lab-sheet" tabindex="0">
-                        if results.percent.is_some() { <SlowCheckNotice key={state.lab().worker_generation()} /> }
+                        if results.percent.is_some() { <SlowCheckNotice key={state.lab.worker_generation()} /> }
                         { verdicts(dispatch, results, view.stage) }
                     </div>
                 },

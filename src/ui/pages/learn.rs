@@ -2,12 +2,11 @@
 
 use super::{catalogue::reading_keys, section::link};
 use crate::app::{
-    AppState, CoursePart, LabRecord, LayoutChange, Location, PathLesson, Progress, Reading, Score, Scores,
+    AppState, CoursePart, LabRecord, LayoutChange, PathLesson, Progress, Reading, Route, Score, Scores,
     Section, stage_title,
 };
 use crate::lesson::PracticeRole;
 use crate::protocol::script::Stage;
-use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, leaf, localized};
@@ -28,7 +27,7 @@ pub struct Record<'a> {
 
 impl<'a> Record<'a> {
     pub fn of(state: &'a AppState) -> Self {
-        Record { progress: &state.progress, scores: state.scores(), lab: state.lab().record() }
+        Record { progress: &state.progress, scores: state.scores(), lab: state.lab.record() }
     }
 
     pub fn total(self) -> Score {
@@ -126,7 +125,7 @@ pub fn lab_stages(lab: &LabRecord) -> Html {
         };
         html! {
             <li data-passed={flag(lab.has_passed(stage))}>
-                <a href={Location::Lab(Some(stage)).to_string()}>
+                <a href={Route::Lab(Some(stage)).to_string()}>
                     { leaf("span", "lesson-title", stage_title(stage)) }
                     <span class="quiet">if lab.has_passed(stage) { { icon("check") } }{ localized(key) }</span>
                 </a>
@@ -138,7 +137,7 @@ pub fn lab_stages(lab: &LabRecord) -> Html {
 
 /// Renders the link to the lab, which follows the course.
 pub fn lab_link() -> Html {
-    html! { <a class="button line" href={Location::Lab(None).to_string()}>{ localized("lab-title") }</a> }
+    html! { <a class="button line" href={Route::Lab(None).to_string()}>{ localized("lab-title") }</a> }
 }
 
 fn part_key(part: CoursePart) -> &'static str {
@@ -159,7 +158,7 @@ pub fn start(record: Record<'_>, first_label: &str) -> Html {
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
         if let Some(next) = path.iter().find(|lesson| lesson.is_ahead(record.scores)) {
-            <a class="button solid" href={write_route(&next.route)}>{ localized(if is_new { first_label } else { "learn-continue" }) }</a>
+            <a class="button solid" href={next.route.to_string()}>{ localized(if is_new { first_label } else { "learn-continue" }) }</a>
         }
     }
 }
@@ -170,7 +169,7 @@ pub fn revisit(slug: &str) -> Html {
         "practice-revisit",
         &[("title", site_catalogue().find(slug).map_or(slug, |entry| entry.title).into())],
     );
-    html! { <a href={write_route(&Route::Lesson { slug: slug.to_owned(), stop: 0 })}>{ label }</a> }
+    html! { <a href={Route::Lesson { slug: slug.to_owned(), stop: 0 }.to_string()}>{ label }</a> }
 }
 
 fn lesson(number: u32, lesson: &PathLesson, score: Score, has_summary: bool) -> Html {
@@ -182,7 +181,7 @@ fn lesson(number: u32, lesson: &PathLesson, score: Score, has_summary: bool) -> 
     };
     html! {
         <li data-reading={style}>
-            <a href={write_route(&lesson.route)}>
+            <a href={lesson.route.to_string()}>
                 <i aria-hidden="true"></i>
                 <span class="lesson-title">{ format!("{number}. {}", lesson.entry.title) }</span>
                 <span class="quiet">{ detail }</span>

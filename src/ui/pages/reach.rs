@@ -2,7 +2,7 @@
 
 use super::raft;
 use super::section::link;
-use crate::app::{Location, Navigation, Section};
+use crate::app::{Navigation, Route, Section};
 use crate::check::LogTable;
 use crate::check::typed_table::fields::{as_votes, is_one_inspected_log, plain};
 use crate::check::typed_table::pairs::has_pairs;
@@ -186,7 +186,7 @@ fn VoteForm(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
     let asked = kind.section(&draft);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        dispatch.dispatch(Navigation::Go(Location::Section(asked.clone())));
+        dispatch.dispatch(Navigation::Go(Route::Section(asked.clone())));
     };
     html! {
         <form {onsubmit} {onpaste}>

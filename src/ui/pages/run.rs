@@ -67,7 +67,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
 fn lesson_bar(state: &AppState) -> Option<Html> {
     let page = state.page.shown_lesson()?;
     let last = page.course.last_stop();
-    let title = page.course.title_in(state.catalogue());
+    let title = page.course.title(state.catalogue);
     Some(html! {
         <p class="lesson-bar" aria-hidden="true" style={format!("--done:{};--all:{}", page.stop, last.max(1))}>
             { leaf("b", "", title) }{ format!("{} / {last}", page.stop) }

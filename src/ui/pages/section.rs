@@ -18,8 +18,13 @@ use yew::prelude::*;
 
 #[component]
 pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
-    let section = state.section().cloned().unwrap_or_default();
-    use_effect_with(section.page_address(), |_| {
+    let section = state.page.section().cloned().unwrap_or_default();
+    // The glossary scrolls to its term.
+    let is_at_term = matches!(&section, Section::Glossary(term) if !term.is_empty());
+    use_effect_with(section.page_address(), move |_| {
+        if is_at_term {
+            return;
+        }
         for scroller in dom::all("html, main") {
             scroller.set_scroll_top(0);
         }
@@ -31,14 +36,16 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
-            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab().record().clone()} query={state.search_query().to_owned()} {draft} run={state.kept.latest_run()} /> };
+            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab.record().clone()} query={state.search_query.to_owned()} {draft} run={state.kept.latest_run()} /> };
         }
+        Section::Ladder => return construction::deck::ladder(&state.progress, state.construction_places()),
+        Section::Glossary(at) => return html! { <super::glossary::GlossaryPage {at} /> },
         Section::Learn => learn::course(&dispatch, record, true),
         Section::Test(seed) => exam::page(state, seed),
         Section::HandIn => html! { <HandInPage state={state.clone()} /> },
         Section::Lectures(ref route) => return super::lectures::page(&dispatch, state, route),
         Section::Measurement(page) => {
-            return html! { <super::measurement::MeasurementView {page} measuring={state.measuring().clone()} size={state.stage_size} presentation={*state.presentation()} {in_lecture} /> };
+            return html! { <super::measurement::MeasurementView {page} measuring={state.measuring.clone()} size={state.stage_size} presentation={state.presentation} {in_lecture} /> };
         }
         Section::Raft => super::raft::introduction(record),
         Section::Constructions => construction::deck::choice(state.construction_places()),
@@ -63,7 +70,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
         }
         Section::RaftProblems(seed) => super::raft::problem_sheet(seed),
         Section::Compare(ref script) => {
-            return html! { <super::compare::ComparePage script={script.clone()} presentation={*state.presentation()} {in_lecture} /> };
+            return html! { <super::compare::ComparePage script={script.clone()} presentation={state.presentation} {in_lecture} /> };
         }
         Section::Practice(role, seed) => {
             html! { <PracticePage key={section.address()} {role} {seed} scores={state.scores().clone()} /> }

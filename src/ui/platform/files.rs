@@ -1,7 +1,7 @@
 //! Downloads files.
 
 use super::{pictures, window};
-use crate::app::{Alert, Problem, ViewChange, picture_places};
+use crate::app::{Problem, ViewChange, picture_places};
 use crate::lesson::is_lecture;
 use crate::protocol::saturating_u32;
 use crate::text::say;
@@ -24,13 +24,12 @@ pub fn download_with_pictures(dispatch: Dispatch, name: String, text: &str) {
     let text = text.to_owned();
     spawn_local(async move {
         let Some(bundle) = pictures::bundle(&text).await else {
-            return dispatch
-                .dispatch(ViewChange::ShowError(Alert::Warning(say("file-unwritable", &[])).into()));
+            return dispatch.dispatch(ViewChange::ShowError(Problem::Warning(say("file-unwritable", &[]))));
         };
         download_blob(&name, &bundle.file);
         if bundle.missing > 0 {
             let notice = say("pictures-left-out", &[("count", saturating_u32(bundle.missing).into())]);
-            dispatch.dispatch(ViewChange::ShowError(Alert::Warning(notice).into()));
+            dispatch.dispatch(ViewChange::ShowError(Problem::Warning(notice)));
         }
     });
 }

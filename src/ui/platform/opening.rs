@@ -3,7 +3,7 @@
 use super::dropped::{self, Dropped, ENTRIES_MAX};
 use super::pictures::{self, Limit, bytes_of, size_of};
 use crate::app::lecture::{LectureAction, LectureFile, NewPicture};
-use crate::app::{Alert, Backup, Problem, Transfer, UnpackError, Unpacker, ViewChange, foreign_format};
+use crate::app::{Backup, Problem, Transfer, UnpackError, Unpacker, ViewChange, foreign_format};
 use crate::lesson::is_lecture;
 use crate::lesson::lecture::addresses::matching_files;
 use crate::protocol::saturating_u32;
@@ -24,7 +24,7 @@ pub enum PictureUse {
 }
 
 fn unreadable(reason: String) -> Problem {
-    Alert::Unreadable(reason).into()
+    Problem::Refused(reason)
 }
 
 pub fn open_files(files: Vec<Dropped>, pictures: PictureUse, dispatch: &Dispatch) {

@@ -220,12 +220,6 @@ offer-send-accept = Vorschlagen
 offer-send-success = Den Learnern sagen
 
 # Nachrichten im Raum-Zeit-Diagramm.
-flight-spoken = { $message }. Geschickt bei Schritt { $sent }, { $fate }
-flight-arrived = angekommen bei Schritt { $at }
-flight-dropped = verloren bei Schritt { $at }
-flight-at-crashed = verloren an einem abgestürzten Knoten bei Schritt { $at }
-flight-across-cut = verloren an einer getrennten Verbindung
-flight-open = noch unterwegs
 diagram-learned = { $node } hat { $value } gelernt
 diagram-crash = Erhalten: { $kept }. Verloren: { $lost }
 board-learns = lernt { $value }

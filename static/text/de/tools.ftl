@@ -8,7 +8,6 @@ tools-again = Noch einmal versuchen
 problem-tools-lost = Die Hintergrundaufgabe wurde abgebrochen, vielleicht aus Speichermangel. Der Lauf ist unverändert.
 problem-no-png = Als PNG ist das Bild diesem Browser zu groß. Nimm weniger Schritte oder SVG.
 problem-tools-other = Paxoscope wurde aktualisiert, seit du es geöffnet hast. Lade die Seite neu, um Bilder, Dateien und Traces zu nutzen; dein Lauf bleibt erhalten.
-problem-not-loaded = Die Seite wurde nicht vollständig geladen. Bitte neu laden.
 tools-replay = Der Lauf wird nachgespielt … { $percent } %
 export-itf-unreadable = Paxoscope kann diesen Trace nicht wieder öffnen, weil er { $megabytes } MB oder { $states } Zustände überschreitet. Speichere den Lauf als Datei, um ihn zu behalten.
 export-file-unreadable = Paxoscope kann diese Datei nicht wieder öffnen, weil sie { $megabytes } MB überschreitet.

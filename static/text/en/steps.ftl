@@ -220,12 +220,6 @@ offer-send-accept = Propose
 offer-send-success = Tell learners
 
 # Messages in the space–time diagram.
-flight-spoken = { $message }. Sent at step { $sent }, { $fate }
-flight-arrived = arrived at step { $at }
-flight-dropped = lost at step { $at }
-flight-at-crashed = lost at a crashed node at step { $at }
-flight-across-cut = lost across a cut link
-flight-open = still in flight
 diagram-learned = { $node } learned { $value }
 diagram-crash = Kept: { $kept }. Lost: { $lost }
 board-learns = learns { $value }

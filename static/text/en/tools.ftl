@@ -8,7 +8,6 @@ tools-again = Try again
 problem-tools-lost = The background task has stopped, possibly because it ran out of memory. Your run is unchanged.
 problem-no-png = The picture is too large for this browser to export as PNG. Select fewer steps, or use SVG.
 problem-tools-other = Paxoscope has been updated since you opened it. Reload the page to use pictures, files and traces; your run is kept.
-problem-not-loaded = The page did not load completely. Reload it.
 tools-replay = Replaying the run … { $percent }%
 export-itf-unreadable = Paxoscope cannot reopen this trace, because it exceeds { $megabytes } MB or { $states } states. Save a run file to keep the run.
 export-file-unreadable = Paxoscope cannot reopen this file, because it exceeds { $megabytes } MB.

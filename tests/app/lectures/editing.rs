@@ -5,6 +5,7 @@ use crate::common::fault_profile::Rng;
 use crate::common::seeds;
 use paxoscope::app::lecture::{Clip, LectureChecker, NewItem};
 use paxoscope::app::{AuthorAction, Playback};
+use paxoscope::lesson::Catalogue;
 
 #[test]
 fn edit_keeps_the_rest_of_the_file() {
@@ -128,7 +129,7 @@ fn typed_heading_becomes_a_subheading_but_code_stays() {
 #[test]
 fn any_lesson_can_be_shown_and_reworded() {
     let mut checker = LectureChecker::new(None);
-    for entry in seeds::cases(paxoscope::lesson::index()) {
+    for entry in seeds::cases(Catalogue::default().lessons()) {
         let last = entry.parts().count();
         let file = lecture(&format!(
             "## A\n```show\nlesson: {}\nfrom: {last}\n```\n```reword title of part {last}\nMine\n```",

@@ -3,6 +3,7 @@
 use super::own_material::picture;
 use super::*;
 use crate::common::seeds;
+use crate::common::student::in_course;
 use paxoscope::app::lecture::LectureFile;
 use paxoscope::app::{TimeTab, Unpacker, foreign_format, picture_places};
 use paxoscope::lesson::pictures::{Pictures, data_address, name_of, names};
@@ -12,7 +13,7 @@ use proptest::prelude::*;
 fn backup(state: &AppState) -> String {
     let mut state = state.clone();
     state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
-    state.errands.finished().last().expect("a download").text.to_string()
+    state.requests.finished().last().expect("a download").text.to_string()
 }
 
 fn with_bytes(text: &str, places: Vec<(usize, &str)>, pictures: &Pictures) -> String {
@@ -77,9 +78,9 @@ proptest! {
 fn import_is_not_called_a_success_if_the_storage_refuses_it() {
     let mut state = at("#/");
     state.handle(Transfer::Import(backup(&outlined(WEEK)).into()));
-    assert!(state.notice().is_some_and(|notice| notice.starts_with("Imported")));
+    assert!(state.notice.as_deref().is_some_and(|notice| notice.starts_with("Imported")));
     state.handle(Transfer::StorageRefused(vec![paxoscope::app::Work::Lectures]));
-    assert_eq!(state.notice(), None);
+    assert_eq!(state.notice.as_deref(), None);
     assert!(state.problem.is_some_and(|problem| problem.words().contains("Keep the file")));
 }
 
@@ -158,8 +159,7 @@ fn copy_of_a_courses_lecture_keeps_its_pictures_and_links() {
     syllabus.lectures = vec![("week6".to_owned(), lecture("## Map\n\n![A map](fig.svg) [a](notes.md)\n"))];
     syllabus.files.insert("week6".to_owned(), CourseFile { destinations, ..CourseFile::default() });
     syllabus.addresses.insert("week 6/fig.svg".to_owned(), "paxoscope-picture-1.svg".to_owned());
-    syllabus.install();
-    let mut state = at("#/lectures/week6");
+    let mut state = in_course(syllabus, "#/lectures/week6");
     state.handle(LectureAction::Copy);
     assert!(source(&state).contains("![A map](<week 6/fig.svg>) [a](#/lesson/duel)"), "{}", source(&state));
     let stored = picture("week 6/fig.svg");

@@ -84,5 +84,5 @@ fn type_in(state: &mut AppState, field: Field, text: &str) {
 fn source(state: &AppState) -> String {
     let mut state = state.clone();
     state.handle(LectureAction::Download);
-    state.errands.finished().last().expect("a download").text.to_string()
+    state.requests.finished().last().expect("a download").text.to_string()
 }

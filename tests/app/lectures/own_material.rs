@@ -67,7 +67,7 @@ fn students_get_the_same_slides_without_any_notes() {
          ## C\n```show\nlesson: {lesson}\n```\n"
     ));
     state.handle(LectureAction::DownloadForStudents);
-    let public = state.errands.finished().last().expect("a download").text.to_string();
+    let public = state.requests.finished().last().expect("a download").text.to_string();
     let [own, theirs] = [state, outlined(&public)].map(|outline| {
         walk(&mut presented(&outline, "0/0"), "PageDown").iter().map(report).collect::<Vec<_>>()
     });

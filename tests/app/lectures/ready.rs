@@ -2,10 +2,9 @@
 
 use super::*;
 use paxoscope::app::lecture::{LectureChecker, READY_LECTURES};
-use paxoscope::app::{LocaleSource, PreferenceChange};
+use paxoscope::app::{LocaleSource, PreferenceChange, Route};
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
 use paxoscope::lesson::references;
-use paxoscope::share::{Route, parse_route};
 use paxoscope::sim::World;
 use std::rc::Rc;
 
@@ -132,10 +131,10 @@ fn every_exercise_has_a_shortest_solution() {
         let steps = between(line, "`). ", " steps");
         let bounds = Bounds::parse(between(line, "bounds `", "`")).expect(name);
         let goal = Goal::parse(between(line, "(`", "`)")).expect(name);
-        let Ok(Route::Sandbox(setup)) = parse_route(between(line, "[Start](", ")")) else {
+        let Ok(Route::Sandbox(setup)) = between(line, "[Start](", ")").parse::<Route>() else {
             panic!("{name}: no start")
         };
-        let Ok(Route::Run(run)) = parse_route(between(line, "[Solution](", ")")) else {
+        let Ok(Route::Run(run)) = between(line, "[Solution](", ")").parse::<Route>() else {
             panic!("{name}: no run")
         };
         assert_eq!(*run.setup, setup, "{name}: the solution uses another cluster");

@@ -47,7 +47,7 @@ fn simultaneous_edits_keep_both_versions() {
     save(&mut first, &base, &mut storage);
     save(&mut second, &base, &mut storage);
     assert!(storage.contains("\"First\"") && storage.contains("\"Second\""), "{storage}");
-    assert!(second.notice().is_some_and(|notice| notice.contains("both versions")));
+    assert!(second.notice.as_deref().is_some_and(|notice| notice.contains("both versions")));
 }
 
 #[test]

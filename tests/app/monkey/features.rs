@@ -142,7 +142,7 @@ impl Monkey {
 
     /// Presents, or replies as a relay to which one more phone has sent its vote.
     fn class_request(&mut self) -> Option<Request> {
-        if !self.state.hall.is_on {
+        if !self.state.presentation.is_on {
             return Some(PresentationAction::Stay.into());
         }
         let class: Value = serde_json::from_str(&self.state.saved_class(0)?).expect("JSON");

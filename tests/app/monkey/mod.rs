@@ -3,11 +3,11 @@
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
 use paxoscope::app::{
-    AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Location, Navigation, Playback, PresenterReport,
-    Progress, Request, Transfer, ViewChange, WhatIfAction, WhatIfView, commands,
+    AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Navigation, Playback, PresenterReport, Progress,
+    Request, Route, Transfer, ViewChange, WhatIfAction, WhatIfView, commands,
 };
 use paxoscope::check::lab::Requirement;
-use paxoscope::lesson::{index, starts};
+use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::Stage;
 use paxoscope::scene::what_if::Topic;
@@ -91,9 +91,13 @@ impl Monkey {
     fn address(&mut self) -> Option<String> {
         let stop = self.rng.below(12);
         match self.rng.below(4) {
-            0 => self.pick(index()).map(|lesson| format!("#/lesson/{}/{stop}", lesson.slug)),
-            1 => self.pick(starts()).map(|scenario| format!("#/start/{}", scenario.slug)),
-            2 => self.pick(CHALLENGES.iter()).map(|challenge| Location::Challenge(challenge.key).to_string()),
+            0 => self
+                .pick(Catalogue::default().lessons())
+                .map(|lesson| format!("#/lesson/{}/{stop}", lesson.slug)),
+            1 => self
+                .pick(Catalogue::default().scenarios())
+                .map(|scenario| format!("#/start/{}", scenario.slug)),
+            2 => self.pick(CHALLENGES.iter()).map(|challenge| Route::Challenge(challenge.key).to_string()),
             _ => self.pick(Setup::KEYS.into_iter()).map(|key| format!("#/sandbox?protocol={key}")),
         }
     }
@@ -111,7 +115,7 @@ impl Monkey {
         let (old, new) = self.pick(edits)?;
         let source: Rc<str> = stage.solution().replacen(old, new, 1).into();
         let link = self.state.session().and_then(|session| session.link().ok());
-        let stage = Location::Lab(self.pick(Stage::all()));
+        let stage = Route::Lab(self.pick(Stage::all()));
         let actions = [
             LabAction::Edit(Rc::clone(&source)),
             LabAction::Edit(Rc::clone(&source)),
@@ -128,7 +132,7 @@ impl Monkey {
                 .into(),
             Transfer::ImportFile { name: "mine.rhai".to_owned(), text: source }.into(),
         ];
-        let report = self.state.lab_request().and_then(|(id, request)| {
+        let report = self.state.lab.request().and_then(|(id, request)| {
             let Begun::Job(mut job) = begin(&request) else { return None };
             job.advance(100);
             let reply = job.report(5);
@@ -176,7 +180,7 @@ fn render(state: &AppState) {
 fn handle(state: &mut AppState, request: Request, context: &str) {
     state.handle(request);
     render(state);
-    let reopened = state.address().parse().map(|location: Location| location.to_string());
+    let reopened = state.address().parse().map(|location: Route| location.to_string());
     assert_eq!(reopened, Ok(state.address()), "{context}");
 }
 
@@ -210,32 +214,13 @@ fn random_requests_keep_the_lab_consistent_in_ci() {
                 state.lab_lines().iter().all(|&line| line as usize <= view.source.lines().count()),
                 "{context}"
             );
-            assert!(!view.is_own || state.lab_record().code(view.stage) == &*view.source, "{context}");
+            assert!(
+                !view.is_own || state.lab.record().code(state.catalogue, view.stage) == &*view.source,
+                "{context}"
+            );
             assert!(view.is_own || state.address().starts_with("#/run/"), "{context}");
             failures += state.lab_verdicts().map_or(0, |verdicts| verdicts.failures.len());
         }
     }
     assert!(failures > 0, "no check failed");
-}
-
-#[test]
-fn every_command_has_the_same_effect_as_its_released_intent() {
-    let mut start = AppState::new(Progress::default());
-    start.handle(Navigation::Arrive("#/lesson/duel/3".into()));
-    // A command that was added after the release has no intent.
-    for chord in commands()
-        .iter()
-        .filter(|command| !["finish", "what-if"].contains(&command.id))
-        .flat_map(|command| command.keys)
-    {
-        let press = key_press(chord);
-        let request = paxoscope::app::request_for(&start, &press, None);
-        let intent = paxoscope::app::intent_for(&start, &press, None);
-        assert_eq!(request.is_some(), intent.is_some(), "{chord}");
-        let Some((request, intent)) = request.zip(intent) else { continue };
-        let (mut new, mut released) = (start.clone(), start.clone());
-        new.handle(request);
-        released.apply(intent);
-        assert!(format!("{new:?}") == format!("{released:?}"), "{chord}");
-    }
 }

@@ -6,6 +6,7 @@ use paxoscope::app::{
     AppState, DialogKind, Mode, Navigation, Page, PresentationAction, PresenterReport, Request, ViewChange,
     WhatIfAction,
 };
+use paxoscope::lesson::Catalogue;
 use paxoscope::sim::{History, MomentId};
 use serde_json::Value;
 
@@ -41,7 +42,7 @@ fn after(state: &AppState, request: impl Into<Request>) -> AppState {
 /// What Escape can end, from the front: the covers, and then the presentation.
 fn layers(state: &AppState) -> Vec<Mode> {
     let covers = state.modes().into_iter().filter(|mode| COVERS.contains(mode));
-    covers.chain(state.hall.is_on.then_some(Mode::Lecture)).collect()
+    covers.chain(state.presentation.is_on.then_some(Mode::Lecture)).collect()
 }
 
 /// The page and the place in it. Unlike the address, it does not depend on the language or on the class's votes.
@@ -50,9 +51,12 @@ fn place(state: &AppState) -> String {
         state.session().map(|session| (session.history.cursor(), session.history.len(), session.selection));
     let guess = state.guess.as_ref().map(|guess| (guess.given, guess.is_told));
     let task = state.task().map(|task| (task.status, task.hints));
-    let panels = (state.checker.is_open, state.is_clock_open(), state.hall.view);
+    let panels = (state.checker.is_open, state.is_clock_open(), state.presentation.view);
     let steps = state.step_group().map(|group| group.start());
-    format!("{:?}", (run, guess, task, panels, steps, state.review_left(), state.section(), state.route()))
+    format!(
+        "{:?}",
+        (run, guess, task, panels, steps, state.review_left(), state.page.section(), state.page.route())
+    )
 }
 
 #[test]
@@ -101,7 +105,7 @@ fn leaving_what_if_restores_the_page_whatever_happened_in_it() {
             beneath = matches!(request, Request::WhatIf(_)).then(|| place(before));
         }
         // A lecture in another language builds its slide afresh.
-        beneath.take_if(|_| before.speech != state.speech);
+        beneath.take_if(|_| before.locale != state.locale);
         let beneath = beneath.as_ref().filter(|_| state.modes().contains(&Mode::WhatIf))?;
         replays += usize::from(state.what_if_view().is_none());
         let restored = place(&after(state, WhatIfAction::Leave));
@@ -122,7 +126,7 @@ fn votes(state: &AppState) -> u64 {
 }
 
 pub(super) fn points(state: &AppState) -> usize {
-    let path = paxoscope::app::learning_path(&state.progress);
+    let path = Catalogue::default().learning_path(&state.progress);
     path.iter().map(|lesson| lesson.score(state.scores()).passed as usize).sum::<usize>()
         + state.progress.solved.iter().count()
 }
@@ -171,7 +175,7 @@ fn no_request_loses_a_run() {
         left += 1;
         let mut next_visit = AppState::new(state.progress.clone());
         next_visit.take_up(&state.to_save().unwrap_or_default());
-        next_visit.handle(Navigation::Go(before.route().into()));
+        next_visit.handle(Navigation::Go(before.page.route()));
         (!has_run(&next_visit, run)).then(|| "the next visit lacks the run".to_owned())
     });
     assert!(left > 0);

@@ -8,7 +8,6 @@ pub(super) const PLACEHOLDER: &str = r#"<div class="reading placeholder" role="m
 
 impl Site {
     /// Replaces the reading edition with one from `paxoscope::article::Edition`. Each article is a path and a document.
-    #[doc(hidden)]
     pub fn with_articles(
         self,
         home: &str,
@@ -34,7 +33,6 @@ impl Site {
     }
 
     /// Removes the reading edition. The offline cache is then out of date.
-    #[doc(hidden)]
     pub fn without_articles(mut self) -> Result<Self> {
         self.0.retain(|name, _| !is_article(name));
         let empty = format!("    {PLACEHOLDER}</div>\n");

@@ -20,7 +20,6 @@ pub fn picture_name(extension: &str, contents: &[u8]) -> String {
 }
 
 /// Returns the course that [`Site::with_course`] gave to the site in a folder.
-#[doc(hidden)]
 pub fn published_course(folder: &Path) -> Option<Value> {
     syllabus_in(&std::fs::read_to_string(folder.join(INDEX)).ok()?).ok()
 }

@@ -13,7 +13,6 @@ const ARTICLE_MARK: &str =
     r#"<meta http-equiv="Content-Security-Policy" content="default-src 'self'; script-src 'self' 'wasm"#;
 
 /// Lists the files that a build has written into a folder.
-#[doc(hidden)]
 pub fn built_files(folder: &Path) -> BTreeSet<String> {
     EarlierBuild::read(folder).files
 }

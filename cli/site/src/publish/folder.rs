@@ -36,7 +36,6 @@ impl Site {
 
     /// Fails if writing the page and, if wanted, its single file would replace a file that no earlier build wrote,
     /// or a course by the plain page.
-    #[doc(hidden)]
     pub fn check_folder(&self, folder: &Path, with_single_file: bool) -> Result<()> {
         if with_single_file {
             ensure_single_file_replaceable(folder)?;

@@ -101,7 +101,6 @@ impl Server {
 
     /// Calls `start` and then serves until the process ends. Whenever one of `paths` changes, from before that call
     /// on, it calls the function that `start` returned.
-    #[doc(hidden)]
     pub fn run_watching<F: FnMut() + Send>(
         &self,
         paths: &[PathBuf],
@@ -135,7 +134,6 @@ impl Server {
     }
 
     /// Serves without printing anything. Dropping the future closes every connection.
-    #[doc(hidden)]
     pub async fn serve(&self) -> Result<()> {
         let editions = Arc::clone(&self.editions);
         let lecturer = self.class.as_ref().map(|class| class.lecturer.clone()).unwrap_or_default();
@@ -158,7 +156,6 @@ impl Server {
     }
 
     /// The lecturer's link, with `--class`.
-    #[doc(hidden)]
     pub fn lecturer_link(&self) -> Option<String> {
         self.class.as_ref().map(|class| class.lecturer_link.clone())
     }

@@ -8,7 +8,6 @@ use std::str::FromStr;
 /// The options of `serve`.
 #[derive(Debug, Default)]
 #[cfg_attr(feature = "serve", derive(clap::Args), group(skip))]
-#[non_exhaustive]
 pub struct Options {
     /// The port; 0 picks a free one
     #[cfg_attr(feature = "serve", arg(long, default_value_t = 8080))]
@@ -57,7 +56,6 @@ impl fmt::Display for PublicUrl {
 }
 
 /// Parses the value of `--host`.
-#[doc(hidden)]
 pub fn parse_host(text: &str) -> Result<IpAddr, AddrParseError> {
     if text == "localhost" { Ok(Ipv4Addr::LOCALHOST.into()) } else { text.parse() }
 }

@@ -65,7 +65,7 @@ fn page_down_in_a_new_tab_resumes_the_presentation_and_then_closes_the_vote() {
     // The question's text may take several slides.
     for _ in 0..2 + first.slide_and_count().0 {
         second.handle(request_for(&second, &page_down, None).expect("a request"));
-        assert!(second.presentation().is_on && second.keeps_secret());
+        assert!(second.presentation.is_on && second.keeps_secret());
     }
     assert_eq!(poll(&second)["phase"], "closed");
 }

@@ -11,14 +11,12 @@ use crate::sim::{History, SeededRng};
 
 /// A multiple-choice problem, in the current language.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ExamProblem {
     /// The question, including all the facts needed to answer it.
     pub question: String,
     /// The acceptors' votes, if the question refers to them.
     pub table: Option<VoteTable>,
     /// The servers' logs, if the question refers to them.
-    #[doc(hidden)]
     pub logs: Option<LogTable>,
     /// The answers.
     pub answers: Vec<String>,

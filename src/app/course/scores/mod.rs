@@ -52,7 +52,6 @@ impl Mark {
 
 /// A number of correct answers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Score {
     /// The number of questions and tasks that were passed.
     pub passed: u32,
@@ -90,7 +89,6 @@ impl std::iter::Sum for Score {
 /// The answers to one test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Sitting {
     /// The selected answers, by problem.
     pub answers: BTreeMap<usize, usize>,

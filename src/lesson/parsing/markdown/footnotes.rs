@@ -1,10 +1,7 @@
 //! Numbers footnotes and places their text, which may be defined later in the source.
 
 use super::Reader;
-use crate::lesson::{
-    self,
-    prose::{Block, Inline},
-};
+use crate::lesson::prose::{Block, Inline};
 
 impl Reader<'_, '_> {
     pub(super) fn cite(&mut self, label: String) -> Inline {
@@ -23,7 +20,7 @@ impl Reader<'_, '_> {
             content.extend(if let Block::Paragraph(text) = block {
                 text.clone()
             } else {
-                vec![Inline::Text(lesson::Block::from(block).plain())]
+                vec![Inline::Text(block.plain())]
             });
         }
         Block::Footnote(content)

@@ -8,7 +8,7 @@ use crate::scene::board::deeds::Deed;
 use crate::scene::board::plot::{Leg, Stop};
 use crate::scene::board::{BoardInk, Pick, Subject};
 use crate::scene::causes::Why;
-use crate::scene::diagram::crash_summary;
+use crate::scene::fields::crash_summary;
 use crate::scene::{Point, Rect, event_words};
 use crate::text::say;
 use std::collections::BTreeMap;

@@ -6,7 +6,7 @@ use crate::scene::board::{Board, BoardInk, Handle, Landmark, Pick, Subject, Tone
 use crate::scene::causes::Why;
 use crate::scene::drawing::distance;
 use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Anchor, Drawing, ExportInk, Part, Point, Rect, Shape, Size};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
 use crate::sim::MsgId;
 use crate::text::say;
 
@@ -51,7 +51,7 @@ pub(super) struct Canvas {
 impl Canvas {
     pub fn new(size: Size, unit: f32) -> Self {
         let scaled = Size { width: size.width * unit, height: size.height * unit };
-        let drawing = Drawing { size: scaled, unit, window: None, parts: Vec::new() };
+        let drawing = Drawing { size: scaled, unit, parts: Vec::new() };
         let board = Board {
             drawing,
             handles: Vec::new(),
@@ -69,9 +69,9 @@ impl Canvas {
 
     pub fn finish(mut self) -> Board {
         let layer = |ink| match ink {
-            ExportInk::Board(BoardInk::Lane | BoardInk::LaneDown) => 0,
-            ExportInk::Board(BoardInk::Omission) => 1,
-            ExportInk::Board(
+            Ink::Board(BoardInk::Lane | BoardInk::LaneDown) => 0,
+            Ink::Board(BoardInk::Omission) => 1,
+            Ink::Board(
                 BoardInk::Band
                 | BoardInk::ChosenArea(_)
                 | BoardInk::Thread(_)
@@ -80,7 +80,7 @@ impl Canvas {
                 | BoardInk::Ungranted(_)
                 | BoardInk::Stem(_),
             ) => 2,
-            ExportInk::Board(
+            Ink::Board(
                 BoardInk::Request(_) | BoardInk::Reply(_) | BoardInk::InFlight(_) | BoardInk::Held(_),
             ) => 3,
             _ => 4,
@@ -102,7 +102,7 @@ impl Canvas {
         self.board.drawing.parts.push(Part {
             rest: self.step,
             is_unknown: self.is_unknown,
-            ..Part::inked(shape, ink)
+            ..Part::new(shape, ink)
         });
     }
 

@@ -2,7 +2,6 @@
 
 use crate::protocol::Setup;
 use crate::protocol::saturating_u32;
-use crate::scene::diagram::{Diagram, Lanes, Stretch, diagram};
 use crate::scene::event_words;
 use crate::sim::History;
 use crate::sim::transpose;
@@ -15,8 +14,6 @@ use std::rc::Rc;
 pub struct Neighbour {
     /// The names of the current rung and the adjacent rung.
     pub titles: [String; 2],
-    /// The diagram of the run on each rung.
-    pub diagrams: [Diagram; 2],
     /// Descriptions of the steps that were not enabled on the adjacent rung.
     pub refused: Vec<String>,
     /// The number of skipped steps omitted from `refused`.
@@ -39,7 +36,7 @@ pub fn neighbour_setup(setup: &Setup, is_above: bool) -> Option<Rc<Setup>> {
 
 /// Replays the schedule up to a history's cursor on the rung above or below. Returns `None` if there is no such rung or
 /// the schedule is too long.
-pub fn neighbour(history: &History, terms: Terms, order: &Lanes, is_above: bool) -> Option<Neighbour> {
+pub fn neighbour(history: &History, terms: Terms, is_above: bool) -> Option<Neighbour> {
     let current = history.world().setup();
     let adjacent =
         neighbour_setup(current, is_above).filter(|_| history.position() <= SCHEDULE_MAX as usize)?;
@@ -55,13 +52,8 @@ pub fn neighbour(history: &History, terms: Terms, order: &Lanes, is_above: bool)
             &[("step", place.to_string().into()), ("event", event.unwrap_or_default().into())],
         )
     };
-    let now = history.until_cursor();
     Some(Neighbour {
         titles: [title(current), title(&adjacent)],
-        diagrams: [
-            diagram(&now, terms, order, Stretch::all(&now)),
-            diagram(&other.history, terms, &Lanes::default(), Stretch::all(&other.history)),
-        ],
         refused: other.refused.iter().take(REFUSED_MAX).map(describe).collect(),
         hidden: saturating_u32(other.refused.len().saturating_sub(REFUSED_MAX)),
     })

@@ -11,7 +11,6 @@ use crate::text::{Notation, Terms, say};
 use std::collections::BTreeMap;
 
 /// Checks whether Raft can reach logs such as `111 1222 1113`. The error is a message for the user.
-#[doc(hidden)]
 pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {
     let mut config = Config::default();
     (config.servers, config.clients) = (u8::try_from(Config::SERVERS_MAX).expect("it is 7"), 0);

@@ -8,7 +8,6 @@ use crate::text::say;
 
 /// A phase of a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum BallotPhase {
     Prepare,
     Promise,
@@ -32,7 +31,6 @@ impl BallotPhase {
 
 /// The place of the last step in its ballot. It is empty if the step belongs to none, as a crash does.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct StepPhase {
     pub phase: Option<BallotPhase>,
     /// Such as "ballot 2".
@@ -42,7 +40,6 @@ pub struct StepPhase {
 }
 
 /// Returns `None` unless the protocol is single-decree Paxos.
-#[doc(hidden)]
 pub fn step_phase(view: &View<'_>) -> Option<StepPhase> {
     if !depiction(view.setup()).has_phases() {
         return None;

@@ -11,7 +11,6 @@ use crate::sim::History;
 use crate::text::{Notation, Terms, node_label, say};
 
 /// A reachability verdict with its explanation.
-#[non_exhaustive]
 pub struct ReachView {
     /// The run that leads to the table, if it is reachable.
     pub run: Option<History>,
@@ -20,7 +19,6 @@ pub struct ReachView {
     /// For a reachable table, each majority and the value that a new proposer must send after its promises.
     pub quorums: Vec<(String, String)>,
     /// The table as it was read: each node's name and cells.
-    #[doc(hidden)]
     pub table: Vec<(String, Vec<String>)>,
 }
 

@@ -1,22 +1,22 @@
 //! The arrows and tokens of an exported stage.
 
 use super::Pen;
-use crate::scene::drawing::{Anchor, ExportInk, Ink, Shape};
+use crate::scene::drawing::{Anchor, Ink, Shape};
 use crate::scene::stage::emphasis::Prominence;
 use crate::scene::stage::label::{GAP, LabelRow, ROW_HEIGHT};
 use crate::scene::typesetting::{Font, count};
-use crate::scene::{Point, Rect, Target, Token, TokenState};
+use crate::scene::{Point, Rect, Token, TokenState};
 
 impl Pen {
     pub(super) fn arrow(&mut self, token: &Token) {
         let is_faint = token.is_faint() || token.state == TokenState::Lost;
         for segment in token.route.points().windows(2) {
-            let ink = if is_faint { ExportInk::Trail } else { ExportInk::TokenOutline(token.owner) };
-            self.add(Shape::Line(segment[0], segment[1]), ink).target = Some(Target::Message(token.id));
+            let ink = if is_faint { Ink::Trail } else { Ink::TokenOutline(token.owner) };
+            self.add(Shape::Line(segment[0], segment[1]), ink);
         }
         if token.state != TokenState::Lost {
             let head = token.route.head(if is_faint { 6.0 } else { 9.0 } * self.unit);
-            self.add(Shape::Polygon(head.to_vec()), ExportInk::TokenFill(token.owner));
+            self.add(Shape::Polygon(head.to_vec()), Ink::TokenFill(token.owner));
         }
     }
 
@@ -28,12 +28,11 @@ impl Pen {
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
         let ink = match token.state {
-            TokenState::Lost | TokenState::Held => ExportInk::TokenFaded,
-            _ if is_filled => ExportInk::TokenFill(token.owner),
-            _ => ExportInk::TokenOutline(token.owner),
+            TokenState::Lost | TokenState::Held => Ink::TokenFaded,
+            _ if is_filled => Ink::TokenFill(token.owner),
+            _ => Ink::TokenOutline(token.owner),
         };
         let part = self.add(shape, ink);
-        part.target = Some(Target::Message(token.id));
         part.title.clone_from(&token.spoken);
         if !token.is_dot {
             self.label(token, is_filled);
@@ -42,10 +41,7 @@ impl Pen {
             let left = rect.x;
             let right = rect.x + rect.width;
             for (from, to) in [(rect.y, rect.bottom()), (rect.bottom(), rect.y)] {
-                self.add(
-                    Shape::Line(Point { x: left, y: from }, Point { x: right, y: to }),
-                    ExportInk::Trail,
-                );
+                self.add(Shape::Line(Point { x: left, y: from }, Point { x: right, y: to }), Ink::Trail);
             }
         }
         if token.is_copy {
@@ -76,7 +72,7 @@ impl Pen {
             let y = token.at.y + (count(index) - count(rows.len() - 1) / 2.0) * ROW_HEIGHT * unit;
             let (words, value) = row.widths(index);
             let centre = Point { x: middle - value / 2.0 * unit, y };
-            let ink = ExportInk::TokenText { is_filled, weight: LabelRow::font(index).weight };
+            let ink = Ink::TokenText { is_filled, weight: LabelRow::font(index).weight };
             if !row.text.is_empty() {
                 self.text(centre, Anchor::Middle, &row.text, ink);
             }

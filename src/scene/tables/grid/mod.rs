@@ -6,7 +6,6 @@ pub(crate) mod format;
 pub(crate) mod instance;
 pub(crate) mod one_line;
 pub(in crate::scene) mod records;
-#[doc(hidden)]
 pub(crate) mod proof;
 pub(crate) mod sketch;
 mod slots;
@@ -21,7 +20,6 @@ use crate::text::say;
 
 /// The kind of table that a protocol has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum GridKind {
     /// Nodes by slots.
     Log,
@@ -44,7 +42,6 @@ impl GridKind {
 
 /// The part of a table to show. The default follows the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct GridWindow {
     /// The first slot or ballot; see [`Grid::earlier`] and [`Grid::later`].
     pub first: Option<usize>,
@@ -57,13 +54,11 @@ pub struct GridWindow {
     /// Whether each cell of a log grid has a single line.
     pub(crate) is_one_line: bool,
     /// The slot whose ballot table takes the place of the log grid.
-    #[doc(hidden)]
     pub slot: Option<u32>,
 }
 
 /// A log grid or a ballot table.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Grid {
     /// The kind of table.
     pub kind: GridKind,
@@ -87,7 +82,6 @@ pub struct Grid {
 
 /// A node's log, the chosen commands, or a ballot.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct GridRow {
     /// The row header.
     pub name: String,
@@ -107,7 +101,6 @@ pub struct GridRow {
 
 /// A table cell. Its text conveys everything that its colour does.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct GridCell {
     /// The state, which determines the cell's style.
     pub state: CellState,
@@ -127,7 +120,6 @@ pub struct GridCell {
 
 /// The state of a cell, which determines its style.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
-#[non_exhaustive]
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 pub enum CellState {
@@ -161,7 +153,6 @@ impl CellState {
 
 /// The reason for highlighting a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Emphasis {
     /// The cell changed most recently.
     Latest,

@@ -17,7 +17,6 @@ pub(super) const DISCARDED: &str = "×";
 pub(super) const NO_VOTE: &str = "–";
 
 /// Like [`grid`], for the panel beside the stage.
-#[doc(hidden)]
 pub fn grid_beside_stage(history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
     if GridKind::of(view.setup())? != GridKind::Log || window.slot.is_some() {
         return grid(history, view, window);
@@ -71,7 +70,6 @@ impl Grid {
     }
 
     /// Explains the styles of the cells, which have no room for words. Raft's grid has notes of its own.
-    #[doc(hidden)]
     pub fn key(&self) -> String {
         type Applies = fn(&GridCell) -> bool;
         const ENTRIES: [(&str, Applies); 9] = [

@@ -2,7 +2,7 @@
 
 use super::{Emphasis, Grid, GridCell};
 use crate::scene::typesetting::{Font, count};
-use crate::scene::{Anchor, Drawing, ExportInk, Ink, Part, Point, Rect, Shape, Size};
+use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
 use crate::text::say;
 
 const LINE: f32 = 16.0;
@@ -45,7 +45,7 @@ impl GridCell {
 }
 
 impl Grid {
-    pub(crate) fn sketch(&self, fit: Fit) -> Drawing<ExportInk> {
+    pub(crate) fn sketch(&self, fit: Fit) -> Drawing {
         let cells = || self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.texts(fit));
         let values = self.rows.iter().filter_map(|row| Some(row.value.as_ref()?.text.clone()));
         let headers = values
@@ -97,23 +97,23 @@ impl Grid {
             }
         }
         let end = rect(self.rows.len(), self.columns.len());
-        Drawing { size: Size { width: end.x, height: end.y }, unit: 1.0, window: None, parts }
+        Drawing { size: Size { width: end.x, height: end.y }, unit: 1.0, parts }
     }
 }
 
-fn draw_cell(parts: &mut Vec<Part<ExportInk>>, cell: &GridCell, rect: Rect, owner: Option<usize>, fit: Fit) {
+fn draw_cell(parts: &mut Vec<Part>, cell: &GridCell, rect: Rect, owner: Option<usize>, fit: Fit) {
     let state = cell.state;
     let value = cell.value.as_ref().map_or(0, |value| value.slot);
-    let background = ExportInk::Cell { state, value, owner };
-    let outline = cell.emphasis.map(ExportInk::CellOutline);
-    parts.extend([background].into_iter().chain(outline).map(|ink| Part::inked(Shape::Rect(rect, GAP), ink)));
-    parts.extend(lines(rect.centre(), cell.texts(fit), ExportInk::CellText(state)));
+    let background = Ink::Cell { state, value, owner };
+    let outline = cell.emphasis.map(Ink::CellOutline);
+    parts.extend([background].into_iter().chain(outline).map(|ink| Part::new(Shape::Rect(rect, GAP), ink)));
+    parts.extend(lines(rect.centre(), cell.texts(fit), Ink::CellText(state)));
 }
 
 /// Returns lines of text centred on a point.
-fn lines(centre: Point, texts: Vec<String>, ink: ExportInk) -> impl Iterator<Item = Part<ExportInk>> {
+fn lines(centre: Point, texts: Vec<String>, ink: Ink) -> impl Iterator<Item = Part> {
     let top = centre.y - LINE * (count(texts.len()) / 2.0 - 0.75);
     texts.into_iter().enumerate().map(move |(at, text)| {
-        Part::inked(Shape::Text(Point { y: top + LINE * count(at), ..centre }, Anchor::Middle, text), ink)
+        Part::new(Shape::Text(Point { y: top + LINE * count(at), ..centre }, Anchor::Middle, text), ink)
     })
 }

@@ -12,7 +12,6 @@ const SAME_BALLOT: &str = "same-ballot";
 
 /// What is different in a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Change {
     /// These messages are lost.
     Lose(Vec<MsgId>),
@@ -173,7 +172,6 @@ fn is_quorum(key: &str) -> bool {
 
 /// Changes that apply together. All refer to the steps, nodes and messages of the original run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Changes(Vec<Change>);
 
 impl Changes {

@@ -8,7 +8,6 @@ const SLOWDOWN: u64 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case")]
-#[doc(hidden)]
 pub enum Retiming {
     NoBackoff,
     RandomBackoff,

@@ -15,12 +15,11 @@ pub fn illustration(figure: &Illustration) -> Html {
     }
 }
 
-/// The CSS attributes of an ink: its class, kind, state and palette indices.
+/// The CSS attributes of an ink: its class, kind and palette indices.
 #[derive(Clone, Default)]
 struct Style {
     class: &'static str,
     kind: Option<&'static str>,
-    state: Option<&'static str>,
     owner: Option<AttrValue>,
     value: Option<AttrValue>,
 }
@@ -31,9 +30,7 @@ fn style_of(ink: Ink) -> Style {
     let of_value = |class, value: usize| Style { value: Some(slot_attribute(value)), ..plain(class) };
     match ink {
         Ink::LaneName(owner) => of_owner("ink-lane-name", owner),
-        Ink::Flight(kind, course) => {
-            Style { kind: Some(kind.key()), state: Some(course.key()), ..plain("ink-flight") }
-        }
+        Ink::Flight(kind) => Style { kind: Some(kind.key()), ..plain("ink-flight") },
         Ink::Head(kind) => Style { kind: Some(kind.key()), ..plain("ink-head") },
         Ink::Label => plain("ink-label"),
         Ink::Lost => plain("ink-lost"),
@@ -52,10 +49,10 @@ fn style_of(ink: Ink) -> Style {
 
 /// Renders a shape as a single element: a text, or a path whose geometry is all in one attribute.
 fn part_html(Part { shape, ink, title, .. }: &Part) -> Html {
-    let Style { class, kind, state, owner, value } = style_of(*ink);
+    let Style { class, kind, owner, value } = style_of(*ink);
     let Shape::Text(at, anchor, content) = shape else {
         return html! {
-            <path {class} data-kind={kind} data-state={state} data-owner={owner} data-value={value} d={outline(shape)}>
+            <path {class} data-kind={kind} data-owner={owner} data-value={value} d={outline(shape)}>
                 if !title.is_empty() { <title>{ title }</title> }
             </path>
         };
@@ -85,7 +82,6 @@ fn outline(shape: &Shape) -> String {
     };
     match shape {
         Shape::Line(from, to) => add("M", &[from.x, from.y, to.x, to.y]),
-        Shape::Bend(points) => add("M", &numbers(points)),
         Shape::Polygon(points) => {
             add("M", &numbers(points));
             add("z", &[]);

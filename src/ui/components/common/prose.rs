@@ -4,7 +4,7 @@ use super::stored_picture::StoredPicture;
 use crate::article::html::Node;
 use crate::article::prose::{Prose, STORED_PICTURE};
 use crate::lesson;
-use crate::lesson::prose::Block;
+use crate::lesson::Block;
 use crate::text::Met;
 use crate::ui::pages::glossary::marked;
 use crate::ui::platform::document::site_catalogue;
@@ -12,12 +12,8 @@ use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
 /// Renders blocks of prose. The first mention of each term links to the glossary, except in code.
-pub fn blocks(blocks: &[lesson::Block], met: &Met) -> Html {
+pub fn blocks(blocks: &[Block], met: &Met) -> Html {
     blocks.iter().map(|content| block(content, met)).collect()
-}
-
-pub fn block(block: &lesson::Block, met: &Met) -> Html {
-    block_element(&block.into(), met)
 }
 
 /// Renders the content of a paragraph.
@@ -25,17 +21,12 @@ pub fn inlines(content: &[lesson::Inline], met: &Met) -> Html {
     nodes(Prose(site_catalogue()).inlines(content), Some(met))
 }
 
-/// Whether a block holds nothing but a picture from the course folder.
-pub fn is_picture(block: &lesson::Block) -> bool {
-    Block::from(block).is_picture()
-}
-
 /// Renders the title of a part, which may contain formulas.
 pub fn title(text: &str) -> Html {
     nodes(Prose(site_catalogue()).title(text), None)
 }
 
-pub fn block_element(block: &Block, met: &Met) -> Html {
+pub fn block(block: &Block, met: &Met) -> Html {
     node(Prose(site_catalogue()).block(block).into(), Some(met))
 }
 

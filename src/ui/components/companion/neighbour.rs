@@ -1,10 +1,9 @@
 //! The Ladder tab: two diagrams that compare one schedule on adjacent rungs.
 
 use super::paired::framed;
-use crate::app::{Request, Session, Simulation, TimeChange, TimeView};
+use crate::app::{Request, Route, Section, Session, Simulation, TimeChange, TimeView};
 use crate::scene::board::Story;
 use crate::scene::{self, Lanes, SCHEDULE_MAX, Stretch};
-use crate::share::{Route, write_route};
 use crate::sim::{History, MomentId, transpose};
 use crate::text::Label as _;
 use crate::text::say;
@@ -52,7 +51,7 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
             }
         })
     };
-    let pair = scene::neighbour(&session.history, session.terms, &session.lanes, time.looks_up);
+    let pair = scene::neighbour(&session.history, session.terms, time.looks_up);
     let diagram = |run: &History, lanes: &Lanes, title: &str| {
         framed(&Story::new(run, session.terms, lanes), Stretch { from: 0, to: run.position() }, None, title)
     };
@@ -71,7 +70,7 @@ pub fn NeighbourRung(NeighbourProps { session, time }: &NeighbourProps) -> Html 
                     }
                     None => leaf("p", "quiet", localized("ladder-end")),
                 } }
-                <p><a href={write_route(&Route::Ladder)}>{ localized("ladder-all") }</a></p>
+                <p><a href={Route::Section(Section::Ladder).to_string()}>{ localized("ladder-all") }</a></p>
             </section>
             if let Some((pair, rung)) = pair.as_ref().zip(scene::neighbour_setup(setup, time.looks_up)) {
                 <div class="pair-diagrams">

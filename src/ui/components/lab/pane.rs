@@ -2,7 +2,7 @@
 
 use super::verdicts::progress;
 use super::with_code;
-use crate::app::{LabAction, LabView, Location, Navigation, VerdictsView, stage_title};
+use crate::app::{LabAction, LabView, Navigation, Route, VerdictsView, stage_title};
 use crate::protocol::script::Stage;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -27,16 +27,16 @@ pub struct LabPaneProps {
 #[component]
 pub fn LabPane(LabPaneProps { shown }: &LabPaneProps) -> Html {
     let Some(actual) = use_context::<Motion>().map(|motion| motion.actual) else { return nothing() };
-    let Some(view) = actual.lab().view(actual.context()) else { return nothing() };
+    let Some(view) = actual.lab.view(actual.context()) else { return nothing() };
     let is_shown = |shown: &LabView| shown.source == view.source;
-    let lines = if shown.lab().view(shown.context()).as_ref().is_some_and(is_shown) {
-        shown.lab().lines(&shown.page, shown.step_group())
+    let lines = if shown.lab.view(shown.context()).as_ref().is_some_and(is_shown) {
+        shown.lab.lines(&shown.page, shown.step_group())
     } else {
         Vec::new()
     };
     let lines: Vec<usize> = lines.into_iter().map(|line| line as usize).collect();
     // A presentation has no other place for the verdict.
-    let verdicts = actual.presentation().is_seen().then(|| actual.lab().verdicts(&actual.page)).flatten();
+    let verdicts = actual.presentation.is_seen().then(|| actual.lab.verdicts(&actual.page)).flatten();
     html! { <Pane {view} {lines} {verdicts} /> }
 }
 
@@ -100,7 +100,7 @@ fn stages(view: &LabView) -> Html {
         let label = key.map_or_else(|| title.clone(), |key| say(key, &[("title", title.as_str().into())]));
         let is_current = stage == view.stage && view.is_own;
         html! {
-            <a href={Location::Lab(Some(stage)).to_string()} aria-label={label.clone()} title={label} aria-current={is_current.then_some("step")}
+            <a href={Route::Lab(Some(stage)).to_string()} aria-label={label.clone()} title={label} aria-current={is_current.then_some("step")}
                 data-passed={flag(has_passed)} data-helped={flag(view.solutions_shown.contains(&stage))}>
                 { if is_current { title } else { stage.number().to_string() } }
                 if has_passed { { icon("check") } }
@@ -116,7 +116,7 @@ fn borrowed(dispatch: &Dispatch, stage: Stage) -> Html {
         <p class="actions">
             { leaf("span", "", localized("lab-borrowed")) }
             { button("line small", localized("lab-keep"), send(dispatch, LabAction::Keep)) }
-            { button("line small", localized("lab-open-own"), send(dispatch, Navigation::Go(Location::Lab(Some(stage))))) }
+            { button("line small", localized("lab-open-own"), send(dispatch, Navigation::Go(Route::Lab(Some(stage))))) }
         </p>
     }
 }

@@ -1,7 +1,7 @@
 //! The verdicts on the student's code.
 
 use super::with_code;
-use crate::app::{LabAction, Location, VerdictsView};
+use crate::app::{LabAction, Route, VerdictsView};
 use crate::check::lab::{Requirement, Status};
 use crate::protocol::script::Stage;
 use crate::scene::lab::FailureView;
@@ -20,7 +20,7 @@ pub fn verdicts(dispatch: &Dispatch, view: &VerdictsView, stage: Stage) -> Html 
                 <p class="lab-passed">
                     { icon("check") }<b>{ localized("lab-passed") }</b>
                     if let Some(next) = stage.next() {
-                        <a class="button solid small" href={Location::Lab(Some(next)).to_string()}>{ localized("lab-next") }</a>
+                        <a class="button solid small" href={Route::Lab(Some(next)).to_string()}>{ localized("lab-next") }</a>
                     } else {
                         { leaf("span", "", localized("lab-finished")) }
                     }

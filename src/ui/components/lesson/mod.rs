@@ -66,7 +66,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     ];
     let language = lang_attr(page.course.language);
     let by = lesson.deck.map_or_else(
-        || page.course.title_in(site_catalogue()).to_owned(),
+        || page.course.title(site_catalogue()).to_owned(),
         |deck| say("lesson-by", &[("by", deck.by.into())]),
     );
     let met = Met::default();
@@ -156,7 +156,7 @@ fn parts(dispatch: &Dispatch, parts: &[Part], at: usize) -> Html {
 
 /// Returns the narration of the current stop. Beside a cluster it has no pictures, because [`figure`] shows them.
 pub fn text_of(state: &AppState) -> impl Iterator<Item = &Block> {
-    state.narration().into_iter().filter(|block| !prose::is_picture(block) || !state.shows_cluster())
+    state.narration().into_iter().filter(|block| !block.is_picture() || !state.shows_cluster())
 }
 
 /// Renders the figure or the pictures that the lesson has just shown. They replace a view until the next step.
@@ -167,7 +167,7 @@ pub fn figure(state: &AppState) -> Option<Html> {
         _ => None,
     });
     let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0);
-    let pictures = intro.chain(news).filter(|block| prose::is_picture(block));
+    let pictures = intro.chain(news).filter(|block| block.is_picture());
     let content: Vec<Html> = new_figure(page)
         .into_iter()
         .chain(pictures.map(|picture| prose::block(picture, &Met::all())))

@@ -67,7 +67,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                         if page.part().scenes.iter().any(|scene| scene == "R-duel") {
                             { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
                         }
-                        if let Some(stage) = state.lectures().stage_link(state.context()) {
+                        if let Some(stage) = state.lectures.stage_link(state.context()) {
                             <a class="button line small" href={stage.route.to_string()}>{ say("stage-link", &[("stage", stage.name.into())]) }</a>
                         }
                         if state.shows_cluster() {
@@ -113,7 +113,7 @@ fn caption_width(state: &AppState) -> f32 {
 
 /// Renders the run's costs so far, in lessons that request them. A presenter can request them anywhere.
 pub fn counters(state: &AppState) -> Html {
-    let is_presented = state.presentation().is_seen();
+    let is_presented = state.presentation.is_seen();
     let is_usual = state
         .page
         .lesson()

@@ -1,6 +1,6 @@
 //! The panel of the challenge in progress: its goal, its rules and its result.
 
-use crate::app::{CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Location, Section};
+use crate::app::{CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Route, Section};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized};
@@ -41,7 +41,7 @@ pub fn challenge_panel(
             </div>
             <p class="actions">
                 if let Some(next) = from_here.next().filter(|_| is_success) {
-                    <a class="button solid small" href={Location::Challenge(next.key).to_string()}>{ localized("challenge-next") }</a>
+                    <a class="button solid small" href={Route::Challenge(next.key).to_string()}>{ localized("challenge-next") }</a>
                 }
                 if is_searching {
                     { act("check-cancel", CheckAction::Cancel) }

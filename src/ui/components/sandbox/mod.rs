@@ -34,7 +34,7 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
             if can_close { { close_button(dispatch) } }
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
-                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title_in(site_catalogue()).into())])) }
+                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title(site_catalogue()).into())])) }
                     <button type="button" class="line" onclick={send(dispatch, Navigation::Return)}>
                         { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
                     </button>
@@ -108,7 +108,7 @@ fn scenario_notes(dispatch: &Dispatch, sandbox: &Sandbox, start: &PlayedLesson) 
     html! {
         <div class="lesson">
             { leaf("p", "eyebrow", localized("start-eyebrow")) }
-            { leaf("h2", "", start.title_in(site_catalogue())) }
+            { leaf("h2", "", start.title(site_catalogue())) }
             if language.is_some() {
                 { leaf("p", "quiet", localized("lesson-untranslated")) }
             }

@@ -3,10 +3,9 @@
 use super::menu::{self, MenuItem};
 use crate::app::lecture::player::Player;
 use crate::app::{
-    AppState, CheckAction, DialogKind, LayoutChange, PresentationAction, Request, Section, Simulation,
+    AppState, CheckAction, DialogKind, LayoutChange, PresentationAction, Request, Route, Section, Simulation,
     ViewChange, WhatIfAction, new_sandbox,
 };
-use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
@@ -32,7 +31,7 @@ pub struct BannerProps {
 impl BannerProps {
     pub fn of(state: &AppState) -> Self {
         let is_note = state.page.lesson().is_some() && !state.shows_cluster()
-            || state.section().is_some_and(Section::has_steps);
+            || state.page.section().is_some_and(Section::has_steps);
         let page = if is_note { "note" } else { page_key(state) };
         let layout = state.layout();
         let has_panel = layout.is_setup_open || page == "sandbox" && layout.preferences.details;
@@ -72,7 +71,7 @@ pub fn Banner(props: &BannerProps) -> Html {
     html! {
         <header class="banner">
             if has_run { { skip_links() } }
-            <a class="brand" href={write_route(&Route::Home)}>{ logo() }<span>{ site_name() }</span></a>
+            <a class="brand" href={Route::HOME.to_string()}>{ logo() }<span>{ site_name() }</span></a>
             if page == "sandbox" || page == "lab" { { setup_buttons(dispatch, props) } } else { { breadcrumbs(&props.trail) } }
             <nav aria-label={localized_attr("nav-label")}>
                 if let Some(counter) = &props.counter {
@@ -122,8 +121,8 @@ fn main_links(page: &str) -> Html {
     let current = |name: &str| (page == name).then_some("page");
     html! {
         <>
-            <a class="tab" href={write_route(&Route::Home)} aria-current={current("home")}>{ localized("nav-lessons") }</a>
-            <a class="tab" href={write_route(&new_sandbox())} aria-current={current("sandbox")}>{ localized("nav-sandbox") }</a>
+            <a class="tab" href={Route::HOME.to_string()} aria-current={current("home")}>{ localized("nav-lessons") }</a>
+            <a class="tab" href={new_sandbox().to_string()} aria-current={current("sandbox")}>{ localized("nav-sandbox") }</a>
         </>
     }
 }

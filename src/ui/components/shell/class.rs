@@ -15,7 +15,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn panel(dispatch: &Dispatch, state: &AppState) -> Html {
-    let Some(class) = state.class().filter(|_| state.presentation().is_on) else { return Html::default() };
+    let Some(class) = state.class().filter(|_| state.presentation.is_on) else { return Html::default() };
     let panel = class.panel();
     if !state.shows_class_panel() {
         return html! { <div class="class-notice" aria-live="polite">{ warning(dispatch, &panel) }</div> };

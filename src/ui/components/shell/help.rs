@@ -2,10 +2,9 @@
 
 use super::backup::backup_controls;
 use super::offline::about;
-use crate::app::{PreferenceChange, Progress, Session, ViewChange, commands};
+use crate::app::{PreferenceChange, Progress, Route, Section, Session, ViewChange, commands};
 use crate::protocol::Setup;
 use crate::scene::board::key::Mark;
-use crate::share::{Route, write_route};
 use crate::text::{Notation, Terms, in_english, say};
 use crate::ui::components::board::picture;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
@@ -62,7 +61,7 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
                     { leaf("p", "", localized("help-hands-text")) }
                     <p class="actions">
                         { button("line", localized("tour-again"), send(&dispatch, ViewChange::Tour(true))) }
-                        <a class="button line" href={write_route(&Route::Glossary(String::new()))}>{ localized("help-glossary") }</a>
+                        <a class="button line" href={Route::Section(Section::Glossary(String::new())).to_string()}>{ localized("help-glossary") }</a>
                     </p>
                     { leaf("h3", "", localized("backup-title")) }
                     { backup_controls(&dispatch) }

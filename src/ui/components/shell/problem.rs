@@ -26,13 +26,13 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
 /// Renders a message that something has succeeded, or the reminder of an open question.
 pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
     let is_reminder = state.has_point_at_stake()
-        && state.studied().is_some_and(|lesson| state.notice() == Some(&lesson.skip_reminder()));
+        && state.studied().is_some_and(|lesson| state.notice.as_deref() == Some(&lesson.skip_reminder()));
     html! {
         <div class={classes!("update", "notice", is_reminder.then_some("reminder"))} role="status">
-            if let Some(text) = state.notice() {
+            if let Some(text) = state.notice.as_deref() {
                 <div>
                     { leaf("p", "", text) }
-                    { state.lectures().offer_beside(text).map(|offer| lectures::offer(dispatch, offer)) }
+                    { state.lectures.offer_beside(text).map(|offer| lectures::offer(dispatch, offer)) }
                     if state.offers_earlier_duel() {
                         { button("line small", localized("duel-open-earlier"), send(dispatch, Playback::Undo)) }
                     }

@@ -45,7 +45,7 @@ impl ClockProps {
             run,
             is_open: state.is_clock_open(),
             host,
-            is_presented: state.presentation().is_seen(),
+            is_presented: state.presentation.is_seen(),
             flow,
         })
     }

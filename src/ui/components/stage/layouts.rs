@@ -60,7 +60,7 @@ impl Layouts {
 pub fn has_actions(state: &AppState) -> bool {
     let is_slide =
         state.page.shown_lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
-    !(state.presentation().is_seen() && is_slide)
+    !(state.presentation.is_seen() && is_slide)
 }
 
 fn layout(
@@ -69,10 +69,10 @@ fn layout(
     flow: Option<Flow>,
     earlier: Option<&StageLayout>,
 ) -> Option<StageLayout> {
-    let slides = state.presentation().is_on.then(|| state.slide_layout()).flatten();
+    let slides = state.presentation.is_on.then(|| state.slide_layout()).flatten();
     // The cards keep room for the buttons of a task that comes later in the part.
     let has_buttons = has_actions(state) || slides.as_ref().is_some_and(|layout| layout.has_round_bar);
-    let medium = match (state.presentation().is_on, has_buttons) {
+    let medium = match (state.presentation.is_on, has_buttons) {
         (true, true) => Medium::Projector,
         (true, false) => Medium::Slide,
         (false, true) => Medium::Screen,

@@ -83,7 +83,7 @@ fn StageView() -> Html {
                 if let Some(clock) = ClockProps::of(&actual, flow) { <Clock ..clock /> }
             </div>
             // A slide has them in its heading.
-            if !state.presentation().is_seen() { { phases(state) } }
+            if !state.presentation.is_seen() { { phases(state) } }
             if !changed_rules.is_empty() {
                 <p class="changed-rules">{ changed_rules }</p>
             }
@@ -137,7 +137,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     let safety = &scene::safety(view);
     let knowledge = session.knowledge();
     let marks = state.marks();
-    let is_presented = state.presentation().is_seen();
+    let is_presented = state.presentation.is_seen();
     let inspected = state.inspected_node().filter(|_| is_presented);
     let enlarged = stage.nodes.iter().find(|node| Some(node.card.node) == inspected);
     html! {

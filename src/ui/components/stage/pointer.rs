@@ -13,12 +13,12 @@ use yew::prelude::*;
 /// changes.
 pub fn pointer_overlay(state: &AppState) -> Html {
     let moment = state.session().map(|session| session.history.cursor());
-    match state.presentation().pointer {
+    match state.presentation.pointer {
         Pointer::Hand => Html::default(),
         Pointer::Spotlight => html! { <Spotlight /> },
         Pointer::Pen => {
             // Changing the key clears the drawing, which would no longer line up with the picture.
-            let view = state.presentation().view.key();
+            let view = state.presentation.view.key();
             let width = px(state.stage_size.width);
             let drawing_key = format!("pen-{}-{view}-{width}", moment.map_or(0, |moment| moment.0));
             html! { <Pen key={drawing_key} /> }

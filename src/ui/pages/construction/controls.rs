@@ -1,9 +1,8 @@
 //! The buttons below a beat.
 
 use crate::app::construction::{BeatView, ConstructionAction, StageView};
-use crate::app::{AppState, Jump, LayoutChange, Playback, Section};
+use crate::app::{AppState, Jump, LayoutChange, Playback, Route, Section};
 use crate::protocol::saturating_u32;
-use crate::share::{Route, write_route};
 use crate::text::say;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
@@ -43,7 +42,7 @@ fn more_cases(stage: &StageView) -> Html {
             <ul>
                 for case in &stage.cases {
                     <li>
-                        <a href={write_route(&Route::Lesson { slug: case.slug.to_owned(), stop: 0 })}>{ case.title }</a>
+                        <a href={Route::Lesson { slug: case.slug.to_owned(), stop: 0 }.to_string()}>{ case.title }</a>
                         { leaf("span", "quiet", case.summary) }
                     </li>
                 }

@@ -63,7 +63,7 @@ pub fn page(deck: &'static Deck, progress: &Progress, places: &Places) -> Html {
             .chapters
             .iter()
             .flat_map(|chapter| &chapter.lessons)
-            .find(|lesson| lesson.route.text() == Some(slug))
+            .find(|lesson| lesson.route.slug() == Some(slug))
     };
     let stage = |(index, stage): (usize, &StageView)| {
         html! {

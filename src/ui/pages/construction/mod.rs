@@ -37,8 +37,8 @@ pub fn BeatPage(StateProps { state }: &StateProps) -> Html {
         view.as_ref().and_then(|view| view.choices.iter().position(|choice| choice.is_right == Some(false)));
     use_effect_with(picked, |picked| picked.map_or((), |_| dom::reveal(".beat-caption")));
     let Some(view) = view else { return nothing() };
-    let presentation = *state.presentation();
-    let stages = StageView::all(&view.beat.construction, state.catalogue());
+    let presentation = state.presentation;
+    let stages = StageView::all(&view.beat.construction, state.catalogue);
     let current = view.beat.beat().stage;
     // Links to the glossary are for reading, not for a hall.
     let met = if presentation.is_seen() { Met::all() } else { Met::default() };

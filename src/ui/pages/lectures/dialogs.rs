@@ -31,18 +31,18 @@ pub fn Dialog(StateProps { state }: &StateProps) -> Html {
     let target = use_state(|| 0);
     let with_notes = use_state(|| false);
     // A picture keeps its field while its description is typed.
-    let undescribed = use_memo(state.lectures().dialog, |_| {
-        let lecture = state.lectures().open(state.context());
+    let undescribed = use_memo(state.lectures.dialog, |_| {
+        let lecture = state.lectures.open(state.context());
         let items = lecture.into_iter().flat_map(|lecture| {
             (0..lecture.items.len()).filter(|&item| pictures::lacks_description(lecture, item))
         });
         items.collect::<Vec<_>>()
     });
-    use_effect_with(state.lectures().dialog, |_| {
+    use_effect_with(state.lectures.dialog, |_| {
         dom::reset_selects(".lecture-dialog select");
         dom::focus_first(".lecture-dialog :is(input, .tile, [aria-current])");
     });
-    let (title, body) = match (state.lectures().dialog, state.lectures().open(state.context())) {
+    let (title, body) = match (state.lectures.dialog, state.lectures.open(state.context())) {
         (Some(LectureDialog::Add), _) => ("lecture-add", add(dispatch, state, &target)),
         (Some(LectureDialog::Lessons), _) => ("lecture-choose-lesson", lessons(dispatch, state, &query)),
         (Some(LectureDialog::Print), Some(lecture)) => ("lecture-pdf", print(dispatch, state, lecture)),
@@ -95,7 +95,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
     if lecture.construction().is_some() {
         return rows;
     }
-    let saved = state.lectures().saved.id_of(&lecture.source).map(LectureKey::Saved);
+    let saved = state.lectures.saved.id_of(&lecture.source).map(LectureKey::Saved);
     let label = if saved.is_some() { "lecture-edit" } else { "lecture-outline" };
     let share = action(dispatch, "line", "nav-share", LectureAction::Toggle(LectureDialog::Share).into());
     let outline = link(
@@ -115,7 +115,7 @@ fn overview(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> H
 
 /// `target` is the index of a saved lecture, the latest first. After them comes a new one.
 fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) -> Html {
-    let saved = state.lectures().saved.list();
+    let saved = state.lectures.saved.list();
     let mut titles: Vec<String> = saved
         .iter()
         .map(|lecture| list::title(&Lecture::parse(lecture.source).unwrap_or_default()))
@@ -148,15 +148,15 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
 
 /// Enter adds the first lesson in the list.
 fn lessons(dispatch: &Dispatch, state: &AppState, query: &UseStateHandle<String>) -> Html {
-    let catalogue = state.catalogue();
+    let catalogue = state.catalogue;
     let found: Vec<Entry> = if query.trim().is_empty() {
         catalogue.lessons().collect()
     } else {
         let results = catalogue.home(&state.progress, query);
         let entries = results
-            .ranked_in(catalogue, query)
+            .ranked(catalogue, query)
             .into_iter()
-            .filter_map(|result| catalogue.find(result.route.text()?));
+            .filter_map(|result| catalogue.find(result.route.slug()?));
         let named = catalogue.find(&query.trim().to_lowercase().replace(' ', "-"));
         let others = entries.filter(|entry| Some(*entry) != named);
         named.into_iter().chain(others).filter(|entry| !entry.is_start).collect()
@@ -259,7 +259,7 @@ fn print(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html
         <>
             if lecture.file.has_short_route() {
                 <label class="with-notes">
-                    <input type="checkbox" checked={state.lectures().prints_short_route} onchange={toggle} />
+                    <input type="checkbox" checked={state.lectures.prints_short_route} onchange={toggle} />
                     { say("lecture-print-short", &[("minutes", lecture.shortened().total_minutes().into())]) }
                 </label>
             }

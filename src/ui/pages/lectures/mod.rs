@@ -21,8 +21,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn page(dispatch: &Dispatch, state: &Store, route: &LectureRoute) -> Html {
-    let content = match route.key().map(|key| state.lectures().source(key, state.catalogue())) {
-        None => list::page(dispatch, state.lectures(), state.catalogue()),
+    let content = match route.key().map(|key| state.lectures.source(key, state.catalogue)) {
+        None => list::page(dispatch, &state.lectures, state.catalogue),
         Some(Ok(_)) => return html! { <outline::Outline key={route.to_string()} state={state.clone()} /> },
         Some(Err(reason)) => {
             let way_out = link("button line", &LectureRoute::List, "lecture-all");
@@ -79,6 +79,6 @@ pub fn offer(dispatch: &Dispatch, offer: &Offer) -> Html {
 /// Every slide, for the printer. Printing resizes the page, which must not draw them again.
 #[component]
 pub fn PrintedLecture(StateProps { state }: &StateProps) -> Html {
-    let inputs = (state.lectures().open(state.context()).map(Rc::as_ptr), state.lectures().printout);
+    let inputs = (state.lectures.open(state.context()).map(Rc::as_ptr), state.lectures.printout);
     Html::clone(&use_memo(inputs, |_| prose::node(printed_lecture(state).into(), None)))
 }

@@ -31,18 +31,18 @@ pub fn Outline(StateProps { state }: &StateProps) -> Html {
         dispatch.dispatch(LectureEdit::Type(Field::Source, text.to_string()));
     });
     use_effect(|| dom::reset_selects(".item-form select"));
-    use_effect_with(state.lectures().selected(state.context()), |_| rows::follow_selection());
+    use_effect_with(state.lectures.selected(state.context()), |_| rows::follow_selection());
     let remarks = use_memo(
-        state.lectures().open(state.context()).map(|lecture| (Rc::clone(&lecture.source), lecture.language)),
+        state.lectures.open(state.context()).map(|lecture| (Rc::clone(&lecture.source), lecture.language)),
         |open| {
             let found = open.iter().flat_map(|(source, _)| warnings(source)).take(WARNINGS_MAX);
             found.map(|warning| leaf("p", "", describe(&warning))).collect::<Html>()
         },
     );
-    let Some(lecture) = state.lectures().open(state.context()) else { return nothing() };
+    let Some(lecture) = state.lectures.open(state.context()) else { return nothing() };
     let is_own = matches!(lecture.key, LectureKey::Saved(_));
     let shows_source = *wants_source || lecture.items[0].error().is_some();
-    let selected = state.lectures().selected(state.context());
+    let selected = state.lectures.selected(state.context());
     let toggle_source = move |_| wants_source.set(!shows_source);
     let error_line = lecture.items.iter().find_map(|item| item.error()).map(|error| error.line);
     html! {
@@ -85,7 +85,7 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
         icon_button(
             localized_attr("command-undo"),
             icon("undo"),
-            state.lectures().undoable_revision(state.context()).is_none(),
+            state.lectures.undoable_revision(state.context()).is_none(),
             send(dispatch, Playback::Undo),
         )
     } else {
@@ -148,7 +148,7 @@ fn item_tools(dispatch: &Dispatch, lecture: &PlayedLecture, selected: usize) -> 
 /// Renders the text for the lecturer. Ours have the common mistakes and the exercises there.
 fn guide(state: &AppState, lecture: &PlayedLecture) -> Html {
     let items =
-        state.catalogue().parse_text(&lecture.key.to_string(), &lecture.file.guide, SourceLine::default());
+        state.catalogue.parse_text(&lecture.key.to_string(), &lecture.file.guide, SourceLine::default());
     let block = |item: &Item| {
         if let Item::Prose(block) = item { Some(prose::block(block, &Met::all())) } else { None }
     };

@@ -1,12 +1,12 @@
 //! The words of a slide: the lesson's text, the last step, and the current question or task.
 
 use crate::app::{AppState, Backdrop, Slide, SlideCard};
+use crate::lesson::Block;
 use crate::lesson::Item;
-use crate::lesson::prose::Block;
 use crate::picture::decimal;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
-use crate::ui::components::common::prose::block_element;
+use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, leaf, localized_attr};
 use crate::ui::components::lesson::narration::counters;
 use crate::ui::components::lesson::{quiz, task};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
     let prose = |class, blocks: &[Block]| {
-        let content = blocks.iter().map(|block| block_element(block, &Met::all()));
+        let content = blocks.iter().map(|block| prose::block(block, &Met::all()));
         html! { if !blocks.is_empty() { <div {class}>{ for content }</div> } }
     };
     let (index, count) = state.slide_and_count();

@@ -38,7 +38,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let Some((report, layout)) = PresenterReport::of(state).zip(state.slide_layout()) else {
         return nothing();
     };
-    let presentation = state.presentation();
+    let presentation = state.presentation;
     let slide = state.slide();
     let class = state.shown_lecture().and_then(|player| player.item().slide_class());
     let round_rows = state.view().map_or(0, |view| scene::row_count(view.setup()));
@@ -82,7 +82,7 @@ fn head(
         .unwrap_or_default();
     let knowledge = state.session().and_then(Session::knowledge);
     // The stage and the board name the unsafe rules themselves.
-    let has_board = backdrop == Backdrop::Picture && state.presentation().has_diagram();
+    let has_board = backdrop == Backdrop::Picture && state.presentation.has_diagram();
     let is_proof = state.exhibit() == Some(Exhibit::Proof);
     let needs_warning =
         backdrop != Backdrop::Nothing && (is_proof || !has_board && !has_stage(state, layout, backdrop));
@@ -96,7 +96,7 @@ fn head(
             <div>
                 { leaf("h1", "", prose::title(&title)) }
                 <p class="chips">{ choice_chip(dispatch, &safety, state.view().and_then(|view| Why::about_choice(view.world)), knowledge.as_ref()) }</p>
-                if state.presentation().is_on && state.context().can_ask_what_if() {
+                if state.presentation.is_on && state.context().can_ask_what_if() {
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>
@@ -125,7 +125,7 @@ fn picture(
     if has_algorithm && !state.shows_cluster() {
         return exhibits::algorithm(state);
     }
-    let presentation = state.presentation();
+    let presentation = state.presentation;
     let figure = figure(state).filter(|_| backdrop == Backdrop::Picture);
     let has_other_neighbour = figure.is_some() || has_algorithm && presentation.has_diagram();
     let grid = layout.grid.filter(|_| !has_other_neighbour && backdrop != Backdrop::Nothing);

@@ -65,7 +65,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
 }
 
 fn tools(dispatch: &Dispatch, state: &AppState, address: &str) -> Html {
-    let presentation = *state.presentation();
+    let presentation = state.presentation;
     let has_stage = state.beat().is_none();
     let tool = |label: &str, name: &str, is_on: Option<bool>, action: PresentationAction| {
         let label = localized_attr(label);

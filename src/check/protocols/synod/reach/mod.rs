@@ -16,7 +16,6 @@ pub use table::{LastVote, ReachError, VoteTable};
 use crate::sim::History;
 
 /// Whether a [`VoteTable`] is reachable, with a witness or an obstacle.
-#[non_exhaustive]
 pub enum Reachability {
     /// This run reaches the table. It has been replayed on the simulator, and its last proposer has not acted yet.
     Reachable(Box<History>),

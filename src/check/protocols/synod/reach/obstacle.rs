@@ -4,7 +4,6 @@ use super::table::LastVote;
 
 /// The impossible vote with the lowest ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Obstacle {
     /// The index of the acceptor.
     pub acceptor: usize,
@@ -14,7 +13,6 @@ pub struct Obstacle {
 
 /// The reason why a vote is impossible.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Impossibility {
     /// The acceptor with this index has another value in the same ballot.
     SameBallot(usize),

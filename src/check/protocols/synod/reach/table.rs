@@ -5,7 +5,6 @@ use std::fmt;
 
 /// The last proposal that an acceptor accepted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct LastVote {
     /// The ballot, from 1.
     pub ballot: u32,
@@ -19,7 +18,6 @@ pub struct VoteTable(pub(super) Vec<Option<LastVote>>);
 
 /// An error in parsing or searching a table.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ReachError {
     /// A cell cannot be parsed.
     #[error("invalid cell {0:?}: write BALLOT:VALUE or -")]

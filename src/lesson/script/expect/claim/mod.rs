@@ -22,7 +22,6 @@ use time::ClockClaim;
 
 /// An expectation that format version 1 did not have.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Claim {
     /// Exactly these commands have been chosen for the slot.
     ChosenIn(u32, Set<String>),
@@ -33,13 +32,10 @@ pub enum Claim {
     /// This many messages have been sent so far, not counting those to and from clients.
     Messages(u32),
     /// Some value or command has been chosen.
-    #[doc(hidden)]
     AnyChosen,
     /// Some node considers itself the leader.
-    #[doc(hidden)]
     AnyLeader,
     /// The clock is in this state.
-    #[doc(hidden)]
     Clock(ClockClaim),
 }
 

@@ -12,9 +12,7 @@ use std::rc::Rc;
 const NEVER: Time = Time(u64::MAX);
 
 /// An expectation that concerns the clock.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClockClaim {
     /// The clock shows one of these times.
     Time(RangeInclusive<Time>),

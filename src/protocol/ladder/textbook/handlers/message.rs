@@ -6,8 +6,6 @@ use crate::protocol::{Ballot, Content, Detail, Fact, MessageKind, ProtocolMessag
 /// A message that carries the leader's commit index, asks for chosen commands, or confirms a leader. The commit index is the
 /// highest slot up to which the leader knows every command to be chosen.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
-#[allow(missing_docs, reason = "the field names are self-explanatory")]
 pub enum Message {
     /// Phase 2a.
     Accept { ballot: Ballot, request: Request, slot: u32, commit: u32 },

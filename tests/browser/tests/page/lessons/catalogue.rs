@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::{Action, AppState, Page, Playback, Progress, Quiz, Request, Simulation};
-use paxoscope::lesson::{decks, index};
-use paxoscope::share::{Route, write_route};
+use paxoscope::app::{AppState, Navigation, Page, Playback, Progress, Quiz, Request, Route, Simulation};
+use paxoscope::lesson::{Catalogue, decks};
 
 use crate::support::{Visit, sweep, visit};
 use crate::views::overview::wait_for_text;
@@ -49,7 +48,7 @@ struct Playthrough {
 /// Runs the page's reducer natively to find the questions.
 fn playthrough(slug: &str) -> Result<Playthrough> {
     let mut state = AppState::new(Progress::default());
-    state.reduce(Action::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
+    state.handle(Navigation::Go(Route::Lesson { slug: slug.to_owned(), stop: 0 }));
     let mut keys = Vec::new();
     loop {
         let Page::Lesson(page) = &state.page else {
@@ -63,7 +62,7 @@ fn playthrough(slug: &str) -> Result<Playthrough> {
             ("ArrowRight", Playback::Step.into())
         } else {
             let lacks_points = state.lesson_score().is_some_and(|score| !score.is_complete());
-            return Ok(Playthrough { keys, end: write_route(&state.route()), lacks_points });
+            return Ok(Playthrough { keys, end: state.page.route().to_string(), lacks_points });
         };
         keys.push(key);
         state.handle_input(request);
@@ -129,9 +128,9 @@ async fn every_chapter_opens_and_plays_to_the_end() -> Result<()> {
         let links = "[...document.querySelectorAll('.deck a')].map(link => link.getAttribute('href'))";
         let listed = list_in_all_decks(page, links).await?;
         let listed: Vec<&str> = listed.iter().filter_map(|link| link.strip_prefix("#/lesson/")).collect();
-        assert_eq!(listed.len(), index().count(), "{listed:?}");
+        assert_eq!(listed.len(), Catalogue::default().lessons().count(), "{listed:?}");
         // The reducer tests play all lessons, so the first of each chapter is enough to test the rendering.
-        let mut sample: Vec<_> = index().collect();
+        let mut sample: Vec<_> = Catalogue::default().lessons().collect();
         sample.dedup_by_key(|entry| (entry.deck, entry.chapter));
         let (mut has_answered, mut finished) = (false, BTreeSet::new());
         for entry in sweep(sample, 0) {
@@ -172,7 +171,8 @@ async fn search_filters_lessons_while_typing() -> Result<()> {
         page.key("a").await?;
         let found = titles(page).await?;
         assert!(
-            found.contains(&"Duelling proposers and livelock".to_owned()) && found.len() < index().count(),
+            found.contains(&"Duelling proposers and livelock".to_owned())
+                && found.len() < Catalogue::default().lessons().count(),
             "{found:?}"
         );
         page.fill("Search lessons and scenarios", "r-ex2").await?;

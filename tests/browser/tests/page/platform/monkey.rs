@@ -4,7 +4,7 @@
 
 use anyhow::{Result, ensure};
 use fastrand::Rng;
-use paxoscope::lesson::{index, starts};
+use paxoscope::lesson::Catalogue;
 
 use crate::accessibility::modes::ROUTES;
 use crate::support::{Visit, visit};
@@ -39,8 +39,14 @@ const PRESS: &str = "(number => {
 fn random_route(random: &mut Rng) -> String {
     let routes = match random.u8(..4) {
         0 => return ROUTES[random.usize(..ROUTES.len())].to_owned(),
-        1 => starts().map(|start| format!("#/start/{}", start.slug)).collect::<Vec<_>>(),
-        _ => index().map(|lesson| format!("#/lesson/{}/{}", lesson.slug, random.u8(..12))).collect(),
+        1 => Catalogue::default()
+            .scenarios()
+            .map(|start| format!("#/start/{}", start.slug))
+            .collect::<Vec<_>>(),
+        _ => Catalogue::default()
+            .lessons()
+            .map(|lesson| format!("#/lesson/{}/{}", lesson.slug, random.u8(..12)))
+            .collect(),
     };
     routes[random.usize(..routes.len())].clone()
 }

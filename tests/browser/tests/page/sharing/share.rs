@@ -1,7 +1,7 @@
 //! Sharing, exporting and restoring runs: links, QR codes, files, pictures and closed tabs.
 
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::{self, Action, AppState, Progress, first_sandbox};
+use paxoscope::app::{self, AppState, Navigation, Playback, Progress, Request, Simulation, first_sandbox};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{
@@ -52,8 +52,13 @@ pub async fn make_a_run(page: &Visit) -> Result<()> {
 /// Returns the run of [`make_a_run`], computed natively.
 pub fn same_run() -> app::Session {
     let mut state = AppState::new(Progress::default());
-    for action in [Action::Go(first_sandbox()), Action::Choose(1), Action::Step, Action::Step] {
-        state.reduce(action);
+    for action in [
+        Request::Navigation(Navigation::Go(first_sandbox().into())),
+        Request::Simulation(Simulation::Choose(1)),
+        Request::Playback(Playback::Step),
+        Request::Playback(Playback::Step),
+    ] {
+        state.handle(action);
     }
     state.session().expect("the sandbox has a run").clone()
 }

@@ -2,9 +2,8 @@
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::wd::WindowHandle;
-use paxoscope::app::{Action, AppState, Page, Progress};
-use paxoscope::lesson::index;
-use paxoscope::share::Route;
+use paxoscope::app::{AppState, Navigation, Page, Progress, Route};
+use paxoscope::lesson::Catalogue;
 use paxoscope_browser::{Session, Viewport};
 
 use crate::support::{DESKTOP, PHONE, Visit, visit};
@@ -172,8 +171,8 @@ async fn speaker_window_shows_elapsed_time() -> Result<()> {
 fn longest_stories() -> Vec<String> {
     let mut state = AppState::new(Progress::default());
     let mut all = Vec::new();
-    for entry in index() {
-        state.reduce(Action::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
+    for entry in Catalogue::default().lessons() {
+        state.handle(Navigation::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
         let Page::Lesson(lesson) = &state.page else { panic!("{} is not a lesson", entry.slug) };
         let mut lesson = lesson.clone();
         for stop in 0..=lesson.course.last_stop() {

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::lecture::READY_LECTURES;
-use paxoscope::lesson::index;
+use paxoscope::lesson::Catalogue;
 use paxoscope_browser::Viewport;
 use serde_json::Value;
 
@@ -46,7 +46,7 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
     first_visit("#/", async |page| {
         present(page, "#/lesson/duel").await?;
         let (mut slides, mut small, mut problems) = (0, Vec::new(), Vec::new());
-        for slug in sweep(index().map(|entry| entry.slug), offset) {
+        for slug in sweep(Catalogue::default().lessons().map(|entry| entry.slug), offset) {
             page.goto_route(&format!("#/lesson/{slug}/0?lang={language}")).await?;
             let mut last = Value::Null;
             loop {

@@ -36,7 +36,6 @@ pub enum ClusterError {
 
 impl ClusterError {
     /// Says why a cluster has refused a setting.
-    #[doc(hidden)]
     pub fn of_setting(error: SettingError, setup: &Setup, setting: &str, value: &str) -> Self {
         let range = setup.range_of(setting).filter(|_| value.trim().parse::<i128>().is_ok());
         let setting = setting.to_owned();

@@ -1,38 +1,21 @@
-//! The screens of the application. The released [`Page`] cannot tell most of them apart.
+//! What a feature may know about the screen.
 
-use super::{Context, LessonPage, MeasurementPage, Page, Sandbox, Section};
-use crate::protocol::script::Stage;
+use super::{Guess, LessonPage, MeasurementPage, Page, PresentationState, Section};
+use crate::lesson::Catalogue;
 
-/// What fills the window below the banner.
+/// What is on the screen.
 #[derive(Clone, Copy)]
-#[cfg_attr(not(feature = "ui"), expect(dead_code, reason = "only the page shows the glossary"))]
-pub(crate) enum Screen<'a> {
-    Section(&'a Section),
-    Ladder,
-    /// The glossary, with the selected term or an empty string.
-    Glossary(&'a str),
-    /// A lesson without steps, as one text.
-    Article(&'a LessonPage),
-    Lesson(&'a LessonPage),
-    Sandbox(&'a Sandbox),
-    Lab(Stage),
+pub(crate) struct Context<'a> {
+    pub page: &'a Page,
+    pub guess: Option<&'a Guess>,
+    pub catalogue: Catalogue,
+    pub presentation: PresentationState,
+    /// Whether the lesson editor is open.
+    pub is_writing: bool,
+    pub is_in_what_if: bool,
 }
 
 impl<'a> Context<'a> {
-    pub(crate) fn screen(self) -> Screen<'a> {
-        match self.page {
-            Page::Home => Screen::Section(self.section.unwrap_or(&Section::Front)),
-            Page::Ladder => Screen::Ladder,
-            Page::Glossary(term) => Screen::Glossary(term),
-            Page::Lesson(page) if self.shows_article() => Screen::Article(page),
-            Page::Lesson(page) => Screen::Lesson(page),
-            Page::Sandbox(_) if let Some(config) = self.page.script() => {
-                Screen::Lab(config.program().stage())
-            }
-            Page::Sandbox(sandbox) => Screen::Sandbox(sandbox),
-        }
-    }
-
     /// Whether a question is unanswered, in which case no view may reveal the answer.
     pub(crate) fn keeps_secret(self) -> bool {
         // A question stays on its slide during the steps that lead to the answer.
@@ -51,15 +34,16 @@ impl<'a> Context<'a> {
     }
 
     pub(crate) fn measurement(self) -> Option<&'a MeasurementPage> {
-        if let Section::Measurement(page) = self.section? { Some(page) } else { None }
+        if let Section::Measurement(page) = self.page.section()? { Some(page) } else { None }
     }
 
     /// The lab and the editor replay the run themselves after every edit.
     pub(crate) fn can_ask_what_if(self) -> bool {
-        match self.screen() {
-            Screen::Section(Section::Compare(_)) => true,
-            Screen::Lesson(_) | Screen::Sandbox(_) => self.shows_cluster() && !self.is_writing,
-            _ => false,
+        match self.page {
+            Page::Section(section) => matches!(section, Section::Compare(_)),
+            Page::Lesson(_) | Page::Sandbox(_) => {
+                self.shows_cluster() && !self.is_writing && !self.page.is_lab()
+            }
         }
     }
 

@@ -42,7 +42,7 @@ fn decoded(hash: &str) -> String {
 }
 
 /// Removes foreign parameters from a URL fragment. Trailing punctuation is kept, because a query value may end in it.
-pub(super) fn without_tracking(hash: &str) -> String {
+pub(crate) fn without_tracking(hash: &str) -> String {
     let hash = decoded(hash);
     let (path, query) = hash.split_once(['?', '&']).unwrap_or((&hash, ""));
     let is_ours = |pair: &&str| {

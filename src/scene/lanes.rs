@@ -1,29 +1,9 @@
-//! The order and visibility of lanes.
+//! The part of a run that a diagram shows: its lanes, and a range of steps.
 //!
 //! Nodes can be hidden individually or by role. This affects the diagram and the stage, but not the message list.
 
-use super::Scope;
 use crate::protocol::{NodeId, NodeSet, Role, Setup};
-use crate::scene::node_slot;
-use crate::scene::typesetting::Font;
-
-/// A node's lane.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lane {
-    /// The node's ID.
-    pub node: NodeId,
-    /// The node's display name.
-    pub name: String,
-    /// The node's palette index, if it owns ballots.
-    pub owner: Option<usize>,
-}
-
-impl Lane {
-    /// Returns the width of the widest name, in em.
-    pub(crate) fn widest_name(lanes: &[Lane]) -> f32 {
-        lanes.iter().map(|lane| Font::EM_BOLD.width(&lane.name)).fold(1.0, f32::max)
-    }
-}
+use crate::sim::History;
 
 /// The user's lane order and hidden nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -118,13 +98,26 @@ impl Lanes {
         }
         Some(lanes)
     }
+}
 
-    pub(super) fn lanes(&self, scope: &Scope<'_>) -> Vec<Lane> {
-        let setup = scope.world(0).setup();
-        let notation = scope.notation();
-        let shown = self.all(setup).into_iter().filter(|(_, is_shown)| *is_shown);
-        shown
-            .map(|(node, _)| Lane { node, name: notation.node(node), owner: node_slot(setup, node) })
-            .collect()
+/// An inclusive range of steps on the current branch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Stretch {
+    /// The first step.
+    pub from: usize,
+    /// The last step.
+    pub to: usize,
+}
+
+impl Stretch {
+    /// Returns the range that covers the whole current branch.
+    pub fn all(history: &History) -> Self {
+        Stretch { from: 0, to: history.line().len() - 1 }
+    }
+
+    /// Truncates the range so that it ends no later than `step`.
+    #[must_use]
+    pub fn until(self, step: usize) -> Self {
+        Stretch { to: self.to.min(step), ..self }
     }
 }
