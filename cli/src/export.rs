@@ -1,8 +1,8 @@
 //! `export`: writes the same pictures and traces as the page, without a browser.
 
 use paxoscope::share::{
-    EVENTS_MAX, FILE_MAX, MarkedRun, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning,
-    parse_cluster, stream_itf, write_events, write_link, write_shiviz, write_shiviz_file,
+    EVENTS_MAX, FILE_MAX, Run, can_reopen_itf, file_warning, ignored_settings, itf_warning, parse_cluster,
+    stream_itf, write_events, write_file, write_link, write_shiviz, write_shiviz_file,
 };
 use std::path::Path;
 use std::rc::Rc;
@@ -32,7 +32,7 @@ pub struct LoadedRun {
     /// The title, as on the page.
     pub title: String,
     /// The run with its branches, names and schedule, if it came from a file or a link.
-    pub tree: Option<MarkedRun>,
+    pub tree: Option<Run>,
 }
 
 /// The default number of steps for a sandbox.
@@ -59,8 +59,7 @@ pub fn run(options: &Export) -> Result<()> {
         }
         wanted => Ok(export(subject, wanted)),
     };
-    let marked = MarkedRun::of_line(&run.history, run.terms, None);
-    let line = &marked.run;
+    let line = &Run::of_line(&run.history, run.terms, None);
     let formats: [(_, &dyn Fn() -> Result<Contents>); 9] = [
         (&options.svg, &|| picture(Form::Svg).map(Contents::Text)),
         (&options.tikz, &|| {
@@ -69,7 +68,7 @@ pub fn run(options: &Export) -> Result<()> {
         (&options.mermaid, &|| {
             picture(Form::Mermaid).inspect(|text| warn_of_mermaid_size(text)).map(Contents::Text)
         }),
-        (&options.json, &|| Ok(Contents::Text(run_file(run.tree.as_ref().unwrap_or(&marked))))),
+        (&options.json, &|| Ok(Contents::Text(run_file(run.tree.as_ref().unwrap_or(line))))),
         (&options.itf, &|| Ok(Contents::Trace)),
         (&options.shiviz, &|| Ok(Contents::Text(write_shiviz(line)))),
         (&options.shiviz_file, &|| Ok(Contents::Text(write_shiviz_file(line)))),
@@ -93,8 +92,8 @@ enum Contents {
     Trace,
 }
 
-fn run_file(run: &MarkedRun) -> String {
-    let text = run.to_file();
+fn run_file(run: &Run) -> String {
+    let text = write_file(run);
     if text.len() > FILE_MAX {
         eprintln!("warning: {}", file_warning());
     }
@@ -195,16 +194,14 @@ fn import_run(source: &str) -> Result<LoadedRun> {
     }
     let text = fenced.unwrap_or(text);
     let run = read_run(&text).map_err(|problem| anyhow!("{}", problem.words()))?;
-    let marked = MarkedRun::read_from(run, &text);
-    let run = &marked.run;
-    let history = marked.history().map_err(|why| anyhow!(why.words()))?;
-    for warning in ignored_settings(&text, run) {
+    let history = run.history().map_err(|why| anyhow!(why.words()))?;
+    for warning in ignored_settings(&text, &run) {
         eprintln!("warning: {warning}");
     }
     if let Some(notice) = erratum_notice(&run.setup) {
         eprintln!("warning: {notice}");
     }
-    Ok(LoadedRun { history, terms: run.terms, title: title_of(&run.setup), tree: Some(marked) })
+    Ok(LoadedRun { history, terms: run.terms, title: title_of(&run.setup), tree: Some(run) })
 }
 
 /// Loads a whole lesson or scenario, positioned at the given step or else at the last one.

@@ -10,7 +10,8 @@ use paxoscope::picture::{Theme, export_chart};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::measurement::{Row, conditions, question, remarks, rows};
 use paxoscope::share::{parse_measurement, timing_error_words};
-use paxoscope::sim::{Distribution, Ending, Measurement, Outcome, Time, Timing, TimingKey};
+use paxoscope::sim::{Distribution, Ending, Measurement, Outcome, ShortLease, Time, Timing, TimingKey};
+use paxoscope::text::say;
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -19,6 +20,10 @@ pub fn run(options: &Simulate) -> Result<()> {
     let outputs: Vec<&Path> = [&options.csv, &options.svg].into_iter().flatten().map(AsRef::as_ref).collect();
     let files: Vec<_> = outputs.iter().map(|file| Output::Generated(file)).collect();
     outputs::check(&files, &[options.source.as_ref()])?;
+    if let Some(short) = measurement.timings.iter().find_map(|timing| timing.short_lease(measurement.setup()))
+    {
+        eprintln!("warning: {}", say(ShortLease::KEY, &short.arguments()));
+    }
     let mut results = vec![Distribution::default(); measurement.timings.len()];
     match &options.csv {
         Some(file) => {

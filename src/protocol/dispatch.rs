@@ -1,18 +1,16 @@
 //! The macro behind the registry.
 
-/// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`. A line
-/// that ends in `if "additions"` exists only with that feature. `+ Variant(Message, State)` adds a second kind of message, and a
-/// kind of node with further state, for a protocol whose released types cannot grow; it needs `full` too.
+/// Takes `Variant: module::NodeType` for each protocol. The module must also export `Config`, `Message` and `Rule`.
+/// `+ Variant(Message)` adds the messages of a protocol that extends another.
 macro_rules! protocols {
-    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(+ $extra:ident($message:ty, $state:ty))?,)*) => {
+    ($($(#[$doc:meta])* $variant:ident: $module:ident::$node:ident $(+ $extra:ident($message:ty))?,)*) => {
         /// A cluster: a protocol with its nodes and options.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
         pub enum Setup { $($(#[$doc])* $variant($module::Config),)* }
 
         /// A node of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        pub enum Node { $($(#[$doc])* $variant($module::$node),)*
-            $($($extra($module::$node, $state),)?)* }
+        pub enum Node { $($(#[$doc])* $variant($module::$node),)* }
 
         /// A message of any protocol.
         #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -52,10 +50,9 @@ macro_rules! protocols {
 
             /// The initial state of each node, by id.
             pub fn start(&self) -> Vec<Node> {
-                let nodes: Vec<Node> = match self {
+                match self {
                     $(Setup::$variant(config) => $module::$node::start(config).into_iter().map(Node::$variant).collect(),)*
-                };
-                nodes.into_iter().map(|node| node.with_read_state(self)).collect()
+                }
             }
         }
 
@@ -84,7 +81,6 @@ macro_rules! protocols {
             ($any:expr, |$inner:ident| $body:expr) => {
                 match $any {
                     $(Node::$variant($inner) => $body,)*
-                    $($(Node::$extra($inner, _) => $body,)?)*
                 }
             };
         }
@@ -97,10 +93,6 @@ macro_rules! protocols {
                         let $context = Context { config, me: $me };
                         $body
                     })*
-                    $($((Node::$extra($inner, _), Setup::$variant(config)) => {
-                        let $context = Context { config, me: $me };
-                        $body
-                    })?)*
                     _ => unreachable!("a node runs in a cluster of its own protocol"),
                 }
             };

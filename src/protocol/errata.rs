@@ -28,13 +28,15 @@ pub(crate) enum Erratum {
     LoggedReads,
     /// Multi-Paxos: a leader proposes another command in a slot that it has learned.
     ReusedSlots,
+    /// Textbook Multi-Paxos: a leader counts the whole period of its grants, and asks again only when that has ended.
+    LapsingLeases,
 }
 
 /// The corrections under which a run is known to be recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub(crate) enum Corrections {
     Unmarked,
-    /// All but [`Erratum::ReusedSlots`].
+    /// All but [`Erratum::ReusedSlots`] and [`Erratum::LapsingLeases`].
     First,
     Second,
 }
@@ -57,6 +59,7 @@ impl Erratum {
             Erratum::IgnoredHeartbeats => ("old-heartbeats", "ignored"),
             Erratum::LoggedReads => ("unlisted-reads", "log"),
             Erratum::ReusedSlots => ("learned-slots", "reused"),
+            Erratum::LapsingLeases => ("lease-renewal", "late"),
         }
     }
 
@@ -99,18 +102,32 @@ impl Setup {
     /// Returns the cluster under each combination of earlier rules that data with this mark may depend on. The last one
     /// has them all. The proposers must still be in the order in which they were listed.
     pub(crate) fn earlier_rules(&self, mark: Corrections) -> Vec<Setup> {
-        let first = self.before_first_corrections().filter(|_| mark < Corrections::First);
-        let second = |setup: &Setup| setup.before_second_corrections().filter(|_| mark < Corrections::Second);
-        let both = first.as_ref().and_then(second);
-        [first, second(self), both].into_iter().flatten().collect()
+        let mut setups = vec![self.clone()];
+        setups.extend(self.before_first_corrections().filter(|_| mark < Corrections::First));
+        if let Setup::Ladder(config) = self
+            && mark < Corrections::Second
+        {
+            let reused = config.keeps_learned().then_some(Erratum::ReusedSlots);
+            let lapsing = config.renews_leases().then_some(Erratum::LapsingLeases);
+            for erratum in reused.into_iter().chain(lapsing) {
+                let earlier: Vec<Setup> =
+                    setups.iter().filter_map(|setup| setup.with_erratum(erratum)).collect();
+                setups.extend(earlier);
+            }
+        }
+        setups.split_off(1)
     }
 
-    fn before_second_corrections(&self) -> Option<Setup> {
-        let mut earlier =
-            matches!(self, Setup::Ladder(config) if config.keeps_learned()).then(|| self.clone())?;
-        let (key, value) = Erratum::ReusedSlots.setting();
+    pub(crate) fn with_erratum(&self, erratum: Erratum) -> Option<Setup> {
+        let mut earlier = self.clone();
+        let (key, value) = erratum.setting();
         earlier.cluster_mut().set(key, value).ok()?;
         Some(earlier)
+    }
+
+    /// Whether the cluster has leases under [`Erratum::LapsingLeases`].
+    pub(crate) fn has_lapsing_leases(&self) -> bool {
+        matches!(self, Setup::Ladder(config) if self.cluster().has_leases() && !config.renews_leases())
     }
 
     fn before_first_corrections(&self) -> Option<Setup> {
@@ -134,8 +151,7 @@ impl Setup {
             .chain(self.cluster().begins_after_election().then_some(Erratum::RememberedStart))
             .chain(has_unlisted_reads.then_some(Erratum::LoggedReads))
         {
-            let (key, value) = erratum.setting();
-            released.cluster_mut().set(key, value).ok()?;
+            released = released.with_erratum(erratum)?;
         }
         (released != *self).then_some(released)
     }

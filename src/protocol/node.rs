@@ -182,11 +182,7 @@ impl Node {
 
     /// The node's state as named fields.
     pub fn fields(&self, setup: &Setup, me: NodeId) -> Vec<Field> {
-        let mut fields = with_context!(self, setup, me, |node, context| node.fields(context));
-        if let (Some(state), Setup::Ladder(config)) = (self.read_state(), setup) {
-            fields.extend(state.fields(Context { config, me }));
-        }
-        fields
+        with_context!(self, setup, me, |node, context| node.fields(context))
     }
 
     /// Handles one input, appends the applied rules in order and returns the other effects.

@@ -19,7 +19,7 @@ protocols! {
     /// A replicated bank account.
     Bank: bank::Replica,
     /// The ladder of protocols from a single server to Multi-Paxos.
-    Ladder: ladder::Node + Textbook(ladder::textbook::Message, ladder::textbook::ReadState),
+    Ladder: ladder::Node + Textbook(ladder::textbook::Message),
     /// Paxos Made Moderately Complex.
     Pmmc: pmmc::Node,
     /// Single-decree Paxos with handlers that a student has written.

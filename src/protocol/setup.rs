@@ -47,6 +47,11 @@ impl Setup {
         }
     }
 
+    /// Reverses [`Timer::stored`].
+    pub(crate) fn timer_stored_as(&self, timer: Timer) -> Timer {
+        if timer == Timer::Timeout && self.cluster().has_leases() { Timer::Lease } else { timer }
+    }
+
     /// Whether this is a rung of the ladder whose promises report votes, or textbook Multi-Paxos.
     pub(crate) fn has_reporting_servers(&self) -> bool {
         matches!(self, Setup::Ladder(config) if config.promise_carries)

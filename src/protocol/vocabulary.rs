@@ -190,15 +190,33 @@ pub enum Timer {
     Retransmit,
     /// A failure detector suspects a node. The suspicion may be wrong.
     Detector,
+    /// A server's grant ends.
+    Lease,
+    /// Half of a leader's lease has passed, and it asks for new grants.
+    Renewal,
 }
 
 impl Timer {
     /// Every timer.
-    pub const ALL: [Timer; 5] =
-        [Timer::Retry, Timer::Timeout, Timer::Heartbeat, Timer::Retransmit, Timer::Detector];
+    pub const ALL: [Timer; 7] = [
+        Timer::Retry,
+        Timer::Timeout,
+        Timer::Heartbeat,
+        Timer::Retransmit,
+        Timer::Detector,
+        Timer::Lease,
+        Timer::Renewal,
+    ];
 
-    /// The timer of a lease or a grant, in a cluster that has them. Its servers have no other use for it.
-    pub(crate) const LEASE: Timer = Timer::Timeout;
+    /// Whether the timer counts a lease or a grant.
+    pub(crate) fn is_for_leases(self) -> bool {
+        matches!(self, Timer::Lease | Timer::Renewal)
+    }
+
+    /// The timer that stands for this one in links, files and traces.
+    pub(crate) fn stored(self) -> Timer {
+        if self == Timer::Lease { Timer::Timeout } else { self }
+    }
 
     /// The timer with this key.
     pub fn named(key: &str) -> Option<Timer> {

@@ -92,7 +92,7 @@ pub(crate) use tables::grid::format::{GridFormat, slots_used};
 pub(crate) use tables::grid::sketch::Fit as GridFit;
 pub use tables::grid::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, grid};
 pub use tables::journal::{JournalRow, journal};
-pub use tables::runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, runs, side_by_side};
+pub use tables::runs::{NamedMoment, PairRow, RunRow, Runs, SideBySide, run_title, runs, side_by_side};
 pub use tables::stage::{MessageLine, NodeGroup, NodeLine, Table, table};
 pub(crate) use tables::step_names::step_names;
 pub use {

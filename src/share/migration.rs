@@ -92,6 +92,10 @@ fn migrate(stored: &Run, corrected: &Setup) -> Option<Migration> {
 
 /// Returns the equivalent event under the corrected rule.
 fn equivalent_event(event: &Event, old: &World, new: &World) -> Option<Event> {
+    // The corrected leases have other timers, so the clock would give the same events other times.
+    if event.as_clock().is_some() && old.setup().has_lapsing_leases() && !new.setup().has_lapsing_leases() {
+        return None;
+    }
     let same = translate_event(event, old, new, |id| equivalent_message(old.packet(id)?, old, new))?;
     // A prepare with the proposer's default next ballot must also use the default under the corrected rule.
     let is_own = |world: &World, event: &Event| match event {

@@ -2,11 +2,11 @@
 //!
 //! States are never serialized. Opening a run replays its events, so input cannot introduce an unreachable state.
 
-use super::MarkedRun;
 use crate::protocol::saturating_u32;
 use crate::protocol::{Role, Setup};
 use crate::sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
 use crate::text::Terms;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// A run with all its branches. Moments are numbered in the order of their creation: 0 is the start, and event `n`
@@ -21,6 +21,8 @@ pub struct Run {
     pub schedule: Option<Schedule>,
     /// The events, each with its parent, which must be an earlier moment.
     pub events: Vec<(MomentId, Event)>,
+    /// The moments after the drops that are no losses, because a script has left their copies out of a broadcast.
+    pub unsent: BTreeSet<MomentId>,
     /// The named moments.
     pub names: Vec<(MomentId, String)>,
     /// The current moment, on the path from the initial state to [`Run::end`].
@@ -55,18 +57,70 @@ pub(super) const WEIGHT_MAX: usize = 16_000_000;
 impl Run {
     /// Captures a history with all its branches.
     pub fn of(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
-        MarkedRun::of(history, terms, schedule).run
+        let all = (0..u32::try_from(history.len()).expect("fewer than four billion moments")).map(MomentId);
+        let all = all.filter(|&id| !history.glance(id).is_hidden);
+        Self::from_moments(history, all, terms, schedule)
     }
 
     /// Captures only the current branch of a history.
     pub fn of_line(history: &History, terms: Terms, schedule: Option<Schedule>) -> Self {
-        MarkedRun::of_line(history, terms, schedule).run
+        Self::from_moments(history, history.line().iter().copied(), terms, schedule)
+    }
+
+    /// Renumbers these moments in order. The initial moment comes first, and parents precede their children.
+    fn from_moments(
+        history: &History,
+        moments: impl Iterator<Item = MomentId>,
+        terms: Terms,
+        schedule: Option<Schedule>,
+    ) -> Self {
+        let mut number: Vec<Option<MomentId>> = vec![None; history.len()];
+        let mut events = Vec::new();
+        let mut unsent = BTreeSet::new();
+        for id in moments {
+            let moment = history.moment(id);
+            match (moment.parent, moment.event()) {
+                (Some(parent), Some(event)) => {
+                    // The descendants of an omitted moment are also omitted.
+                    let Some(parent) = number[parent.index()] else { continue };
+                    events.push((parent, event.clone()));
+                }
+                _ => assert!(events.is_empty(), "only the initial moment has no parent"),
+            }
+            let count = u32::try_from(events.len()).expect("fewer than four billion moments");
+            number[id.index()] = Some(MomentId(count));
+            if moment.step.as_ref().is_some_and(|step| step.is_unsent()) {
+                unsent.insert(MomentId(count));
+            }
+        }
+        let renumbered = |id: MomentId| number[id.index()];
+        let end = history.line().last().copied().and_then(renumbered).unwrap_or(MomentId(0));
+        Run {
+            schedule,
+            unsent,
+            names: history
+                .names()
+                .filter_map(|(id, name)| Some((renumbered(id)?, name.to_owned())))
+                .collect(),
+            cursor: renumbered(history.cursor()).unwrap_or(end),
+            end,
+            ..Run::new(Rc::clone(history.world().setup()), terms, events)
+        }
     }
 
     /// Creates a run whose current moment is its last.
     pub fn new(setup: Rc<Setup>, terms: Terms, events: Vec<(MomentId, Event)>) -> Self {
         let end = MomentId(saturating_u32(events.len()));
-        Run { setup, terms, schedule: None, events, names: Vec::new(), cursor: end, end }
+        Run {
+            setup,
+            terms,
+            schedule: None,
+            events,
+            unsent: BTreeSet::new(),
+            names: Vec::new(),
+            cursor: end,
+            end,
+        }
     }
 
     /// Rebuilds the history by replaying every event.
@@ -97,13 +151,17 @@ impl Run {
         start
     }
 
+    pub(super) fn is_drop(&self, moment: MomentId) -> bool {
+        matches!(self.events[moment.index() - 1].1.bare(), Event::Drop(_))
+    }
+
     /// The cursor's position on the current branch; 0 is the initial state.
     pub fn position(&self) -> usize {
         self.path().iter().position(|&at| at == self.cursor).map_or(0, |index| index + 1)
     }
 
     /// Returns the moments of the current branch, excluding the initial one.
-    fn path(&self) -> Vec<MomentId> {
+    pub(super) fn path(&self) -> Vec<MomentId> {
         let mut path = Vec::new();
         let mut at = self.end;
         while at != MomentId(0) {
@@ -163,11 +221,14 @@ impl HistoryBuilder {
         HistoryBuilder { history: History::new(Rc::clone(setup)), weight: 0, work: WorkLimit::of(setup) }
     }
 
-    /// Returns the history with the run's names, branch and cursor. All events must have been added.
+    /// Returns the history with the run's names, marks, branch and cursor. All events must have been added.
     pub fn finish(self, run: &Run) -> History {
         let mut history = self.history;
         for (id, name) in &run.names {
             history.load_name(*id, name);
+        }
+        for &id in &run.unsent {
+            history.mark_unsent(id);
         }
         history.travel(run.end);
         history.leave_line();

@@ -43,7 +43,7 @@ pub use schedule::waiting::{Cutoff, TIMED_STEPS_MAX};
 pub(crate) use schedule::waiting::{IN_FLIGHT_MAX, Waiting};
 pub use step::{Notice, Step};
 pub(crate) use timing::{BorrowedDraws, Draw, RetryPolicy, TimeRange, Victim};
-pub use timing::{ClockEvent, NetworkPreset, Time, Timing, TimingError, TimingKey};
+pub use timing::{ClockEvent, NetworkPreset, ShortLease, Time, Timing, TimingError, TimingKey};
 pub(crate) use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
@@ -52,5 +52,5 @@ pub use world::fingerprint::{
 pub(crate) use world::timetable::Timetable;
 pub use world::{Packet, Parts, PendingTimer, World};
 
-pub(crate) use world::EarlyExpiry;
 pub(crate) use world::fingerprint::lease_order_fingerprint;
+pub(crate) use world::{EarlyExpiry, LeaseChange};

@@ -8,7 +8,8 @@ use super::{Job, Picture, Reply, Task, Writing, apply_locale, read_run, write_re
 use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
-    LinkError, MarkedRun, Qr, RunError, itf_states_exceed, write_events, write_itf, write_shiviz_file,
+    LinkError, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
+    write_packed, write_shiviz_file,
 };
 use crate::text::say;
 
@@ -63,10 +64,9 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         // A text that is too long for a QR code gets an empty reply.
         Task::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
         Task::Write(writing, run) => {
-            let marked = unpack(run)?;
-            let run = &marked.run;
+            let run = &unpack(run)?;
             Ok(match writing {
-                Writing::File => marked.to_file(),
+                Writing::File => write_file(run),
                 Writing::Itf if itf_states_exceed(run, TRACE_MEGABYTES_MAX as usize * 1_000_000) => {
                     return Err(say("export-itf-huge", &[("megabytes", TRACE_MEGABYTES_MAX.into())]));
                 }
@@ -89,24 +89,21 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
         Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) | Task::Break(..) => {
             Err(say("problem-tools-other", &[]))
         }
-        Task::Open(text) => match read_run(text) {
-            Ok(run) => Ok(MarkedRun::read_from(run, text).pack()),
-            Err(error) => Err(error.words()),
-        },
+        Task::Open(text) => read_run(text).map(|run| write_packed(&run)).map_err(|error| error.words()),
     }
 }
 
-fn unpack(run: &str) -> Result<MarkedRun, String> {
-    MarkedRun::unpack(run).map_err(LinkError::words)
+fn unpack(run: &str) -> Result<Run, String> {
+    parse_packed(run).map_err(LinkError::words)
 }
 
 fn draw(
     picture: &Picture<'_>,
     export: impl Fn(Subject<'_>, Wanted) -> Result<String, String>,
 ) -> Result<String, String> {
-    let marked = unpack(picture.run)?;
-    let history = marked.history().map_err(RunError::words)?;
+    let run = unpack(picture.run)?;
+    let history = run.history().map_err(RunError::words)?;
     let lanes = Lanes::parse(picture.lanes).unwrap_or_default();
-    let subject = Subject { history: &history, terms: marked.run.terms, lanes: &lanes, title: picture.title };
+    let subject = Subject { history: &history, terms: run.terms, lanes: &lanes, title: picture.title };
     export(subject, picture.wanted)
 }

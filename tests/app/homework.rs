@@ -243,3 +243,21 @@ fn solutions_of_earlier_tasks_keep_their_points() {
     file["lessons"]["course-gaps"][0]["latest"]["run"].as_array_mut().expect("moves").truncate(3);
     assert_eq!(points(&mark(&key, &file)), (0, 15));
 }
+
+#[test]
+fn solution_of_a_rewritten_lesson_keeps_its_point() {
+    let earlier = include_str!("../../static/earlier-lessons/safe-reads.md");
+    let own = Syllabus { sources: [("tea".to_owned(), earlier.to_owned())].into(), ..course(&[]) };
+    let mut state = in_course(own, "#/lesson/tea");
+    while state.session().is_some() && page(&state).stop < page(&state).course.last_stop() {
+        act(&mut state, Student::Diligent);
+    }
+    let mut file = hand_in(&mut state);
+    let solution = file["lessons"]["tea"][3]["latest"].take();
+    let response = json!({"item": {"position": 3}, "first": solution, "latest": solution});
+    file["lessons"] = json!({"safe-reads": [response]});
+    let key = key(Some(Syllabus { order: vec!["safe-reads".to_owned()], ..Syllabus::default() }));
+    assert_eq!(points(&mark(&key, &file)), (1, 1));
+    file["lessons"]["safe-reads"][0]["latest"]["run"].as_array_mut().expect("moves").truncate(3);
+    assert_eq!(points(&mark(&key, &file)), (1, 0));
+}

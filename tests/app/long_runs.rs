@@ -2,9 +2,7 @@
 
 use crate::common::runs::scheduled_events;
 use paxoscope::app::{AppState, ExportFormat, Problem, Progress, Request, ToolsAction, Transfer};
-use paxoscope::share::{
-    FILE_MAX, Run, can_reopen_itf, itf_warning, parse_cluster, parse_itf, write_file, write_itf,
-};
+use paxoscope::share::{FILE_MAX, Run, can_reopen_itf, parse_cluster, parse_itf, write_file, write_itf};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
 use paxoscope::tools::{Reply, answer, parse_reply};

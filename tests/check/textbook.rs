@@ -67,14 +67,16 @@ fn standard_check_finds_each_bug_of_reads_and_passes_the_correct_rules_in_ci() {
     }
 }
 
-/// Only the exhaustive search finds an old reply reliably. It must stay in flight through a whole takeover.
+/// Only the exhaustive search reliably finds an old reply or a broken grant. Both must last through a whole takeover.
 #[test]
 fn random_search_finds_the_bugs_of_reads_in_ci() {
     let search = |settings: &str| {
         let roots = RandomSearch::roots(&Preset::of(&cluster(settings)).sampled);
         RandomSearch::new(roots, &[], 1, 50_000).with_progress_checks().run().0.map(|found| found.violation)
     };
-    for (reads, bug) in READ_BUGS.into_iter().filter(|&(_, bug)| bug != "read-replies=any") {
+    for (reads, bug) in
+        READ_BUGS.into_iter().filter(|(_, bug)| !["read-replies=any", "grants=ignored"].contains(bug))
+    {
         let stale_read = Violation::Goal(Goal::Breaks(Property::Linearizable));
         assert_eq!(search(&format!("reads={reads}&{bug}")), Some(stale_read), "{reads} {bug}");
     }

@@ -316,7 +316,9 @@ fn every_accept_of_a_takeover_can_be_delivered_by_hand() {
 fn lease_and_grants_are_named_bands_with_and_without_time() {
     const CLUSTER: &str = "protocol: textbook-multi-paxos\noperations: Put k x\nreads: lease";
     let by_hand = "C1 asks; deliver request C1 -> S1; deliver every lease; deliver every grant";
-    for (timing, script) in [("", by_hand), ("\ndelays: 10\ntimeouts: 2000", "C1 asks; wait 90 ms")] {
+    for (timing, script) in
+        [("", by_hand), ("\ndelays: 10\ntimeouts: 2000\nlease: 400", "C1 asks; wait 90 ms")]
+    {
         let board = drawn(&played(&format!("{CLUSTER}{timing}"), script), SLIDE);
         assert_eq!((places(&board, "lease").len(), places(&board, "grant").len()), (1, 2), "{script}");
     }

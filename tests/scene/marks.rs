@@ -8,7 +8,10 @@ use crate::common::student::at;
 use paxoscope::check::Property;
 use paxoscope::protocol::Role;
 use paxoscope::scene::{View, node_slot, spoken};
-use paxoscope::share::{MarkedRun, parse_cluster, parse_file};
+use paxoscope::share::{
+    Run, parse_cluster, parse_file, parse_itf, parse_link, parse_packed, write_file, write_itf, write_link,
+    write_packed,
+};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
 use std::collections::BTreeSet;
@@ -24,15 +27,24 @@ fn copies_that_a_script_leaves_out_are_not_losses() {
     let history = played(DUEL, "A prepares 1 to X, Y; drop prepare A -> Y; B prepares 2 to Z");
     assert_eq!((history.position(), losses(&history)), (6, 1));
     assert_eq!(spoken(&View::of(&history, Terms::Standard)), "B does not send prepare 2 to Y.");
-    let marked = MarkedRun::of(&history, Terms::Standard, None);
-    let file = marked.to_file();
-    let from_file = MarkedRun::read_from(parse_file(&file).expect("a run file"), &file);
-    for read in [from_file, MarkedRun::unpack(&marked.pack()).expect("a packed run")] {
-        let read = read.history().expect("its events are enabled");
-        assert!(read.events().eq(history.events()));
-        assert_eq!(losses(&read), 1);
+    let run = Run::of(&history, Terms::Standard, None);
+    let from_link = parse_link(&write_link(&run).expect("a link")).expect("a run");
+    let from_trace = parse_itf(&write_itf(&run)).expect("a trace");
+    let from_file = parse_file(&write_file(&run)).expect("a run file");
+    for read in [from_link, from_trace, from_file, parse_packed(&write_packed(&run)).expect("a packed run")] {
+        assert_eq!((&read, losses(&read.history().expect("its events are enabled"))), (&run, 1));
     }
-    assert_eq!(losses(&marked.run.history().expect("the same events")), 4);
+    let unmarked = Run { unsent: [].into(), ..run };
+    assert_eq!(losses(&unmarked.history().expect("the same events")), 4);
+}
+
+#[test]
+fn link_to_a_later_branch_keeps_its_own_marks() {
+    let mut history = played(DUEL, "A prepares 1 to X, Y; drop prepare A -> Y");
+    history.seek(2);
+    history.act(&paxoscope::sim::Event::Drop(history.world().in_flight()[0].id)).expect("in flight");
+    let link = write_link(&Run::of(&history, Terms::Standard, None)).expect("a link");
+    assert_eq!(parse_link(&link), Ok(Run::of_line(&history, Terms::Standard, None)));
 }
 
 #[test]
@@ -127,7 +139,7 @@ fn unsent_copies_are_found_in_later_parts() {
     let lesson = paxoscope::lesson::parse("t", &source).expect("a lesson");
     let history = paxoscope::lesson::run(&lesson).expect("it passes").history(&lesson).expect("enabled");
     assert_eq!(
-        MarkedRun::of(&history, Terms::Standard, None).unsent.iter().map(|id| id.0).collect::<Vec<_>>(),
+        Run::of(&history, Terms::Standard, None).unsent.iter().map(|id| id.0).collect::<Vec<_>>(),
         [2, 11, 12]
     );
 }

@@ -4,7 +4,7 @@ use super::timed::play;
 use crate::common::cases::{case, setup};
 use crate::common::source::files;
 use paxoscope::check::{Property, judge};
-use paxoscope::lesson::{parse, run};
+use paxoscope::lesson::{parse, run, warnings};
 use paxoscope::protocol::{ConfigError, Setup};
 use paxoscope::scene::board::{Board, Story};
 use paxoscope::scene::causes::Why;
@@ -18,23 +18,29 @@ const CLUSTER: &str = "protocol: textbook-multi-paxos\noperations: Get k; Put k 
 /// Only the script starts a ballot or repeats a request.
 const PATIENT: &str = "delays: 10\ntimeouts: 1000\nheartbeat: 500";
 
-/// S1 asks at 0 and gets its grants at 80. S2 prepares at 112, and a read reaches S1 at 175.
+/// S1 asks at 0 and gets its grants at 170. They end at 410, and a read reaches S1 at 475.
 const LATE_GRANTS: &str = "fire heartbeat S1
     C2 asks
     fire retry C2
     deliver request C2 -> S2
     drop every request
-    at 80 ms deliver every grant
-    at 80 ms partition S1 | S2 S3
-    at 112 ms S2 prepares
+    at 170 ms deliver every grant
+    at 170 ms partition S1 | S2 S3
+    at 412 ms S2 prepares
     wait until C2: results = {B: ok}
-    expect time = 162 ms
-    at 165 ms C1 asks
-    wait until time = 400 ms";
+    expect time = 462 ms
+    at 465 ms C1 asks
+    wait until time = 700 ms";
 
 #[track_caller]
 fn played(settings: &str, script: &str) -> History {
-    play(CLUSTER, settings, script).unwrap_or_else(|error| panic!("{settings}: {error}"))
+    let history = play(CLUSTER, settings, script).unwrap_or_else(|error| panic!("{settings}: {error}"));
+    assert!(!has_old_leases(history.world().setup()), "the script needs the old rule");
+    history
+}
+
+fn has_old_leases(setup: &Setup) -> bool {
+    setup.cluster().rules().iter().any(|(key, _)| *key == "lease-renewal")
 }
 
 fn is_stale(history: &History) -> bool {
@@ -43,8 +49,11 @@ fn is_stale(history: &History) -> bool {
 
 #[test]
 fn lease_counts_from_before_the_request() {
-    played(&format!("reads: lease\n{PATIENT}"), &format!("{LATE_GRANTS}\nexpect C1: results = {{}}"));
-    for fault in ["lease-start: replies", "lease: 100; S1 200"] {
+    played(
+        &format!("reads: lease\nlease: 400\n{PATIENT}"),
+        &format!("{LATE_GRANTS}\nexpect C1: results = {{}}"),
+    );
+    for fault in ["lease: 400\nlease-start: replies", "lease: 400; S1 800"] {
         let script = format!("{LATE_GRANTS}\nexpect C1: results = {{A: none}}");
         assert!(is_stale(&played(&format!("reads: lease\n{fault}\n{PATIENT}"), &script)), "{fault}");
     }
@@ -54,9 +63,9 @@ fn lease_counts_from_before_the_request() {
 fn asking_again_does_not_extend_earlier_grants() {
     let script = "fire heartbeat S1; deliver every lease; deliver grant S2 -> S1
         C1 asks; deliver request C1 -> S1; deliver reply S1 -> C1
-        fire lease S1; deliver grant S3 -> S1; expect rule ignore-old-round at S1
+        fire renewal S1; fire renewal S1; drop every lease; deliver grant S3 -> S1; expect rule ignore-old-round at S1
         C1 wants Get k; deliver request C1 -> S1; expect no reply S1 -> C1
-        deliver lease S1 -> S3; deliver grant S3 -> S1; expect rule answer-under-lease at S1";
+        fire renewal S1; deliver lease S1 -> S3; deliver grant S3 -> S1; expect rule answer-under-lease at S1";
     played("reads: lease", &script.replace("; ", "\n"));
 }
 
@@ -65,7 +74,7 @@ fn server_with_a_grant_neither_promises_nor_stands() {
     let script = "fire heartbeat S1; deliver lease S1 -> S3
         expect cannot: S3 prepares; fire detector S3; expect rule wait-for-grant at S3
         S2 prepares; duplicate prepare S2 -> S3; deliver prepare S2 -> S3; expect S3: promised = 1
-        fire lease S1; fire lease S3; deliver copy prepare S2 -> S3; expect S3: promised = 2";
+        fire renewal S1; fire renewal S1; fire lease S3; deliver copy prepare S2 -> S3; expect S3: promised = 2";
     played("reads: lease", &script.replace("; ", "\n"));
 }
 
@@ -92,7 +101,8 @@ fn scripts_about_reads_hold() {
     let cases = files(&["tests/cases/reads"], &[".md"]);
     assert!(cases.len() >= 6);
     for file in cases {
-        assert_eq!(parse("case", &file.text).and_then(|lesson| run(&lesson)).err(), None, "{}", file.path);
+        let lesson = parse("case", &file.text).unwrap();
+        assert_eq!((run(&lesson).err(), has_old_leases(&lesson.setup)), (None, false), "{}", file.path);
     }
 }
 
@@ -100,7 +110,7 @@ fn scripts_about_reads_hold() {
 fn lease_timers_that_are_due_together_expire_in_order() {
     let script = "fire detector S3; deliver every prepare; deliver every promise; deliver every lease
         deliver every grant; set time: on; wait until S1: holder = none; expect S3: grants = 1/3";
-    played("reads: lease\nbegins: nobody", &script.replace("; ", "\n"));
+    play(CLUSTER, "reads: lease\nlease-renewal: late\nbegins: nobody", &script.replace("; ", "\n")).unwrap();
 }
 
 fn story_of<T>(history: &History, why: Option<Why>, look: impl Fn(&Story<'_>) -> T) -> T {
@@ -127,7 +137,7 @@ fn stale_read_is_blamed_on_the_grant_that_ended_early() {
 
 #[test]
 fn diagram_names_the_lease_and_its_grants() {
-    let script = "fire heartbeat S1\nwait 90 ms";
+    let script = "fire heartbeat S1\nwait 40 ms";
     let history = played(&format!("reads: lease\n{PATIENT}"), script);
     let board = story_of(&history, None, |story| Board::figure(story, Stretch { from: 0, to: usize::MAX }));
     let count = |name: &str| board.texts.iter().filter(|(text, _)| text == name).count();
@@ -167,6 +177,30 @@ fn links_and_files_keep_the_reads_their_bugs_and_the_lease() {
     let stored = Run::of_line(&history, Terms::Standard, None);
     assert_eq!(parse_link(&write_link(&stored).expect("a link")).as_ref(), Ok(&stored));
     assert_eq!(parse_file(&write_file(&stored)), Ok(stored));
+}
+
+#[test]
+fn default_lease_follows_the_delays_and_a_short_one_warns() {
+    let script = "fire heartbeat S1\nwait 3000\nexpect S1: holder = S1, grants = 3/3";
+    let history = played("reads: lease\ndelays: 80\ntimeouts: 5000", script);
+    let stored = Run::of_line(&history, Terms::Standard, None);
+    assert_eq!(parse_link(&write_link(&stored).expect("a link")).as_ref(), Ok(&stored));
+    assert_eq!(parse_file(&write_file(&stored)), Ok(stored));
+
+    let warnings_with = |lease: &str| {
+        let head = format!("title: T\n{CLUSTER}\nreads: lease\ndelays: 80\ntimeouts: 5000\nlease: {lease}");
+        warnings(&format!("---\n{head}\n---\n## P\n```run\nwait 10\n```\n"))
+    };
+    assert_eq!((warnings_with("auto"), warnings_with("360")), (vec![], vec![]));
+    assert!(warnings_with("350")[0].to_string().contains("at least 356"));
+}
+
+#[test]
+fn stored_lessons_and_runs_keep_the_old_lease_rule() {
+    let stored = parse_file(include_str!("../compat/files/lease-run.json")).expect("a run");
+    assert!(has_old_leases(&stored.setup));
+    let history = play(CLUSTER, "reads: lease", "fire heartbeat S1\nfire lease S1").expect("a run");
+    assert!(has_old_leases(history.world().setup()));
 }
 
 #[test]

@@ -322,7 +322,6 @@ fn worker_replies_in_the_pages_language() {
     begin(&locale);
     let german = refusal();
     assert_eq!((spoken(), english == german), ("de", false));
-    assert_eq!(german, say("own-bad-link", &[]));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The built-in tasks as earlier releases set them. A run that solved one keeps its point.
 
-use crate::lesson::{Lesson, Task};
+use crate::lesson::{Entry, Lesson, Task};
 use crate::text::Notation;
 
 const TABLE: &str = include_str!("../../../static/earlier-tasks.txt");
@@ -16,4 +16,10 @@ pub(super) fn versions(lesson: &Lesson, position: u32) -> impl Iterator<Item = (
         let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
         Some((events.parse().ok()?, Task::bare(&notation, goal, forbidden).ok()?))
     })
+}
+
+/// Returns the earlier text of a built-in lesson whose run has changed as a whole.
+pub(super) fn lesson(entry: Entry) -> Option<&'static str> {
+    const SAFE_READS: &str = include_str!("../../../static/earlier-lessons/safe-reads.md");
+    (entry.slug == "safe-reads" && !entry.is_own()).then_some(SAFE_READS)
 }

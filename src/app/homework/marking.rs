@@ -34,8 +34,8 @@ pub struct KeyLesson {
     pub is_in_course: bool,
     counts: bool,
     played: PlayedLesson,
-    /// The same lesson under the first clock, with which a student may have earned a point.
-    first_clock: Option<Box<KeyLesson>>,
+    /// The same lesson in an earlier text or under the first clock, with which a student may have earned a point.
+    earlier: Option<Box<KeyLesson>>,
 }
 
 /// A question or task.
@@ -216,9 +216,12 @@ impl KeyLesson {
     /// Returns `None` if the lesson has no questions or tasks.
     fn play(catalogue: Catalogue, entry: Entry) -> Result<Option<Self>, LessonError> {
         let (played, _) = PlayedLesson::play(catalogue, entry.slug, entry.source())?;
-        let first_clock =
-            played.under_first_clock().map(|earlier| Self::new(catalogue, entry, earlier).into());
-        let lesson = KeyLesson { first_clock, ..Self::new(catalogue, entry, played) };
+        let earlier = match earlier_tasks::lesson(entry) {
+            Some(source) => Some(PlayedLesson::play(catalogue, entry.slug, source)?.0),
+            None => played.under_first_clock(),
+        };
+        let earlier = earlier.map(|earlier| Self::new(catalogue, entry, earlier).into());
+        let lesson = KeyLesson { earlier, ..Self::new(catalogue, entry, played) };
         Ok((!lesson.items.is_empty()).then_some(lesson))
     }
 
@@ -232,12 +235,12 @@ impl KeyLesson {
         };
         let items: Vec<KeyItem> = played.graded().filter_map(item).collect();
         let is_in_course = catalogue.is_in_course(entry.slug);
-        KeyLesson { slug: entry.slug, items, is_in_course, counts: true, played, first_clock: None }
+        KeyLesson { slug: entry.slug, items, is_in_course, counts: true, played, earlier: None }
     }
 
-    /// Whether an answer was right under the first clock, and the student's page had that clock's key.
-    fn was_right_under_first_clock(&self, id: ItemId, response: &Response, answer: &Answer) -> bool {
-        let Some(earlier) = &self.first_clock else { return false };
+    /// Whether an answer was right in the earlier lesson, and the student's page had that lesson's key.
+    fn was_right_earlier(&self, id: ItemId, response: &Response, answer: &Answer) -> bool {
+        let Some(earlier) = &self.earlier else { return false };
         let key = |fingerprint: &Option<Fingerprint>| fingerprint.as_ref()?.key;
         let is_same = |item: &&KeyItem| item.id == id && key(&item.fingerprint) == key(&response.fingerprint);
         earlier.items.iter().find(is_same).is_some_and(|item| earlier.is_right(item, answer))
@@ -254,9 +257,8 @@ impl KeyLesson {
         let response = latest.origin.response;
         let first_answer = first.translate(item, &first.origin.response.first);
         let latest_answer = latest.translate(item, &response.latest)?;
-        let earns_point = |answer| {
-            self.is_right(item, answer) || self.was_right_under_first_clock(item.id, response, answer)
-        };
+        let earns_point =
+            |answer| self.is_right(item, answer) || self.was_right_earlier(item.id, response, answer);
         let is_first_right = first_answer.as_ref().is_some_and(earns_point);
         // The page that writes fingerprints replaces only wrong answers, so here the key has been corrected.
         let was_misled = is_first_right && response.fingerprint.is_some() && !item.options.is_empty();

@@ -26,8 +26,6 @@ pub enum Pace {
 pub(super) struct Excerpt {
     lesson: Lesson,
     run: Run,
-    /// The numbers of the events that drop a copy which a script has left out.
-    unsent: Vec<usize>,
 }
 
 impl Excerpt {
@@ -45,13 +43,14 @@ impl Excerpt {
             intro: Vec::new(),
             parts: Vec::new(),
         };
-        Excerpt { lesson, run: Run::default(), unsent: Vec::new() }
+        Excerpt { lesson, run: Run::default() }
     }
 
     /// Takes the events of a history, up to its cursor.
     fn with_events(mut self, history: &History) -> Self {
         self.run.events = history.events().cloned().collect();
-        Excerpt { unsent: history.unsent().collect(), ..self }
+        self.run.unsent = history.unsent().collect();
+        self
     }
 
     /// Takes some parts of a lesson. The earlier events stay, but have no stops, so the first part opens in its own state.
@@ -71,7 +70,7 @@ impl Excerpt {
         }
         let mut history = whole.history.clone();
         history.seek(run.stops.last().map_or(0, |stop| stop.events));
-        Excerpt { lesson, run, unsent: Vec::new() }.with_events(&history)
+        Excerpt { lesson, run }.with_events(&history)
     }
 
     /// Takes some steps of a run's current branch, as one part. A step with a caption gets a slide at any pace.
@@ -138,7 +137,7 @@ impl Excerpt {
             Lesson { setup: Rc::clone(history.world().setup()), terms, ..Lesson::clone(&slides.lesson) };
         let mut run = slides.run.clone();
         run.stops.iter_mut().for_each(|stop| stop.events = history.position());
-        Excerpt { lesson, run, unsent: Vec::new() }.with_events(history)
+        Excerpt { lesson, run }.with_events(history)
     }
 
     /// Puts the lecturer's text before the lesson's own.
@@ -157,7 +156,7 @@ impl Excerpt {
     }
 
     pub(super) fn play(self) -> Rc<PlayedLesson> {
-        let history = self.run.marked_history(&self.lesson.setup, self.unsent);
+        let history = self.run.history(&self.lesson);
         let history = history.expect("these events have been played before");
         Rc::new(PlayedLesson::with_history(Rc::new(self.lesson), self.run, history))
     }

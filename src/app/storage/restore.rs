@@ -74,7 +74,11 @@ pub(in crate::app) fn merge_branches(history: &mut History, other: &History) -> 
     for id in (1..u32::try_from(other.len()).ok()?).map(MomentId) {
         let moment = other.moment(id);
         let parent = ids[moment.parent?.index()];
-        ids.push(history.reach(parent, moment.event()?).ok()?);
+        let merged = history.reach(parent, moment.event()?).ok()?;
+        if moment.step.as_ref()?.is_unsent() {
+            history.mark_unsent(merged);
+        }
+        ids.push(merged);
     }
     for (id, name) in other.names() {
         let moment = ids[id.index()];

@@ -4,7 +4,7 @@ use crate::app::Session;
 use crate::check::spec::TlcFile;
 use crate::picture::{Form, Wanted};
 use crate::protocol::is_letter_or_digit;
-use crate::share::{LinkTooLong, MarkedRun, Run, write_link};
+use crate::share::{LinkTooLong, Run, write_link, write_packed};
 use crate::tools::{Picture, Task, Writing};
 
 /// A modal dialog.
@@ -91,8 +91,8 @@ impl Session {
 
     /// Packs the run for export: every branch for a run file, otherwise only the current one.
     pub(crate) fn packed(&self, format: ExportFormat) -> String {
-        let capture = if format == ExportFormat::Run { MarkedRun::of } else { MarkedRun::of_line };
-        capture(&self.history, self.terms, Some(self.player.clone())).pack()
+        let capture = if format == ExportFormat::Run { Run::of } else { Run::of_line };
+        write_packed(&capture(&self.history, self.terms, Some(self.player.clone())))
     }
 }
 

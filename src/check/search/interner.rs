@@ -6,14 +6,14 @@
 
 use super::code::EncodedState;
 use super::coverage::{self, Coverage};
-use super::leases::{LeaseChange, LeaseOrders};
+use super::leases::LeaseOrders;
 use super::memo::Memo;
 use super::moves::{BallotToBeat, splits};
 use crate::check::{Bounds, Goal, Spent};
 use crate::protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
 use crate::sim::{
-    Divergence, Event, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint, fingerprint_of,
-    ledger_fingerprint, node_fingerprint, packet_fingerprint,
+    Divergence, Event, LeaseChange, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint,
+    fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
 };
 use std::rc::Rc;
 
@@ -192,7 +192,7 @@ impl Interner {
             messages: root.in_flight().iter().map(|packet| interner.message(packet)).collect(),
             ledger: interner.ledger(root, &parts.ledger),
             cuts: interner.cuts(root),
-            leases: interner.lease_orders.intern(root.lease_order()),
+            leases: interner.lease_orders.intern(root.lease_order().to_vec()),
             spent: interner.spent(spent),
             leaders: coverage::leaders(root),
             ..EncodedState::default()
@@ -323,11 +323,6 @@ impl Interner {
         let timers = states().flat_map(|state| {
             state.timers.iter().map(|&timer| PendingTimer { node: state.id, timer, set_at: 0 })
         });
-        let mut timers: Vec<PendingTimer> = timers.collect();
-        let lease_order = self.lease_orders.servers(code.leases);
-        timers.sort_by_key(|pending| {
-            lease_order.iter().position(|&server| (server, Timer::LEASE) == (pending.node, pending.timer))
-        });
         let messages = code.messages.iter().zip(0..).map(|(&message, position)| {
             let packet = &self.messages[message as usize].packet;
             Rc::new(Packet { id: MsgId(position), ..Packet::clone(packet) })
@@ -336,7 +331,8 @@ impl Interner {
             nodes: states().map(|state| Rc::clone(&state.node)).collect(),
             down: states().filter(|state| state.is_down).map(|state| state.id).collect::<NodeSet>(),
             in_flight: messages.collect(),
-            timers,
+            timers: timers.collect(),
+            lease_order: self.lease_orders.servers(code.leases).to_vec(),
             cuts: self.cuts[code.cuts as usize].links.clone(),
             ledger: Rc::clone(&record.ledger),
             steps: record.steps,

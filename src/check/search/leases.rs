@@ -1,28 +1,11 @@
-//! The order of the lease timers. It spans several nodes, so it is a part of the state of its own.
+//! The order of the leases and grants. It spans several nodes, so it is a part of the state of its own.
 
-use crate::protocol::{NodeId, Timer, saturating_u32};
-use crate::sim::{World, lease_order_fingerprint};
+use crate::protocol::{NodeId, saturating_u32};
+use crate::sim::{LeaseChange, lease_order_fingerprint};
 
 /// The orders that a search has met, each with its servers oldest first, and its fingerprint. There are few.
 #[derive(Default)]
 pub(super) struct LeaseOrders(Vec<(Vec<NodeId>, u64)>);
-
-/// What a step does to its node's lease timer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct LeaseChange {
-    /// Whether the timer expires, which only the oldest may.
-    pub(super) expires: bool,
-    /// Whether the step starts it, which makes it the youngest.
-    pub(super) starts: bool,
-}
-
-impl LeaseChange {
-    /// Returns `None` if the step leaves the timer alone.
-    pub(super) fn between(before: &World, after: &World, node: NodeId, fired: Option<Timer>) -> Option<Self> {
-        let [old, new] = [before, after].map(|world| world.start_of_lease_timer(node));
-        (old != new).then(|| LeaseChange { expires: fired == Some(Timer::LEASE), starts: new.is_some() })
-    }
-}
 
 impl LeaseOrders {
     pub(super) fn intern(&mut self, servers: Vec<NodeId>) -> u32 {
@@ -48,12 +31,11 @@ impl LeaseOrders {
 
     /// Returns the order after a change, or `None` if a timer would expire out of turn.
     pub(super) fn after(&mut self, order: u32, node: NodeId, change: LeaseChange) -> Option<u32> {
-        if change.expires && !self.may_expire(order, node) {
+        if change.must_be_first() && !self.may_expire(order, node) {
             return None;
         }
         let mut servers = self.servers(order).to_vec();
-        servers.retain(|&server| server != node);
-        servers.extend(change.starts.then_some(node));
+        change.apply(&mut servers, node);
         Some(self.intern(servers))
     }
 }

@@ -2,9 +2,8 @@
 
 use super::code::EncodedState;
 use super::interner::{Cause, Interner, Kind, NEVER, Reaction, Successor};
-use super::leases::LeaseChange;
 use crate::protocol::{Link, NodeId, Observation};
-use crate::sim::{Event, MsgId, World, fingerprint_of, packet_fingerprint};
+use crate::sim::{Event, LeaseChange, MsgId, World, fingerprint_of, packet_fingerprint};
 
 impl Interner {
     /// Fills `causes` with the transitions from a state, in a fixed order: local actions, deliveries, then other
@@ -133,8 +132,7 @@ impl Interner {
             // No property depends on the ledger's record of elections.
             observations.retain(|observation| !matches!(observation, Observation::Led(..)));
             let [old, new] = [state, next].map(|state| self.states[state as usize].visible);
-            let fired = if let Event::Fire(_, timer) = step.event { Some(timer) } else { None };
-            let lease = LeaseChange::between(&before, &after, id, fired);
+            let lease = LeaseChange::of(&step, id, &after);
             let is_silent = sends.is_empty() && observations.is_empty() && old == new && lease.is_none();
             let output = (!is_silent).then(|| fingerprint_of(&(&sends, observations, new, lease)));
             self.reactions.push(Reaction {

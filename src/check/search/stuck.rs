@@ -277,8 +277,8 @@ fn round_max(world: &World) -> u32 {
 }
 
 /// Returns the highest round worth asking in, if no new ballot can succeed. The same servers answer every round, so one
-/// more shows what they can do. A second lets a lease end once more, so that a leader can make way.
+/// more shows what they can do. Two more let a lease end once more, so that a leader can make way.
 fn read_round_max(world: &World) -> u32 {
-    const FURTHER_ROUNDS: u32 = 2;
+    const FURTHER_ROUNDS: u32 = 3;
     world.setup().nodes().map(|id| world.node(id).read_round()).max().unwrap_or(0) + FURTHER_ROUNDS
 }

@@ -13,7 +13,7 @@ use crate::lesson::script::nearest;
 use crate::lesson::source::Place;
 use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
 use crate::protocol::Setup;
-use crate::sim::{BallotLog, Event, History, NotEnabled, SharedBallot, Step, World};
+use crate::sim::{BallotLog, ClockEvent, Event, History, NotEnabled, SharedBallot, ShortLease, Step, World};
 use crate::text::{Notation, say};
 use std::rc::Rc;
 
@@ -29,6 +29,8 @@ pub struct Run {
     pub stops: Vec<Stop>,
     /// The events, in order.
     pub events: Vec<Event>,
+    /// The numbers of the events, from 1, that drop the copies which a line such as `P prepares 1 to A1, A2` leaves out.
+    pub unsent: Vec<usize>,
     /// The number of expectations that were checked.
     pub expectations: usize,
     /// The correct answers to the questions that the simulator decides, in order.
@@ -40,38 +42,7 @@ pub struct Run {
 impl Run {
     /// Plays the events of a lesson's run. The cursor is at their end.
     pub fn history(&self, lesson: &Lesson) -> Result<History, NotEnabled> {
-        self.marked_history(&lesson.setup, self.unsent(lesson))
-    }
-
-    pub(crate) fn marked_history(
-        &self,
-        setup: &Rc<Setup>,
-        unsent: Vec<usize>,
-    ) -> Result<History, NotEnabled> {
-        let mut history = History::new(Rc::clone(setup));
-        for event in &self.events {
-            history.act(event)?;
-        }
-        history.mark_unsent(unsent);
-        Ok(history)
-    }
-
-    /// The numbers of the events, from 1, that drop the copies which a line such as `P prepares 1 to A1, A2` leaves out.
-    fn unsent(&self, lesson: &Lesson) -> Vec<usize> {
-        let lines = lesson.parts.iter().flat_map(|part| &part.items).flat_map(Item::lines);
-        let commands = lines.flat_map(|line| match &line.order {
-            Order::Do(commands) if !line.order.starts_group() => commands.as_slice(),
-            _ => &[],
-        });
-        // Each of these commands leads from one stop to the next in the same part.
-        let commands = commands.filter(|command| !matches!(command, Command::Given(_)));
-        let spans = self.stops.windows(2).filter(|pair| pair[0].part == pair[1].part);
-        let broadcasts = commands.zip(spans).filter(|(command, _)| command.names_receivers());
-        // The first event is the broadcast itself.
-        let copies = broadcasts.flat_map(|(_, pair)| pair[0].events + 2..=pair[1].events);
-        copies
-            .filter(|number| matches!(self.events.get(number - 1).map(Event::bare), Some(Event::Drop(_))))
-            .collect()
+        replay(&lesson.setup, &self.events, &self.unsent)
     }
 
     /// Returns the first stop at which an item is visible.
@@ -83,6 +54,17 @@ impl Run {
     pub fn verdict(&self, part: usize, item: usize) -> Option<Verdict> {
         self.verdicts.iter().copied().find(|verdict| (verdict.part, verdict.item) == (part, item))
     }
+}
+
+pub(super) fn replay(setup: &Rc<Setup>, events: &[Event], unsent: &[usize]) -> Result<History, NotEnabled> {
+    let mut history = History::new(Rc::clone(setup));
+    for event in events {
+        history.act(event)?;
+    }
+    for &position in unsent {
+        history.mark_unsent(history.line()[position]);
+    }
+    Ok(history)
 }
 
 /// A point at which the reader pauses. There is one stop at the start of each part and one after each command. A
@@ -295,6 +277,14 @@ impl Player<'_> {
                 && !matches!(command, Command::Given(_))
             {
                 self.warnings.push(shared_ballot(&self.world, shared, place));
+            }
+            // The first event is the broadcast itself.
+            if command.names_receivers() && !self.steps.is_empty() && matches!(step.event, Event::Drop(_)) {
+                self.run.unsent.push(self.run.events.len() + 1);
+            }
+            if let Some(ClockEvent::Set(timing)) = event.as_clock() {
+                let warning = timing.short_lease(self.world.setup());
+                self.warnings.extend(warning.map(|short| place.error(ShortLease::KEY, &short.arguments())));
             }
             self.steps.push(step);
             self.run.events.push(event);

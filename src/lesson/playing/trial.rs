@@ -38,6 +38,8 @@ pub struct Tried {
     pub setup: Rc<Setup>,
     /// The events on that cluster, up to the moment at which the facts hold.
     pub events: Vec<Event>,
+    /// See [`Run::unsent`].
+    pub unsent: Vec<usize>,
 }
 
 /// Parses the text in braces: settings in front-matter syntax, followed by the expected facts.
@@ -90,16 +92,15 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
 
 /// Plays the trials of a lesson that has already been played. Returns the successful trials and the failures.
 pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<LessonError>) {
-    let mut history = History::new(Rc::clone(&lesson.setup));
-    for event in &run.events {
-        history.act(event).expect("the lesson has just been played");
-    }
+    let history = run.history(lesson).expect("the lesson has just been played");
     let mut tried = Vec::new();
     let mut failures = Vec::new();
     for (part, item, choice, trial) in trials(lesson) {
         match trial.play(&history, lesson.terms, events_before(run, part, item)) {
-            Ok(events) => {
-                tried.push(Tried { part, item, choice, setup: Rc::clone(&trial.setup), events });
+            Ok(shown) => {
+                let events = shown.events().cloned().collect();
+                let unsent = shown.unsent().collect();
+                tried.push(Tried { part, item, choice, setup: Rc::clone(&trial.setup), events, unsent });
             }
             Err(failure) => failures.push(failure),
         }
@@ -113,6 +114,11 @@ fn events_before(run: &Run, part: usize, item: usize) -> usize {
 }
 
 impl Tried {
+    pub(crate) fn history(&self) -> History {
+        super::run::replay(&self.setup, &self.events, &self.unsent)
+            .expect("the trial has played these events")
+    }
+
     /// The number of the trial's events that precede the question, and therefore the mistake.
     pub(crate) fn mistake_position(&self, lesson: &Lesson, run: &Run) -> usize {
         let mut history = History::new(Rc::clone(&lesson.setup));
@@ -141,14 +147,16 @@ impl Trial {
     /// Replays the lesson's events on the changed cluster, skipping those that are not enabled, until the facts hold.
     /// They must hold after the question, which is asked after `asked` events. Facts that also hold in the lesson
     /// itself prove nothing and are an error.
-    fn play(&self, lesson: &History, terms: Terms, asked: usize) -> Result<Vec<Event>, LessonError> {
+    fn play(&self, lesson: &History, terms: Terms, asked: usize) -> Result<History, LessonError> {
         if self.events_until_facts_hold(lesson, terms, asked).is_ok() {
             return Err(self.place.error("lesson-trial-idle", &[]));
         }
-        let replayed = transpose(lesson, &self.setup);
+        let mut replayed = transpose(lesson, &self.setup);
         let asked = asked - replayed.refused.iter().filter(|&&step| step <= asked).count();
-        self.events_until_facts_hold(&replayed.history, terms, asked)
-            .map_err(|why| self.place.error("lesson-trial-fails", &[("why", why.into())]))
+        let events = self.events_until_facts_hold(&replayed.history, terms, asked);
+        let events = events.map_err(|why| self.place.error("lesson-trial-fails", &[("why", why.into())]))?;
+        replayed.history.seek(events.len());
+        Ok(replayed.history)
     }
 
     /// Returns the events up to the first moment after `asked` events at which the facts hold. The error describes the

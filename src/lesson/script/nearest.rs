@@ -43,7 +43,7 @@ pub(in crate::lesson) fn missing_lines(
     };
     let is_input = |world: &World, event: &Event| match event {
         Event::Deliver(id) => world.packet(*id).is_some_and(|packet| packet.to == node),
-        Event::Fire(_, timer) => world.is_lease_timer(*timer) && world.keeps_lease_order(event),
+        Event::Fire(_, timer) => timer.is_for_leases() && world.keeps_lease_order(event),
         _ => false,
     };
     let mut frontier = VecDeque::from([(world.clone(), Vec::new())]);

@@ -221,7 +221,8 @@ fn fire(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonE
 fn timer(notation: &Notation<'_>, name: Span<'_>) -> Result<Timer, LessonError> {
     let identifier = |timer: Timer| notation.setup.identifier("timer", timer.key());
     let own = Timer::ALL.into_iter().find(|&timer| name.is(&identifier(timer)));
-    own.or_else(|| Timer::named(&name.text.to_lowercase())).ok_or_else(|| {
+    let timer = own.or_else(|| Timer::named(&name.text.to_lowercase()));
+    timer.map(|timer| notation.setup.timer_stored_as(timer)).ok_or_else(|| {
         let known = Timer::ALL.map(identifier).join(", ");
         name.error("lesson-unknown-timer", &[("text", name.text.into()), ("timers", known.into())])
     })

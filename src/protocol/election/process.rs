@@ -152,7 +152,7 @@ impl Actor for Process {
                     server.on_timer(context, timer, effects);
                 });
             }
-            Timer::Timeout | Timer::Retransmit | Timer::Detector => {}
+            _ => {}
         }
     }
 

@@ -332,8 +332,9 @@ impl Cluster for Config {
         match timer {
             Timer::Heartbeat => self.has_commit_index(),
             Timer::Retransmit | Timer::Detector => self.sends(MessageKind::Accept),
-            Timer::LEASE => self.has_leases(),
-            Timer::Retry => false,
+            Timer::Lease => self.has_leases(),
+            Timer::Renewal => self.renews_leases(),
+            Timer::Retry | Timer::Timeout => false,
         }
     }
 

@@ -46,6 +46,7 @@ pub use message::{Message, Request};
 pub use rule::Rule;
 pub use rungs::Rung;
 pub use server::{Accepted, Learned, Server};
+use textbook::ReadState;
 
 use super::log_entry::{Entry, Status};
 use super::{Act, Ballot, Field, NodeId, NodeSet, Observation, Proposal, Sequence, Timer, Value, store};

@@ -174,6 +174,8 @@ rules! {
     AnswerUnderLease { value: Value(Value), result: Value(Value) } = "answer-under-lease";
     /// The leader starts its lease timer, and asks for grants.
     AskForLease {} = "ask-for-lease";
+    /// The leader asks for new grants while its lease still runs.
+    RenewLease {} = "renew-lease";
     /// A server grants the leader a lease.
     GrantLease { leader: Node(NodeId) } = "grant-lease";
     /// The leader counts a grant.

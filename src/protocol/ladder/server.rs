@@ -1,7 +1,7 @@
 //! A server's state and the dispatch to its handlers.
 
 use super::variants::{acceptor, commit, leader, learner, replica};
-use super::{Config, Context, Executes, Leaders, Message, Out, Request, Takeover};
+use super::{Config, Context, Executes, Leaders, Message, Out, ReadState, Request, Takeover};
 use crate::protocol::saturating_u32;
 use crate::protocol::{
     Act, Ballot, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, NodeState, Sequence,
@@ -55,6 +55,8 @@ pub struct Server {
     pub settled_to: u32,
     /// Whether the retransmission timer is set.
     pub retransmits: bool,
+    /// The state for reads, if the leader answers them without the log.
+    pub(super) reads: Option<Box<ReadState>>,
 }
 
 /// A request that a server has accepted.
@@ -84,7 +86,8 @@ impl Server {
     pub(super) fn start(config: &Config, me: NodeId) -> Server {
         let leads = config.has_leader && config.begins_led && me == NodeId(0);
         let duty = if leads { NodeState::Leader } else { NodeState::Follower };
-        Server { duty, round: config.first_round(), ..Server::blank() }
+        let reads = config.has_leader_reads().then(Box::default);
+        Server { duty, reads, round: config.first_round(), ..Server::blank() }
     }
 
     /// Whether the server considers itself leader. A server running alone is not a leader.
@@ -217,6 +220,7 @@ impl Server {
             executed: self.executed.clone(),
             ordered: self.ordered,
             told_until: self.told_until,
+            reads: self.reads.as_ref().map(|_| Box::default()),
             duty: NodeState::Follower,
             ..Server::blank()
         };
@@ -270,6 +274,7 @@ impl Server {
         if config.new_servers() > 0 {
             fields.push(stable(FieldKey::Configuration, FieldValue::Nodes(Some(self.members(ctx)))));
         }
+        fields.extend(self.reads.iter().flat_map(|state| state.fields(ctx)));
         fields
     }
 
@@ -310,6 +315,7 @@ impl Server {
             learned_to: 0,
             settled_to: 0,
             retransmits: false,
+            reads: None,
         }
     }
 }

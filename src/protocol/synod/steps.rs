@@ -83,7 +83,7 @@ impl Proposer {
                 }
             }
             // These timers belong to other protocols.
-            Timer::Timeout | Timer::Heartbeat | Timer::Retransmit | Timer::Detector => {}
+            _ => {}
         }
     }
 

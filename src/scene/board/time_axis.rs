@@ -45,7 +45,7 @@ impl TimeAxis {
         let mut period = timing.shortest_timeout();
         if history.world().setup().cluster().has_leases() {
             // A lease is usually shorter than a timeout, and its band must not become a sliver.
-            period = period.min(timing.shortest_lease());
+            period = period.min(timing.shortest_lease(history.world().setup()));
         }
         let usual = period.times(5).max(timing.default_delay().max.times(24)).ticks() / 2.0;
         let span = Time::from_ticks(uncrowded(history, usual) / f64::from(zoom)).max(Time::ms(1));

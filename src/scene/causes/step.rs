@@ -110,7 +110,7 @@ impl<'a> Tracer<'a> {
             Ground::Vote => record.latest_vote(node, slot, step - 1).map(|(vote, _)| vote),
             Ground::Log => record.latest_at(node, step - 1, |earlier| record.votes_anew(earlier)),
             Ground::Grant => {
-                record.history.at(step).world.start_of_lease_timer(node).map(|start| start as usize)
+                record.history.at(step).world.lease_timer(node).map(|timer| timer.set_at as usize)
             }
             Ground::Other => None,
         };

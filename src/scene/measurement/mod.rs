@@ -230,6 +230,9 @@ fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
     let value = match key {
         TimingKey::Starts if !has_starters => return None,
         TimingKey::Lease if !setup.cluster().has_leases() => return None,
+        TimingKey::Lease if timing.leases.default.is_none() && timing.leases.exceptions.is_empty() => {
+            timing.usual_lease(setup).to_string()
+        }
         TimingKey::Backoff if timing.retry == RetryPolicy::Fixed => return None,
         TimingKey::Crashes if timing.crashes.exceptions.is_empty() => {
             return Some(say("measure-no-crash", &[]));

@@ -58,7 +58,7 @@ fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
         Event::Act(_, Act::Ask) => !awaits_answer(world, node),
         Event::Fire(_, Timer::Heartbeat) => is_quiet && (world.node(node).leads() || !has_leader()),
         // Ending a grant early is a fault, and a follower's grant matters only once its leader is gone.
-        Event::Fire(_, timer) if world.is_lease_timer(*timer) => {
+        Event::Fire(_, timer) if timer.is_for_leases() => {
             is_quiet && world.keeps_lease_order(event) && (world.node(node).leads() || !has_leader())
         }
         Event::Fire(..) => is_quiet,

@@ -211,7 +211,7 @@ fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {
         // A proposer's retry only prepares again.
         Timer::Retry => !world.acts(node).iter().any(|act| matches!(act, Act::Prepare { .. })),
         Timer::Detector => !world.node(node).leads() && !awaits_promises(world, node),
-        Timer::Timeout | Timer::Heartbeat | Timer::Retransmit => true,
+        Timer::Timeout | Timer::Heartbeat | Timer::Retransmit | Timer::Lease | Timer::Renewal => true,
     };
     let timers = world
         .timers()
@@ -220,7 +220,7 @@ fn card_timer(view: &View<'_>, node: NodeId) -> Option<Timer> {
         .map(|pending| pending.timer);
     timers.filter(is_useful).min_by_key(|&timer| {
         // A leader's lease timer always runs, and would hide its other timers.
-        let is_own_lease = world.is_lease_timer(timer) && world.node(node).leads();
+        let is_own_lease = timer.is_for_leases() && world.node(node).leads();
         let is_heartbeat = timer == Timer::Heartbeat && world.node(node).server().is_some();
         (timer == Timer::Detector, is_own_lease && !is_lease_in_the_way(world, node), is_heartbeat)
     })

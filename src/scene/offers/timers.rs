@@ -29,7 +29,8 @@ pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String
     let becomes_leader = || after.node(node).leads() && !view.world.node(node).leads();
     let key = match timer {
         Timer::Retry | Timer::Retransmit => "fire-resend",
-        _ if view.world.is_lease_timer(timer) => lease_key(view.world, node),
+        Timer::Renewal if after.node(node).leads() => "fire-renew-lease",
+        Timer::Lease | Timer::Renewal => lease_key(view.world, node),
         Timer::Detector if view.world.node(node).grant().is_some() => "fire-time-out",
         Timer::Detector if is_alone(&after, node) => "fire-go-alone",
         Timer::Detector if sent(MessageKind::Inquire).is_some() => "fire-inquire",

@@ -145,7 +145,7 @@ fn step_text(history: &History, terms: Terms, id: MomentId) -> String {
 }
 
 /// Returns the title of a moment's branch: its name, or else a description of its first step.
-pub(crate) fn run_title(history: &History, terms: Terms, id: MomentId) -> String {
+pub fn run_title(history: &History, terms: Terms, id: MomentId) -> String {
     let head = history.head_of(id);
     history.name(head).map_or_else(|| step_text(history, terms, head), str::to_owned)
 }

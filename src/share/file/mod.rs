@@ -5,7 +5,6 @@ pub(crate) mod json;
 pub(crate) mod lint;
 pub(crate) mod schema;
 
-use super::MarkedRun;
 use super::migration::{mark_for, read_stored};
 use super::{Run, RunError};
 use crate::protocol::errata::Corrections;
@@ -85,32 +84,22 @@ impl From<BadMember> for FileError {
 /// Marks a drop as a copy that a script has left out of a broadcast.
 const UNSENT_KEY: &str = "unsent";
 
+pub(super) fn with_mark(mut event: Json, is_unsent: bool) -> Json {
+    if is_unsent {
+        event[UNSENT_KEY] = true.into();
+    }
+    event
+}
+
+pub(super) fn is_unsent(event: &Json) -> bool {
+    event["event"] == "drop" && event[UNSENT_KEY] == true
+}
+
 /// Serializes a run as JSON. The output is byte-identical on every platform.
 pub fn write_file(run: &Run) -> String {
-    write_marked(run, &[])
-}
-
-impl MarkedRun {
-    pub fn to_file(&self) -> String {
-        write_marked(&self.run, &self.unsent)
-    }
-
-    /// Adds the marks to a run that has been read from some text, if that is a run file.
-    pub fn read_from(run: Run, text: &str) -> Self {
-        let json = text.contains(UNSENT_KEY).then(|| parse(text).ok()).flatten();
-        let events = json.iter().filter_map(|json| as_list(json.get("events")?)).flatten();
-        let marked = (1..).map(MomentId).zip(events).filter(|(_, event)| event[UNSENT_KEY] == true);
-        MarkedRun { run, unsent: marked.map(|(id, _)| id).collect() }
-    }
-}
-
-fn write_marked(run: &Run, unsent: &[MomentId]) -> String {
     let event = |(id, (parent, event)): (u32, &(MomentId, _))| {
-        let mut json = write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event);
-        if unsent.contains(&MomentId(id)) {
-            json[UNSENT_KEY] = true.into();
-        }
-        compact(&json)
+        let json = write_event(json!({ "id": id, "parent": parent.0 }), &run.setup, event);
+        compact(&with_mark(json, run.unsent.contains(&MomentId(id))))
     };
     let name = |(moment, name): &(MomentId, String)| compact(&json!({ "moment": moment.0, "name": name }));
     header(run)
@@ -171,7 +160,9 @@ fn read_run(json: &Json, setup: Setup) -> Result<Run, FileError> {
     let cursor = optional(json, "cursor", moment)?;
     let end = optional(json, "end", moment)?.or(cursor).unwrap_or(last);
     let terms = read_terms(json)?;
+    let listed = (1..).map(MomentId).zip(member(json, "events", as_list)?);
     Ok(Run {
+        unsent: listed.filter(|(_, event)| is_unsent(event)).map(|(id, _)| id).collect(),
         schedule: optional(json, "schedule", Some)?.map(read_schedule).transpose()?,
         names: read_names(json)?,
         cursor: cursor.unwrap_or(end),

@@ -252,7 +252,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
             Act::Propose { place } | Act::Resend { place } | Act::Execute { place } | Act::Reply { place },
         ) => ("place", json!(place)),
         Event::Act(_, Act::AskAt { server }) => ("to", node(*server)),
-        Event::Fire(_, timer) => ("timer", json!(timer.key())),
+        Event::Fire(_, timer) => ("timer", json!(timer.stored().key())),
         Event::Deliver(id)
         | Event::Drop(id)
         | Event::Duplicate(id)
@@ -359,7 +359,7 @@ fn read_bare_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
         "release" => Event::Release(message()?),
         "fire" => {
             let timer = |value: &Json| value.as_str().and_then(Timer::named);
-            Event::Fire(node()?, member(json, "timer", timer)?)
+            Event::Fire(node()?, setup.timer_stored_as(member(json, "timer", timer)?))
         }
         "crash" => Event::Crash(node()?),
         "restart" => Event::Restart(node()?),

@@ -60,10 +60,11 @@ mod act {
 fn timer_code(timer: Timer) -> u64 {
     match timer {
         Timer::Retry => 0,
-        Timer::Timeout => 1,
+        Timer::Timeout | Timer::Lease => 1,
         Timer::Heartbeat => 2,
         Timer::Retransmit => 3,
         Timer::Detector => 4,
+        Timer::Renewal => 5,
     }
 }
 
@@ -265,7 +266,7 @@ fn read_bare_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, Lin
             let node = read_node(bits, world)?;
             let number = bits.number(0)?;
             let timer = Timer::ALL.into_iter().find(|&timer| timer_code(timer) == number);
-            Event::Fire(node, timer.ok_or(LinkError::Newer)?)
+            Event::Fire(node, world.setup().timer_stored_as(timer.ok_or(LinkError::Newer)?))
         }
         kind::CRASH => Event::Crash(read_node(bits, world)?),
         kind::RESTART => Event::Restart(read_node(bits, world)?),

@@ -10,10 +10,10 @@
 //! 5. A `0`, which a later version may change to signal more data.
 
 use super::bits::{BitReader, BitWriter};
-use super::cluster::{read_cluster, write_cluster};
+use super::cluster::{Head, read_cluster, write_cluster};
 use super::events::{read_event, read_timing, write_timing};
 use super::{LinkError, read_count, read_end, seal, unseal, write_branch};
-use crate::protocol::errata::Corrections;
+use crate::protocol::errata::{Corrections, Erratum};
 use crate::share::Run;
 use crate::sim::{Measurement, Time, World};
 use crate::text::Terms;
@@ -27,7 +27,8 @@ pub fn write_measurement(measurement: &Measurement) -> String {
     }
     let mut bits = BitWriter::default();
     let opening = Run::of_line(&measurement.opening(), Terms::Standard, None);
-    write_cluster(&mut bits, &opening, Corrections::First);
+    let mark = if opening.setup.cluster().has_leases() { Corrections::Second } else { Corrections::First };
+    write_cluster(&mut bits, &opening, mark);
     let (events, count) = write_branch(&opening);
     bits.number(count as u64, 2);
     bits.append(&events);
@@ -50,7 +51,10 @@ pub fn parse_measurement(code: &str) -> Result<Measurement, LinkError> {
     }
     let bytes = unseal(code)?;
     let bits = &mut BitReader::new(&bytes);
-    let setup = Rc::new(read_cluster(bits)?.setup);
+    let Head { setup, mark, .. } = read_cluster(bits)?;
+    // A link from before the correction of leases keeps its results.
+    let is_earlier = mark < Corrections::Second && setup.cluster().has_leases();
+    let setup = Rc::new(setup.with_erratum(Erratum::LapsingLeases).filter(|_| is_earlier).unwrap_or(setup));
     // This comes before the replay, which would otherwise run a lab's code.
     if !setup.can_be_timed() {
         return Err(LinkError::Damaged);

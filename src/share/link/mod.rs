@@ -7,7 +7,7 @@
 //! 3. Each event: `1` and a message for a delivery, `01` for a node's local step, or `00` and five bits for other
 //!    kinds, with room for more. A message is its index among those in flight, in as many bits as their count
 //!    requires.
-//! 4. A `0`, which a later version may change to signal more data.
+//! 4. The ending in `unsent.rs`.
 //!
 //! Codes never change meaning (`tests/share/links.rs` checks old links), and unknown codes are reported as coming from
 //! a newer version. A link contains no states: the parser replays its events.
@@ -21,6 +21,7 @@ mod events;
 pub(crate) mod measurement;
 pub(crate) mod packed;
 pub(crate) mod qr;
+mod unsent;
 
 use super::migration::read_stored;
 use super::run::WorkLimit;
@@ -34,6 +35,7 @@ use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{Head, read_cluster, write_cluster};
 use events::{read_event, write_event};
 use std::rc::Rc;
+use unsent::{read_unsent, write_unsent};
 
 /// The maximum length of a link, in characters from `#`. Some applications truncate longer URLs.
 pub const LINK_MAX: usize = 2000;
@@ -101,7 +103,7 @@ fn encode_link(run: &Run, mark: Corrections) -> Result<String, LinkTooLong> {
         bits.below(run.position(), count);
     }
     bits.append(&events);
-    bits.bit(false);
+    write_unsent(&mut bits, run, run.path().into_iter().take(count));
     let link = [PREFIX, &seal(bits)].concat();
     if link.len() > length_limit(&run.setup) { Err(LinkTooLong { length: link.len() }) } else { Ok(link) }
 }
@@ -192,8 +194,8 @@ fn read_run(bits: &mut BitReader<'_>, head: &Head, setup: Setup) -> Result<Run, 
         events.push((MomentId(moment - 1), event));
     }
     let cursor = u32::try_from(position).map(MomentId).map_err(|_| LinkError::Damaged)?;
-    read_end(bits)?;
-    Ok(Run { schedule: head.schedule.clone(), cursor, ..Run::new(setup, head.terms, events) })
+    let run = Run { schedule: head.schedule.clone(), cursor, ..Run::new(setup, head.terms, events) };
+    Ok(Run { unsent: read_unsent(bits, &run)?, ..run })
 }
 
 /// Reads the length of a list whose items each take at least one bit.

@@ -8,43 +8,28 @@
 //!    event as in a link.
 //! 3. The end of the current branch and the cursor position.
 //! 4. The number of names, then the moment and text of each.
-//! 5. If the run has copies that a script left out of a broadcast: `10`, and then a bit for each drop, which is set for
-//!    those copies.
-//! 6. A `0`, which a later version may change to signal more data.
+//! 5. The ending in `unsent.rs`.
 //!
 //! Every later version must read this format, because a browser may store a run for years.
 
 use super::bits::{BitReader, BitWriter};
 use super::cluster::{Head, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
-use super::{read_count, read_end, seal, unseal};
+use super::unsent::{all_moments, read_unsent, write_unsent};
+use super::{read_count, seal, unseal};
 use crate::protocol::Setup;
 use crate::protocol::errata::Corrections;
 use crate::protocol::script::remote;
 use crate::share::migration::read_stored;
 use crate::share::run::HistoryBuilder;
-use crate::share::{LinkError, MOMENT_NAME_MAX, MarkedRun, Run};
-use crate::sim::{Event, History, MomentId, World};
+use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
+use crate::sim::{History, MomentId, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use strum::VariantArray;
 
 /// Encodes a run with all its branches.
 pub fn write_packed(run: &Run) -> String {
-    pack(run, &[])
-}
-
-impl MarkedRun {
-    pub fn pack(&self) -> String {
-        pack(&self.run, &self.unsent)
-    }
-
-    pub fn unpack(text: &str) -> Result<Self, LinkError> {
-        Ok(Unpacker::new(text)?.finish_marked()?.0)
-    }
-}
-
-fn pack(run: &Run, unsent: &[MomentId]) -> String {
     let mut bits = BitWriter::default();
     // Finding out whether the mark is needed would take another replay.
     let mark = Corrections::VARIANTS.iter().find(|mark| run.setup.earlier_rules(**mark).is_empty());
@@ -81,13 +66,7 @@ fn pack(run: &Run, unsent: &[MomentId]) -> String {
         bits.below(moment.index(), moments);
         bits.text(name);
     }
-    let marks: Vec<bool> = drops(run).map(|id| unsent.contains(&id)).collect();
-    if marks.contains(&true) {
-        for bit in [true, false].into_iter().chain(marks) {
-            bits.bit(bit);
-        }
-    }
-    bits.bit(false);
+    write_unsent(&mut bits, run, all_moments(run));
     seal(bits)
 }
 
@@ -148,15 +127,11 @@ impl Unpacker {
     }
 
     /// Replays the remaining events.
-    pub fn finish(self) -> Result<(Run, History), LinkError> {
-        self.finish_marked().map(|(marked, history)| (marked.run, history))
-    }
-
-    fn finish_marked(mut self) -> Result<(MarkedRun, History), LinkError> {
+    pub fn finish(mut self) -> Result<(Run, History), LinkError> {
         self.advance(usize::MAX)?;
-        let marked = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
-        let history = marked.mark(self.builder.finish(&marked.run));
-        Ok((marked, history))
+        let run = BitReader::resume(&self.bytes, &mut self.position, |bits| read_ending(bits, self.run))?;
+        let history = self.builder.finish(&run);
+        Ok((run, history))
     }
 }
 
@@ -165,7 +140,7 @@ fn moment(index: usize) -> Result<MomentId, LinkError> {
 }
 
 /// Reads the fields after the events: the branch end, the cursor, the names and the marks.
-fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<MarkedRun, LinkError> {
+fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
     let count = run.events.len();
     let end = moment(bits.below(count + 1)?)?;
     let cursor = moment(bits.below(count + 1)?)?;
@@ -179,36 +154,8 @@ fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<MarkedRun, LinkErro
         }
         names.push((moment, name));
     }
-    let run = Run { names, cursor, end, ..run };
     let unsent = read_unsent(bits, &run)?;
+    let run = Run { names, cursor, end, unsent, ..run };
     run.check_moments().map_err(LinkError::Run)?;
-    Ok(MarkedRun { run, unsent })
-}
-
-/// Reads the marks, if there are any, and the last bit.
-fn read_unsent(bits: &mut BitReader<'_>, run: &Run) -> Result<Vec<MomentId>, LinkError> {
-    let mut unsent = Vec::new();
-    if !bits.bit()? {
-        return if bits.is_at_end() { Ok(unsent) } else { Err(LinkError::Damaged) };
-    }
-    if bits.bit().unwrap_or(true) {
-        return Err(LinkError::Newer);
-    }
-    for id in drops(run) {
-        if bits.bit()? {
-            unsent.push(id);
-        }
-    }
-    // This version never writes marks unless one is set.
-    if unsent.is_empty() {
-        return Err(LinkError::Newer);
-    }
-    read_end(bits)?;
-    Ok(unsent)
-}
-
-/// The moments to which a drop leads.
-fn drops(run: &Run) -> impl Iterator<Item = MomentId> {
-    let events = (1..).map(MomentId).zip(&run.events);
-    events.filter(|(_, (_, event))| matches!(event.bare(), Event::Drop(_))).map(|(id, _)| id)
+    Ok(run)
 }

@@ -30,6 +30,7 @@ pub fn transpose(history: &History, setup: &Rc<Setup>) -> Transposed {
         let event = history.at(position).event().filter(|_| is_timed).unwrap_or(&step.event);
         let translated = translate_event(event, before, other.world(), |id| pairs.ids.get(&id).copied());
         match translated.filter(|event| other.act(event).is_ok()) {
+            Some(_) if step.is_unsent() => other.mark_unsent(other.cursor()),
             Some(_) => {
                 let done = other.moment(other.cursor()).step.clone();
                 pairs.add(&sent(step), &done.as_deref().map(sent).unwrap_or_default());

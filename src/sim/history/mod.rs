@@ -31,6 +31,8 @@ pub struct Moment {
     pub parent: Option<MomentId>,
     /// The step from the parent to this moment, or `None` for the root.
     pub step: Option<Rc<Step>>,
+    /// What the handlers reported in that step, if anything.
+    report: Option<Rc<Report>>,
     /// The state of the cluster.
     pub world: Rc<World>,
     /// The child moments that are not deleted, in order of creation.
@@ -68,7 +70,8 @@ impl History {
 
     /// Creates a history that starts in the given state.
     pub fn from_world(world: World) -> Self {
-        let start = Moment { parent: None, step: None, world: Rc::new(world), children: Vec::new() };
+        let start =
+            Moment { parent: None, step: None, report: None, world: Rc::new(world), children: Vec::new() };
         History {
             moments: Moments::new(start),
             line: vec![MomentId(0)],
@@ -178,10 +181,11 @@ impl History {
         let moment = Moment {
             parent: Some(parent),
             step: Some(Rc::new(step)),
+            report: (report != *Report::EMPTY).then(|| Rc::new(report)),
             world: Rc::new(world),
             children: Vec::new(),
         };
-        self.moments.push(moment, report);
+        self.moments.push(moment);
         id
     }
 
@@ -267,7 +271,9 @@ impl History {
         for event in self.events() {
             history.act(event).expect("replay is deterministic");
         }
-        history.mark_unsent(self.unsent());
+        for position in self.unsent() {
+            history.mark_unsent(history.line[position]);
+        }
         let on_path = self.names().filter(|(id, _)| self.is_on_line(*id) && self.depth(*id) <= self.position);
         let names = on_path.map(|(id, name)| (history.line[self.depth(id)], Rc::from(name)));
         history.names = Rc::new(names.collect());
@@ -331,7 +337,7 @@ impl History {
 
     /// Returns what the handlers reported in the step that leads to a position on the line.
     pub fn report_at(&self, position: usize) -> &Report {
-        self.moments.report(self.line[position])
+        self.at(position).report.as_deref().unwrap_or(Report::EMPTY)
     }
 
     /// Returns the reports from the root to the cursor, each with the position that its step leads to.
@@ -350,15 +356,8 @@ impl History {
         (1..=self.position).filter_map(|position| Some((position, self.at(position).step.as_deref()?)))
     }
 
-    /// Marks the drops at these positions on the line as copies that a script has left out of a broadcast.
-    pub fn mark_unsent(&mut self, positions: impl IntoIterator<Item = usize>) {
-        for id in positions.into_iter().filter_map(|position| self.line.get(position)) {
-            self.moments.mark_unsent(*id);
-        }
-    }
-
-    /// The same for a moment in any branch.
-    pub(crate) fn mark_unsent_at(&mut self, id: MomentId) {
+    /// Marks the drop that leads to a moment as a copy that a script has left out of a broadcast.
+    pub fn mark_unsent(&mut self, id: MomentId) {
         self.moments.mark_unsent(id);
     }
 

@@ -3,7 +3,7 @@
 
 use super::{Moment, MomentId};
 use crate::protocol::{Chunks, MessageKind};
-use crate::sim::{Event, Notice, Report, Step};
+use crate::sim::{Event, Notice, Step};
 use std::rc::Rc;
 
 /// The number of moments per chunk. Larger chunks make a step copy more, and make cloning the history cheaper.
@@ -13,8 +13,6 @@ const CHUNK: usize = 64;
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Moments {
     list: Chunks<Moment, CHUNK>,
-    /// The report of the step that led to each moment, unless it is empty. A [`Moment`] has no room for it.
-    reports: Chunks<Option<Rc<Report>>, CHUNK>,
     glances: Vec<Glance>,
     /// The parent of each moment. The root is its own parent.
     parents: Vec<MomentId>,
@@ -77,9 +75,7 @@ impl Moments {
     pub(in crate::sim) fn new(start: Moment) -> Self {
         let mut list = Chunks::default();
         list.push(start);
-        let mut reports = Chunks::default();
-        reports.push(None);
-        Moments { list, reports, glances: vec![Glance::default()], parents: vec![MomentId(0)] }
+        Moments { list, glances: vec![Glance::default()], parents: vec![MomentId(0)] }
     }
 
     pub(in crate::sim) fn len(&self) -> usize {
@@ -88,10 +84,6 @@ impl Moments {
 
     pub(in crate::sim) fn get(&self, id: MomentId) -> &Moment {
         self.list.get(id.index()).expect("the id belongs to this history")
-    }
-
-    pub(in crate::sim) fn report(&self, id: MomentId) -> &Report {
-        self.reports.get(id.index()).and_then(Option::as_deref).unwrap_or(Report::EMPTY)
     }
 
     /// Returns a moment's summary. An unknown id, such as one from another run, is treated as deleted.
@@ -112,7 +104,7 @@ impl Moments {
     }
 
     /// Adds a moment, which becomes the last child of its parent.
-    pub(in crate::sim) fn push(&mut self, moment: Moment, report: Report) {
+    pub(in crate::sim) fn push(&mut self, moment: Moment) {
         let id = MomentId(u32::try_from(self.len()).expect("fewer than four billion moments"));
         let mark = moment.step.as_deref().map_or(Mark::Act, Mark::of);
         if let Some(parent) = moment.parent {
@@ -120,7 +112,6 @@ impl Moments {
         }
         self.parents.push(moment.parent.unwrap_or_default());
         self.list.push(moment);
-        self.reports.push((report != *Report::EMPTY).then(|| Rc::new(report)));
         self.glances.push(Glance { mark, ..Glance::default() });
     }
 

@@ -63,8 +63,8 @@ fn in_order(world: &World) -> Option<Event> {
 
 /// Returns the first timeout. Fault-free schedulers fire timers only when nothing else can happen, a failure detector
 /// only if its suspicion is correct, and a Multi-Paxos leader's heartbeat only if it has news. Timers that count down
-/// fire in the order in which they run out. Lease timers fire in the order in which they were started, and only while
-/// somebody waits for an answer or for a new leader.
+/// fire in the order in which they run out. Grants end in the order in which they began. They end, and leases are renewed,
+/// only while somebody waits for an answer or for a new leader.
 fn first_timer(world: &World) -> Option<Event> {
     if let Some((pending, _)) = world.next_timeout() {
         return Some(Event::Fire(pending.node, pending.timer));
@@ -84,7 +84,8 @@ fn first_timer(world: &World) -> Option<Event> {
         routine::is_client_waiting(world) || detectors.any(|detector| is_accurate(detector.node))
     };
     let mut due = world.timers().iter().filter(|due| match due.timer {
-        timer if world.is_lease_timer(timer) => is_lease_awaited(),
+        Timer::Lease => world.lease_order().first() == Some(&due.node) && is_lease_awaited(),
+        Timer::Renewal => is_lease_awaited(),
         Timer::Detector => is_accurate(due.node),
         Timer::Heartbeat => has_news(world, due.node) != Some(false),
         Timer::Retry | Timer::Timeout | Timer::Retransmit => true,

@@ -4,7 +4,7 @@
 
 use super::spontaneous;
 use crate::protocol::{Link, NodeId};
-use crate::sim::{Event, MsgId, Packet, World};
+use crate::sim::{Event, MsgId, Packet, PendingTimer, World};
 use chacha20::ChaCha8Rng;
 use chacha20::rand_core::{Rng, SeedableRng};
 use std::rc::Rc;
@@ -125,8 +125,7 @@ impl RandomSchedule {
             let down: Vec<NodeId> = down.iter().collect();
             return rng.pick(&down).copied().map(Event::Restart);
         }
-        // A rate of 0 draws no random number, so settings without link faults give the same runs as in released
-        // versions.
+        // A rate of 0 draws no random number, so stored seeds without link faults keep their runs.
         if rng.occurs(self.cut) {
             let is_intact = |link: &Link| !world.cuts().contains(link);
             let intact: Vec<Link> = world.setup().links().into_iter().filter(is_intact).collect();
@@ -165,8 +164,9 @@ impl RandomSchedule {
             Some(index) => Some(others.swap_remove(index - messages)),
             // Nothing is due, so skip ahead to the earliest message or timer.
             None => soonest.map(|(packet, _)| self.deliver_or_fault(packet, rng)).or_else(|| {
-                let first = world.timers().iter().min_by_key(|pending| pending.set_at)?;
-                Some(Event::Fire(first.node, first.timer))
+                let fire = |pending: &PendingTimer| Event::Fire(pending.node, pending.timer);
+                let timers = world.timers().iter().filter(|pending| world.keeps_lease_order(&fire(pending)));
+                timers.min_by_key(|pending| pending.set_at).map(fire)
             }),
         }
     }

@@ -4,11 +4,14 @@
 //! and searches never see it. `world/timetable.rs` applies it.
 
 mod draws;
+mod leases;
 mod presets;
 mod settings;
 mod time;
 
 pub(crate) use draws::{BorrowedDraws, Draw};
+pub use leases::ShortLease;
+pub(crate) use leases::renewal_after;
 pub use presets::NetworkPreset;
 pub use settings::TimingKey;
 pub use time::Time;
@@ -22,8 +25,6 @@ use std::rc::Rc;
 const USUAL_DELAY: TimeRange = TimeRange::exactly(Time::ms(10));
 /// The election timeouts that the Raft paper recommends (§9.3).
 const USUAL_TIMEOUT: TimeRange = TimeRange { min: Time::ms(150), max: Time::ms(300) };
-/// It is below the timeouts, so a grant has ended by the time that its server suspects the leader.
-const USUAL_LEASE: TimeRange = TimeRange::exactly(Time::ms(100));
 
 /// An event that concerns the clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -46,7 +47,7 @@ pub struct Timing {
     /// The duration of a node's election, retry and retransmission timers.
     pub(crate) timeouts: Table<NodeId>,
     pub(crate) heartbeat: Option<Time>,
-    /// The duration of a server's lease timer. A slow clock makes it longer.
+    /// The duration of a grant by a server's clock, so a slow clock makes it longer. By default it follows the delays.
     pub(crate) leases: Table<NodeId>,
     /// The share of messages that are lost, in thousandths.
     pub(crate) loss: u32,
@@ -148,7 +149,7 @@ impl Default for Timing {
             delays: Table::of(Some(USUAL_DELAY)),
             timeouts: Table::of(Some(USUAL_TIMEOUT)),
             heartbeat: None,
-            leases: Table::of(Some(USUAL_LEASE)),
+            leases: Table::of(None),
             loss: 0,
             retry: RetryPolicy::Fixed,
             backoff: None,
@@ -174,10 +175,6 @@ impl Timing {
         self.timeouts.get(node).unwrap_or(USUAL_TIMEOUT)
     }
 
-    pub(crate) fn lease(&self, node: NodeId) -> TimeRange {
-        self.leases.get(node).unwrap_or(USUAL_LEASE)
-    }
-
     pub(crate) fn default_delay(&self) -> TimeRange {
         self.delays.default.unwrap_or(USUAL_DELAY)
     }
@@ -189,10 +186,6 @@ impl Timing {
 
     pub(crate) fn shortest_timeout(&self) -> Time {
         self.timeouts.ranges().map(|range| range.min).min().unwrap_or(USUAL_TIMEOUT.min)
-    }
-
-    pub(crate) fn shortest_lease(&self) -> Time {
-        self.leases.ranges().map(|range| range.min).min().unwrap_or(USUAL_LEASE.min)
     }
 
     pub(crate) fn longest_timeout(&self) -> Time {

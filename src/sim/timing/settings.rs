@@ -5,7 +5,7 @@ use super::{BorrowedDraws, Mistake, Path, Table, Time, TimeRange, Timing, Timing
 use crate::protocol::{Link, NodeId, Setup};
 use strum::VariantArray as _;
 
-/// The value of a time that follows from the timeouts.
+/// The value of a time that follows from other settings.
 const AUTO: &str = "auto";
 /// The value of an empty table.
 const NONE: &str = "none";
@@ -59,7 +59,7 @@ impl Timing {
             TimingKey::Delays => self.set_delays(durations(value, |name| path(setup, name))?),
             TimingKey::Timeouts => self.timeouts.edit(durations(value, node)?),
             TimingKey::Heartbeat => self.heartbeat = optional()?,
-            TimingKey::Lease => self.leases.edit(durations(value, node)?),
+            TimingKey::Lease => self.leases.edit(lease_durations(value, node)?),
             TimingKey::Loss => self.loss = thousandths(value).ok_or_else(|| Mistake::Loss.in_text(value))?,
             TimingKey::Retry => self.retry = value.parse().map_err(|_| Mistake::Policy.in_text(value))?,
             TimingKey::Backoff => self.backoff = optional()?,
@@ -94,7 +94,11 @@ impl Timing {
             }),
             TimingKey::Timeouts => written(&self.timeouts, node),
             TimingKey::Heartbeat => optional(self.heartbeat),
-            TimingKey::Lease => written(&self.leases, node),
+            TimingKey::Lease => match (self.leases.default, self.leases.exceptions.is_empty()) {
+                (Some(_), _) => written(&self.leases, node),
+                (None, true) => AUTO.to_owned(),
+                (None, false) => format!("{AUTO}; {}", written(&self.leases, node)),
+            },
             // Like a time, the percentage has one decimal.
             TimingKey::Loss => format!("{}%", Time(self.loss.into())),
             TimingKey::Retry => <&str>::from(self.retry).to_owned(),
@@ -234,6 +238,23 @@ fn durations<K: Ord + Copy>(
         return Err(Mistake::Zero.in_text(text));
     }
     Ok(edit)
+}
+
+/// Like [`durations`], but the default may be `auto`.
+fn lease_durations(
+    text: &str,
+    named: impl Fn(&str) -> Result<NodeId, TimingError>,
+) -> Result<Edit<NodeId>, TimingError> {
+    let (first, exceptions) = text.split_once(';').unwrap_or((text, ""));
+    if !first.trim().eq_ignore_ascii_case(AUTO) {
+        return durations(text, named);
+    }
+    let entries =
+        if exceptions.trim().is_empty() { Table::of(None) } else { durations(exceptions, named)?.entries };
+    if entries.default.is_some() {
+        return Err(Mistake::Repeated.in_text(exceptions));
+    }
+    Ok(Edit { entries, replaces_all: true })
 }
 
 /// Parses two nodes with a dash or an arrow between them. Their names may contain dashes too.

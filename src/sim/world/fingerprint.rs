@@ -21,7 +21,7 @@ pub fn world_fingerprint(world: &World) -> u64 {
     let rest = [
         ledger_fingerprint(world.ledger()),
         cuts_fingerprint(world.cuts()),
-        lease_order_fingerprint(&world.lease_order()),
+        lease_order_fingerprint(world.lease_order()),
     ];
     nodes.chain(in_flight).chain(rest).fold(0, u64::wrapping_add)
 }

@@ -16,7 +16,7 @@ mod parts;
 mod requests;
 mod timestamps;
 
-pub(crate) use leases::EarlyExpiry;
+pub(crate) use leases::{EarlyExpiry, LeaseChange};
 pub use parts::Parts;
 
 use super::analysis::costs::CostBook;
@@ -46,6 +46,7 @@ pub struct World {
     in_flight: Vec<Rc<Packet>>,
     /// The running timers, in the order in which they were started.
     timers: Vec<PendingTimer>,
+    lease_order: Vec<NodeId>,
     early_expiry: Option<EarlyExpiry>,
     cuts: Set<Link>,
     steps: u32,
@@ -105,6 +106,7 @@ impl World {
             numbered: Sequence::default(),
             in_flight: Vec::new(),
             timers: Vec::new(),
+            lease_order: Vec::new(),
             early_expiry: None,
             cuts: Set::default(),
             steps: 0,
@@ -339,6 +341,7 @@ impl World {
                 self.change_links(event, &mut step);
             }
         }
+        self.update_lease_order(&step);
         self.update_timetable(&step);
         step.chosen = self.ledger.chosen.len() - chosen_before;
         Ok(step)

@@ -18,6 +18,8 @@ pub struct Parts {
     pub in_flight: Vec<Rc<Packet>>,
     /// The running timers.
     pub timers: Vec<PendingTimer>,
+    /// The servers whose grants and leases are running, oldest first.
+    pub lease_order: Vec<NodeId>,
     /// The links that are cut.
     pub cuts: Set<Link>,
     /// The observations recorded so far.
@@ -29,7 +31,7 @@ pub struct Parts {
 impl World {
     /// Assembles a state from its parts.
     pub fn of_parts(setup: Rc<Setup>, parts: Parts) -> Self {
-        let Parts { nodes, down, in_flight, timers, cuts, ledger, steps } = parts;
+        let Parts { nodes, down, in_flight, timers, lease_order, cuts, ledger, steps } = parts;
         let messages_sent = in_flight.last().map_or(0, |last| last.id.0 + 1);
         let turn = Turn::default();
         let costs = CostBook::default();
@@ -43,6 +45,7 @@ impl World {
             numbered: Sequence::default(),
             in_flight,
             timers,
+            lease_order,
             early_expiry: None,
             cuts,
             steps,
@@ -97,7 +100,7 @@ impl World {
 
     /// Returns the parts of this state that affect future steps.
     pub fn into_parts(self) -> Parts {
-        let World { nodes, down, in_flight, timers, cuts, ledger, steps, .. } = self;
-        Parts { nodes, down, in_flight, timers, cuts, ledger, steps }
+        let World { nodes, down, in_flight, timers, lease_order, cuts, ledger, steps, .. } = self;
+        Parts { nodes, down, in_flight, timers, lease_order, cuts, ledger, steps }
     }
 }

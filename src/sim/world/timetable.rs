@@ -3,7 +3,8 @@
 //! The timetable follows from the events, like the rest of a state. Any event stays possible at any time, so time
 //! restricts no run, and no search or property depends on it. `timestamps.rs` decides when an event happens.
 
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Timer};
+use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Setup, Timer};
+use crate::sim::timing::{TimeRange, renewal_after};
 use crate::sim::{
     BorrowedDraws, ClockEvent, Draw, Event, MsgId, Packet, PendingTimer, SeededRng, Step, Time, Timing,
     Victim, World,
@@ -27,6 +28,7 @@ pub(crate) struct Timetable {
     /// The last event, if it had a timestamp. A [`Step`] has no room for that.
     pub stamped: Option<Event>,
     draws: Rc<BorrowedDraws>,
+    usual_lease: TimeRange,
     /// Whether every message and timer has been left to the clock.
     pub is_on_time: bool,
 }
@@ -71,6 +73,7 @@ impl Timetable {
             unannounced: None,
             stamped: None,
             draws: Rc::new(draws),
+            usual_lease: TimeRange::exactly(Time::ZERO),
             now: Time::ZERO,
             transits: Vec::new(),
             deadlines: Vec::new(),
@@ -93,8 +96,8 @@ impl Timetable {
     /// Whether this is a lease timer, and one that was started earlier is due no later. That one then expires first.
     pub fn follows_older_lease(&self, deadline: Deadline) -> bool {
         let older = self.deadlines.iter().take_while(|other| other.pending != deadline.pending);
-        let mut leases = older.filter(|other| other.pending.timer == Timer::LEASE);
-        deadline.pending.timer == Timer::LEASE && leases.any(|other| other.due <= deadline.due.max(self.now))
+        let mut leases = older.filter(|other| other.pending.timer == Timer::Lease);
+        deadline.pending.timer == Timer::Lease && leases.any(|other| other.due <= deadline.due.max(self.now))
     }
 
     /// Returns the draw whose random numbers this one takes.
@@ -128,10 +131,12 @@ impl Timetable {
 
     fn plan_deadline(&self, pending: PendingTimer, started: Time, attempts: u32) -> Deadline {
         let rng = || self.rng(Draw::Timeout(pending.node, pending.set_at));
+        let lease = || self.timing.leases.get(pending.node).unwrap_or(self.usual_lease).draw(&mut rng());
         let duration = match pending.timer {
             Timer::Heartbeat => self.timing.heartbeat(),
-            Timer::LEASE => self.timing.lease(pending.node).draw(&mut rng()),
-            Timer::Retry | Timer::Retransmit | Timer::Detector => {
+            Timer::Lease => lease(),
+            Timer::Renewal => renewal_after(lease()),
+            Timer::Retry | Timer::Timeout | Timer::Retransmit | Timer::Detector => {
                 let mut rng = rng();
                 let timeout = self.timing.timeout(pending.node).draw(&mut rng);
                 timeout + self.timing.backoff_after(attempts).draw(&mut rng)
@@ -163,7 +168,8 @@ impl Timetable {
     }
 
     /// Applies other settings as if they had held since each message was sent and each timer started.
-    fn replan(&mut self, timing: &Timing, in_flight: &[Rc<Packet>]) {
+    fn replan(&mut self, setup: &Setup, timing: &Timing, in_flight: &[Rc<Packet>]) {
+        self.usual_lease = timing.usual_lease(setup);
         let settings = Rc::new(Timing { draws: BorrowedDraws::default(), ..timing.clone() });
         let old = std::mem::replace(&mut self.timing, settings);
         let is_to_come = |&victim: &Victim| {
@@ -212,7 +218,7 @@ impl World {
         let nodes = self.setup.nodes().flat_map(|node| [Draw::Start(node), Draw::Crash(node)]);
         let in_use = messages.chain(timers).chain(nodes).map(|draw| (draw, all.source(draw)));
         timetable.draws = Rc::new(BorrowedDraws(in_use.collect()));
-        timetable.replan(&Rc::clone(&timetable.timing), &self.in_flight);
+        timetable.replan(&self.setup, &Rc::clone(&timetable.timing), &self.in_flight);
     }
 
     pub(super) fn allows_clock_event(&self, event: &ClockEvent) -> bool {
@@ -233,7 +239,7 @@ impl World {
         match event {
             ClockEvent::Set(timing) => {
                 let start = || Box::new(Timetable::new(timing.draws.clone()));
-                self.timetable.get_or_insert_with(start).replan(timing, &self.in_flight);
+                self.timetable.get_or_insert_with(start).replan(&self.setup, timing, &self.in_flight);
             }
             ClockEvent::Stop => self.stopped_timing = self.timetable.take().map(|timetable| timetable.timing),
             // The clock has already moved.

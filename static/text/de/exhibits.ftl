@@ -126,6 +126,7 @@ ran-answer-confirmed = antwortet mit { $result }
 ran-answer-under-lease = antwortet allein mit { $result }
 ran-await-recovery = muss bis Slot { $slot } ausführen
 ran-ask-for-lease = startet seinen Timer und fragt
+ran-renew-lease = erneuert seinen Lease
 ran-grant-lease = gewährt { $leader } den Lease
 ran-count-grant = { $have } von { $need } Grants
 ran-hold-lease = hält einen Lease

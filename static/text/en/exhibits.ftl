@@ -126,6 +126,7 @@ ran-answer-confirmed = answers { $result }
 ran-answer-under-lease = answers { $result } alone
 ran-await-recovery = must execute up to slot { $slot }
 ran-ask-for-lease = starts its timer, and asks
+ran-renew-lease = renews its lease
 ran-grant-lease = grants it to { $leader }
 ran-count-grant = { $have } of { $need } grants
 ran-hold-lease = holds a lease

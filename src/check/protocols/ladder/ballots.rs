@@ -73,7 +73,9 @@ fn end_leases(run: &mut dyn BallotRun) {
     for leader in run.world().leaders().iter() {
         run.restart(leader);
     }
-    for server in run.world().lease_order() {
-        run.apply(Event::Fire(server, Timer::LEASE));
+    for server in run.world().lease_order().to_vec() {
+        if let Some(&pending) = run.world().lease_timer(server) {
+            run.apply(Event::Fire(server, pending.timer));
+        }
     }
 }

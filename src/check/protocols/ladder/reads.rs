@@ -6,11 +6,14 @@
 use crate::check::Bounds;
 use crate::protocol::ladder::Config;
 use crate::protocol::{Act, Cluster, MessageKind, NodeId, Setup, Timer, Value};
-use crate::sim::{Event, World};
+use crate::sim::{Event, Packet, World};
 use std::rc::Rc;
 
 const OLD_LEADER: NodeId = NodeId(0);
 const NEW_LEADER: NodeId = NodeId(1);
+/// The server that both leaders need for a quorum.
+const FOLLOWER: NodeId = NodeId(2);
+const LEASE_REQUEST: MessageKind = MessageKind::Check;
 
 /// The way in which a leader could miss a write.
 #[derive(Clone, Copy)]
@@ -57,8 +60,8 @@ impl Risk {
         opening.apply(Event::Act(writer, Act::Ask));
         if let Risk::Deposal = self {
             opening.apply(Event::Fire(writer, Timer::Retry));
-            opening.deliver_only_to(NEW_LEADER);
-            opening.ask_first_round(reader, config.has_leases());
+            opening.deliver_only_to(MessageKind::Request, NEW_LEADER);
+            opening.ask_first_round(reader, config);
         }
         // The search may delay these prepares for as long as it likes.
         opening.apply(Event::Fire(NEW_LEADER, Timer::Detector));
@@ -80,22 +83,36 @@ impl Opening {
         }
     }
 
-    /// Delivers the requests in flight to one server, and drops the others.
-    fn deliver_only_to(&mut self, server: NodeId) {
-        let mut packets = self.world.in_flight().to_vec();
-        packets.retain(|packet| packet.message.kind() == MessageKind::Request);
-        for packet in packets {
-            self.apply(if packet.to == server { Event::Deliver(packet.id) } else { Event::Drop(packet.id) });
+    /// Drops the messages of a kind, except those to one server.
+    fn keep_only_to(&mut self, kind: MessageKind, server: NodeId) {
+        for packet in self.in_flight(kind).into_iter().filter(|packet| packet.to != server) {
+            self.apply(Event::Drop(packet.id));
         }
     }
 
+    fn deliver_only_to(&mut self, kind: MessageKind, server: NodeId) {
+        self.keep_only_to(kind, server);
+        for packet in self.in_flight(kind) {
+            self.apply(Event::Deliver(packet.id));
+        }
+    }
+
+    fn in_flight(&self, kind: MessageKind) -> Vec<Rc<Packet>> {
+        self.world.in_flight().iter().filter(|packet| packet.message.kind() == kind).cloned().collect()
+    }
+
     /// Makes the old leader begin a round, whose replies the search can delay.
-    fn ask_first_round(&mut self, reader: NodeId, has_leases: bool) {
-        if has_leases {
-            self.apply(Event::Fire(OLD_LEADER, Timer::Heartbeat));
-        } else {
+    fn ask_first_round(&mut self, reader: NodeId, config: &Config) {
+        if !config.has_leases() {
             self.apply(Event::Request(reader, Value::new("Get k")));
-            self.deliver_only_to(OLD_LEADER);
+            return self.deliver_only_to(MessageKind::Request, OLD_LEADER);
+        }
+        self.apply(Event::Fire(OLD_LEADER, Timer::Heartbeat));
+        if config.renews_leases() {
+            // A round lasts for two renewals. The search begins after the first.
+            self.deliver_only_to(LEASE_REQUEST, FOLLOWER);
+            self.apply(Event::Fire(OLD_LEADER, Timer::Renewal));
+            self.keep_only_to(LEASE_REQUEST, FOLLOWER);
         }
     }
 }

@@ -12,12 +12,11 @@
 //! | `handlers/client.rs` | clients that retry, and the results of their operations |
 //! | `membership.rs`, `handlers/handover.rs` | reconfiguration |
 //! | `reads.rs`, `handlers/reads.rs` | reads without the log |
-//! | `node.rs` | attaching the state for reads to a node |
+//! | `node.rs` | what other layers ask a node about reads |
 //! | `handlers/lease.rs` | leases and grants |
 //! | `options.rs` | settings and deliberate bugs |
 //!
-//! The released `Server` cannot gain fields. So the commit index and the members are computed from the log, and the state
-//! for reads is kept beside it.
+//! The commit index and the members are computed from the log, so they cannot disagree with it.
 
 mod differences;
 mod handlers;

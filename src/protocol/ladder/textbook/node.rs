@@ -1,5 +1,4 @@
-//! A node of any protocol, as one of textbook Multi-Paxos. If the leader answers reads without the log, a server is a
-//! variant of its own, which holds the state for reads too.
+//! A node of any protocol, as one of textbook Multi-Paxos.
 
 use super::ReadState;
 use crate::protocol::{Context, Grant, Node, NodeId, Setup, ladder};
@@ -7,36 +6,17 @@ use crate::protocol::{Context, Grant, Node, NodeId, Setup, ladder};
 impl Node {
     /// The node as one of the ladder or of textbook Multi-Paxos, if it is one.
     pub(crate) fn ladder(&self) -> Option<&ladder::Node> {
-        match self {
-            Node::Ladder(node) => Some(node),
-            Node::Textbook(node, _) => Some(node),
-            _ => None,
-        }
+        if let Node::Ladder(node) = self { Some(node) } else { None }
     }
 
     /// The server's state for reads, if the leader answers them without the log.
     pub(crate) fn read_state(&self) -> Option<&ReadState> {
-        match self {
-            Node::Textbook(_, state) => Some(state),
-            _ => None,
-        }
+        self.server()?.reads.as_deref()
     }
 
     /// The grant or lease for which the server's lease timer runs.
     pub(crate) fn grant(&self) -> Option<Grant> {
         self.read_state()?.grant
-    }
-
-    /// Adds the state for reads to a new server, if its cluster needs that.
-    pub(in crate::protocol) fn with_read_state(self, setup: &Setup) -> Node {
-        match (self, setup) {
-            (Node::Ladder(server @ ladder::Node::Server(_)), Setup::Ladder(config))
-                if config.has_leader_reads() =>
-            {
-                Node::Textbook(server, ReadState::default())
-            }
-            (node, _) => node,
-        }
     }
 
     /// Whether the node leads, and holds a quorum's grants.

@@ -41,6 +41,7 @@ pub(in crate::protocol::ladder) struct Options {
     pub ignores_old_heartbeats: bool,
     remembers_start: bool,
     logs_unlisted_reads: bool,
+    lets_leases_lapse: bool,
 }
 
 static DEFAULTS: Options = Options {
@@ -60,6 +61,7 @@ static DEFAULTS: Options = Options {
     ignores_old_heartbeats: false,
     remembers_start: false,
     logs_unlisted_reads: false,
+    lets_leases_lapse: false,
 };
 
 /// The way in which a server answers a client's read.
@@ -175,6 +177,11 @@ impl Config {
         matches!(self.reads(), Reads::Confirmed | Reads::Lease)
     }
 
+    /// Whether a leader has leases, and renews them before they end.
+    pub(crate) fn renews_leases(&self) -> bool {
+        self.reads() == Reads::Lease && !self.textbook().lets_leases_lapse
+    }
+
     /// Whether the settings leave every rule in force that keeps a slot from choosing two commands.
     pub(crate) fn runs_paxos_in_each_slot(&self) -> bool {
         let quorums_meet = self.quorums().is_some_and(|quorums| quorums.meet());
@@ -237,6 +244,7 @@ impl Config {
             Erratum::IgnoredHeartbeats.rule(self.textbook().ignores_old_heartbeats),
             Erratum::RememberedStart.rule(self.textbook().remembers_start),
             Erratum::LoggedReads.rule(self.textbook().logs_unlisted_reads),
+            Erratum::LapsingLeases.rule(self.textbook().lets_leases_lapse),
         ];
         switches.map(rule).chain(reads).chain(errata.into_iter().flatten()).collect()
     }
@@ -294,6 +302,7 @@ impl Config {
             "old-heartbeats" => options.ignores_old_heartbeats = Erratum::IgnoredHeartbeats.parse(value)?,
             "wiped" => options.remembers_start = Erratum::RememberedStart.parse(value)?,
             "unlisted-reads" => options.logs_unlisted_reads = Erratum::LoggedReads.parse(value)?,
+            "lease-renewal" => options.lets_leases_lapse = Erratum::LapsingLeases.parse(value)?,
             READS => options.reads = value.parse().map_err(|_| SettingError::Bad)?,
             "window" => options.window = number(WINDOW_MAX)?,
             "operations" if value.is_empty() || are_operations(value) => {

@@ -8,7 +8,7 @@ use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue, Grant, Map, No
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReadState {
     pub(super) leader: LeaderReads,
-    /// It is set exactly while the server's lease timer runs, or will run after a restart.
+    /// It is set exactly while the server's lease or renewal timer runs, or will run after a restart.
     pub(crate) grant: Option<Grant>,
 }
 
@@ -43,10 +43,16 @@ impl ReadState {
         replies.map(|(server, _)| *server).chain([leader]).collect()
     }
 
-    /// Counts the supporters of the latest round, if the server leads and has begun one.
+    /// The earliest round whose replies count. A renewal begins halfway through a lease, so two rounds overlap.
+    pub(super) fn first_counted_round(&self, ctx: Context<'_>) -> u32 {
+        let latest = self.leader.round;
+        if ctx.config.renews_leases() && latest > 1 { latest - 1 } else { latest }
+    }
+
+    /// Counts the supporters of those rounds, if the server leads and has begun one.
     pub(crate) fn support(&self, ctx: Context<'_>) -> Option<Count> {
         (self.leader.round > 0).then(|| Count {
-            have: self.supporters(ctx.me, self.leader.round).len(),
+            have: self.supporters(ctx.me, self.first_counted_round(ctx)).len(),
             need: ctx.config.accept_quorum(),
             of: ctx.config.servers.into(),
         })

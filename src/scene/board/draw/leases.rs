@@ -29,7 +29,7 @@ struct Period {
 
 impl Period {
     fn of(world: &World, node: NodeId) -> Option<Self> {
-        let started = world.start_of_lease_timer(node)?;
+        let started = world.lease_timer(node)?.set_at;
         let state = world.node(node);
         Some(Period { grant: state.grant()?, is_lease: state.holds_lease(world.setup(), node), started })
     }

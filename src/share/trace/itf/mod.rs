@@ -88,7 +88,7 @@ fn variable(world: &World, name: &str) -> Json {
         "timers" => set(world
             .timers()
             .iter()
-            .map(|pending| json!({ "node": text(pending.node), "timer": pending.timer.key() }))),
+            .map(|pending| json!({ "node": text(pending.node), "timer": pending.timer.stored().key() }))),
         "chosen" => set(world.ledger().chosen.iter().map(|choice| proposal_json(setup, &choice.proposal))),
         "in_flight" => set(world.in_flight().iter().map(|packet| message_json(setup, packet))),
         plural => {

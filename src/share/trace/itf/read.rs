@@ -4,8 +4,8 @@ use super::{CONTENTS, tagged, to_itf, variable, variables};
 use crate::protocol::errata::Corrections;
 use crate::protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
-use crate::share::file::read_setup;
 use crate::share::file::schema::{event_key, read_event, read_terms};
+use crate::share::file::{is_unsent, read_setup};
 use crate::share::{FILE_MAX, FileError, Run, RunError};
 use crate::sim::{Event, MomentId, World};
 use serde_json::Value as Json;
@@ -80,8 +80,10 @@ pub fn parse_itf(text: &str) -> Result<Run, TraceError> {
             .find_map(|earlier| explain(earlier).ok())
             .ok_or(error)
     })?;
-    let events = (0..).map(MomentId).zip(events).collect();
-    let run = Run::new(setup, terms, events);
+    let moments = (1..).map(MomentId).zip(&events);
+    let unsent = moments.filter(|(_, found)| found.is_unsent).map(|(id, _)| id).collect();
+    let events = (0..).map(MomentId).zip(events.into_iter().map(|found| found.event)).collect();
+    let run = Run { unsent, ..Run::new(setup, terms, events) };
     run.history().map_err(TraceError::Run)?;
     Ok(run)
 }
@@ -130,8 +132,13 @@ struct Position {
     tried: usize,
 }
 
+struct FoundEvent {
+    event: Event,
+    is_unsent: bool,
+}
+
 impl Explainer<'_> {
-    fn explain(&mut self, start: World) -> Result<Vec<Event>, TraceError> {
+    fn explain(&mut self, start: World) -> Result<Vec<FoundEvent>, TraceError> {
         let mut stack = vec![Position { index: 1, world: start, events: 0, tried: 0 }];
         let mut events = Vec::new();
         let mut dead_end = 0;
@@ -144,6 +151,7 @@ impl Explainer<'_> {
             let is_match = state_matcher(&setup, &state, index)?;
             let after = |event: &Event| at.world.step(event).ok().map(|(world, _)| world).filter(&is_match);
             let recorded = self.recorded.get(index - 1).or_else(|| written.get("action"));
+            let is_marked = recorded.is_some_and(is_unsent);
             let recorded = recorded.and_then(|event| read_event(&canonical(event), &setup).ok());
             let cost = 1 + at.world.in_flight().len();
             let too_hard = if index <= dead_end {
@@ -153,6 +161,7 @@ impl Explainer<'_> {
             };
             self.spend(cost, &too_hard)?;
             let mut found = recorded.and_then(|event| Some((after(&event)?, Some(event))));
+            let is_unsent = is_marked && found.is_some();
             if found.is_none() {
                 for (tried, event) in (1..).zip(self.candidates(&at.world, &state)).skip(at.tried) {
                     self.spend(cost, &too_hard)?;
@@ -167,7 +176,7 @@ impl Explainer<'_> {
             }
             match found {
                 Some((world, event)) => {
-                    events.extend(event);
+                    events.extend(event.map(|event| FoundEvent { event, is_unsent }));
                     stack.push(Position { index: index + 1, world, events: events.len(), tried: 0 });
                 }
                 None => dead_end = dead_end.max(index),

@@ -4,6 +4,7 @@ use super::types::Type;
 use super::{STATES_MAX, state_json, to_itf, variable, variables};
 use crate::share::file::json::{Document, compact};
 use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
+use crate::share::file::with_mark;
 use crate::share::{FILE_MAX, Run};
 use crate::sim::World;
 use crate::text::{grouped, say};
@@ -29,11 +30,13 @@ pub fn stream_itf(run: &Run, out: &mut dyn io::Write) -> io::Result<()> {
             known.refine(&to_itf(variable(world, name)));
         }
     };
+    let path = run.path();
     let mut events = Vec::new();
     infer(&World::new(Rc::clone(&run.setup)));
     run.play(|world, step| {
         infer(world);
-        events.push(compact(&write_event(json!({}), &run.setup, world.event_of(step))));
+        let event = write_event(json!({}), &run.setup, world.event_of(step));
+        events.push(compact(&with_mark(event, run.unsent.contains(&path[events.len()]))));
     });
     let types: Json = names.iter().zip(types).map(|(name, known)| (*name, known.to_string())).collect();
     let meta = json!({

@@ -93,7 +93,9 @@ impl Replay {
             |packet: &Rc<Packet>| self.originals.get(&packet.id).is_some_and(|id| unsent.contains(id));
         let steps = self.history.steps().filter(|(_, step)| step.consumed.as_ref().is_some_and(is_unsent));
         let positions: Vec<usize> = steps.map(|(position, _)| position).collect();
-        self.history.mark_unsent(positions);
+        for position in positions {
+            self.history.mark_unsent(self.history.line()[position]);
+        }
     }
 
     /// The first position after another one at which the replay repeats an original step with another effect.

@@ -5,7 +5,8 @@ use crate::protocol::Setup;
 use crate::scene::Slider;
 use crate::scene::measurement::{preset_text, retry_text};
 use crate::share::timing_error_words;
-use crate::sim::{NetworkPreset, RetryPolicy, Timing, TimingKey};
+use crate::sim::{NetworkPreset, RetryPolicy, ShortLease, Timing, TimingKey};
+use crate::text::say;
 use crate::ui::store::use_language;
 use std::rc::Rc;
 use strum::VariantArray as _;
@@ -36,6 +37,11 @@ pub fn TimingForm(props: &TimingProps) -> Html {
                 <SliderField key={slider as usize} {slider} form={props.clone()} />
             }
             if props.setup.first_slot().is_none() { <RetryMenu ..props.clone() /> }
+            <div role="status">
+                if let Some(short) = props.timing.short_lease(&props.setup) {
+                    { leaf("p", "timing-error", say(ShortLease::KEY, &short.arguments())) }
+                }
+            </div>
             <ExactSettings ..props.clone() />
         </div>
     }

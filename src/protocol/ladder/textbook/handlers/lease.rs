@@ -1,7 +1,8 @@
 //! Leases (*Paxos Made Live* §5.2). While a quorum's grants run, no rival can finish phase 1.
 //!
-//! Each server has one lease timer. The leader starts its own before it asks, and the others start theirs when the
-//! request arrives. The lease therefore ends before any of its grants, as long as the clocks run at the same speed.
+//! The leader counts its lease from before it asks, and the others count their grants from when the request arrives.
+//! Halfway through, the leader asks again. A round's grants therefore count until its second renewal after, which is
+//! before any of them ends. In a timed run the leader also counts a shorter period, in case its clock is slow.
 
 use super::reads::Reader;
 use crate::protocol::ladder::Rule;
@@ -9,26 +10,48 @@ use crate::protocol::ladder::textbook::ReadState;
 use crate::protocol::{Ballot, Bug, Grant, Input, NodeId, Timer};
 
 impl Reader<'_> {
-    /// A leader asks for a lease whenever its timer is not running. The new round makes all earlier grants count for
-    /// nothing, because they may end long before the new timer does.
+    /// A new leader asks for a lease as soon as no grant binds it.
     pub(super) fn keep_lease(&mut self) {
         if self.has_leases() && self.server.leads() && self.state.grant.is_none() {
             self.out.rule(Rule::AskForLease {});
-            self.start_timer(Grant::To(self.ctx.me));
-            self.begin_round();
+            self.ask_for_grants();
         }
+    }
+
+    /// Begins a new round. The grants of the round before last then count for nothing, because they are about to end.
+    pub(super) fn on_renewal(&mut self) {
+        if !self.server.leads() || self.state.leader.rival.is_some() {
+            return self.on_expiry();
+        }
+        let held_lease = self.state.holds_lease(self.ctx);
+        self.ask_for_grants();
+        if self.state.holds_lease(self.ctx) {
+            return self.out.rule(Rule::RenewLease {});
+        }
+        if held_lease {
+            self.out.rule(Rule::EndLease {});
+        }
+        self.out.rule(Rule::AskForLease {});
+    }
+
+    fn ask_for_grants(&mut self) {
+        self.state.grant = Some(Grant::To(self.ctx.me));
+        self.out.set_timer(self.leaders_timer());
+        self.begin_round();
+    }
+
+    /// Under an erratum, the leader waits for its lease to end.
+    fn leaders_timer(&self) -> Timer {
+        if self.ctx.config.renews_leases() { Timer::Renewal } else { Timer::Lease }
     }
 
     /// A grant to a leader with a higher ballot may replace an older one. That leader has finished phase 1, so the older
     /// grant is part of no lease that still runs.
     pub(super) fn grant(&mut self, leader: NodeId) {
         self.out.rule(Rule::GrantLease { leader });
-        self.start_timer(Grant::To(leader));
-    }
-
-    fn start_timer(&mut self, grant: Grant) {
-        self.state.grant = Some(grant);
-        self.out.set_timer(Timer::LEASE);
+        self.state.grant = Some(Grant::To(leader));
+        self.out.cancel_timer(Timer::Renewal);
+        self.out.set_timer(Timer::Lease);
     }
 
     /// Handles the grant that completes a quorum.
@@ -37,7 +60,7 @@ impl Reader<'_> {
             // Deliberate bug: the grants have been running while the replies travelled.
             self.out.bug(Bug::CountsLeaseFromReplies);
             self.out.rule(Rule::RestartLease {});
-            self.out.set_timer(Timer::LEASE);
+            self.out.set_timer(self.leaders_timer());
         } else {
             self.out.rule(Rule::HoldLease {});
         }
@@ -93,7 +116,7 @@ impl Reader<'_> {
         self.server.handle(self.ctx, Input::Start, self.out);
         if self.state.grant == Some(Grant::Forgotten) {
             self.out.rule(Rule::WaitAfterRestart {});
-            self.out.set_timer(Timer::LEASE);
+            self.out.set_timer(Timer::Lease);
         }
     }
 }

@@ -23,12 +23,12 @@ impl protocol::Node {
         let mut out = Out::default();
         match self {
             // `World::under` may have put the server into a cluster with other reads.
-            Self::Textbook(Node::Server(server), state) if ctx.config.has_leader_reads() => {
-                Reader { server, state, ctx, out: &mut out }.handle(input);
+            Self::Ladder(Node::Server(server)) if ctx.config.has_leader_reads() => {
+                let mut state = server.reads.take().unwrap_or_default();
+                Reader { server, state: &mut state, ctx, out: &mut out }.handle(input);
+                server.reads = Some(state);
             }
-            Self::Ladder(Node::Server(server)) | Self::Textbook(Node::Server(server), _) => {
-                server.handle(ctx, input, &mut out);
-            }
+            Self::Ladder(Node::Server(server)) => server.handle(ctx, input, &mut out),
             Self::Ladder(Node::Client(client)) => client.handle(ctx, input, &mut out),
             _ => unreachable!("a node runs in a cluster of its own protocol"),
         }

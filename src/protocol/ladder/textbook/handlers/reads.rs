@@ -57,7 +57,8 @@ impl Reader<'_> {
                 return self.on_barred_prepare(ballot, input);
             }
             Input::Timer(Timer::Detector) if self.state.grant.is_some() => self.wait_for_grant(),
-            Input::Timer(Timer::LEASE) => self.on_expiry(),
+            Input::Timer(Timer::Lease) => self.on_expiry(),
+            Input::Timer(Timer::Renewal) => self.on_renewal(),
             _ => return self.server.handle(self.ctx, input, self.out),
         }
         self.server.keep_timers(self.ctx, was_leader, self.out);
@@ -156,7 +157,7 @@ impl Reader<'_> {
     /// The earliest round whose replies are still of use.
     fn first_needed_round(&self) -> Option<u32> {
         if self.has_leases() {
-            Some(self.state.leader.round)
+            Some(self.state.first_counted_round(self.ctx))
         } else {
             self.state.leader.waiting.iter().map(|read| read.first_round).min()
         }

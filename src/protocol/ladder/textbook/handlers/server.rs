@@ -153,7 +153,8 @@ impl Server {
                 out.broadcast(ctx.config.others(ctx.me), &Message::Inquire(vec![slot]).into());
                 out.set_timer(Timer::Detector);
             }
-            Timer::Retry | Timer::Timeout => {}
+            // `Reader` handles the timers of leases.
+            Timer::Lease | Timer::Renewal | Timer::Retry | Timer::Timeout => {}
         }
     }
 
