@@ -130,7 +130,7 @@ fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
     );
     let is_link = name.contains("#/run/") && !file.exists();
     let mut source = if is_link { name.into_owned() } else { crate::files::read(file)? };
-    let text = source.trim_start_matches('\u{feff}').trim();
+    let text = source.trim();
     if text.starts_with('{') && text.contains("\"paxoscope\"")
         || text.contains("#/run/") && !text.contains(char::is_whitespace)
     {

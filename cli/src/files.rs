@@ -21,7 +21,7 @@ pub fn read_bytes(file: &Path) -> Result<Vec<u8>> {
     let mut limit = FILE_MAX;
     let read = File::open(file).and_then(|file| {
         (&file).take(FILE_MAX as u64 + 1).read_to_end(&mut bytes)?;
-        if bytes.len() > FILE_MAX && is_lecture(&String::from_utf8_lossy(&bytes)) {
+        if bytes.len() > FILE_MAX && is_lecture(&paxoscope::share::peek_text(&bytes)) {
             limit = BUNDLE_MAX;
         }
         file.take((limit - FILE_MAX) as u64).read_to_end(&mut bytes)

@@ -1,5 +1,9 @@
 //! Lines up two lists, so that what they share stands side by side.
 
+use similar::DiffTag;
+use similar::algorithms::{Capture, Replace, lcs};
+use std::hash::Hash;
+
 /// An element of the old list, of the new one or of both, by its indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Aligned {
@@ -8,33 +12,15 @@ pub(crate) enum Aligned {
     Both(usize, usize),
 }
 
-/// Aligns two lists along their longest common subsequence.
-pub(crate) fn align<T>(old: &[T], new: &[T], is_same: impl Fn(&T, &T) -> bool) -> Vec<Aligned> {
-    // `common[i][j]` is the length of the longest common subsequence of `old[i..]` and `new[j..]`.
-    let mut common = vec![vec![0_u16; new.len() + 1]; old.len() + 1];
-    for i in (0..old.len()).rev() {
-        for j in (0..new.len()).rev() {
-            common[i][j] = if is_same(&old[i], &new[j]) {
-                common[i + 1][j + 1] + 1
-            } else {
-                common[i + 1][j].max(common[i][j + 1])
-            };
-        }
-    }
-    let mut i = 0;
-    let mut j = 0;
+/// Aligns two lists along their longest common subsequence. Where they differ, the old elements come first.
+pub(crate) fn align<T: Eq + Hash>(old: &[T], new: &[T]) -> Vec<Aligned> {
+    let mut edits = Replace::new(Capture::new());
+    let Ok(()) = lcs::diff(&mut edits, old, 0..old.len(), new, 0..new.len());
     let mut rows = Vec::new();
-    while i < old.len() || j < new.len() {
-        let are_both = i < old.len() && j < new.len();
-        if are_both && is_same(&old[i], &new[j]) {
-            rows.push(Aligned::Both(i, j));
-            (i, j) = (i + 1, j + 1);
-        } else if j == new.len() || (i < old.len() && common[i + 1][j] >= common[i][j + 1]) {
-            rows.push(Aligned::Old(i));
-            i += 1;
-        } else {
-            rows.push(Aligned::New(j));
-            j += 1;
+    for edit in edits.into_inner().into_ops() {
+        match edit.as_tag_tuple() {
+            (DiffTag::Equal, old, new) => rows.extend(old.zip(new).map(|(old, new)| Aligned::Both(old, new))),
+            (_, old, new) => rows.extend(old.map(Aligned::Old).chain(new.map(Aligned::New))),
         }
     }
     rows

@@ -27,7 +27,7 @@ impl Unreadable {
 
 /// Imports a run from a run file, a trace or a link.
 pub fn read_run(text: &str) -> Result<Run, Unreadable> {
-    let start = text.trim_start_matches('\u{feff}').trim_start();
+    let start = text.trim_start();
     let link = start.find("#/run/").or_else(|| start.find("#%2Frun%2F")).filter(|_| !start.starts_with('{'));
     if let Some(at) = link {
         let address = repaired(&start[at..]);

@@ -221,7 +221,7 @@ fn work_from_other_tabs_and_backups_is_handed_in() {
 fn other_files_are_refused_with_their_cause() {
     let text = finished_course().1.to_string();
     let cause = |text: &str| HandIn::parse(text).err();
-    assert_eq!(cause(&format!("\u{feff}{text}\r\n")), None);
+    assert_eq!(cause(&format!(" {text}\r\n")), None);
     assert_eq!(cause(" \n"), Some(HandInError::Empty));
     assert_eq!(cause("[1]"), Some(HandInError::Foreign));
     assert_eq!(cause(r#"{"paxoscope-backup":1}"#), Some(HandInError::Backup));

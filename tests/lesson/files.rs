@@ -151,12 +151,12 @@ fn half_typed_formulas_are_well_formed_or_left_alone() {
 }
 
 #[test]
-fn utf16_is_decoded_and_other_encodings_are_refused() {
-    for mark in ["", "\u{feff}"] {
-        for order in [u16::to_le_bytes, u16::to_be_bytes] {
-            let bytes: Vec<u8> = format!("{mark}---\nGrüße").encode_utf16().flat_map(order).collect();
-            assert_eq!(decode_text(&bytes).unwrap(), "---\nGrüße");
-        }
+fn utf16_with_its_mark_is_decoded_and_other_encodings_are_refused() {
+    assert_eq!(decode_text("\u{feff}---\nGrüße".as_bytes()).unwrap(), "---\nGrüße");
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        let decoded = |text: &str| decode_text(&text.encode_utf16().flat_map(order).collect::<Vec<u8>>());
+        assert_eq!(decoded("\u{feff}---\nGrüße").unwrap(), "---\nGrüße");
+        assert!(decoded("---\nHello").unwrap_err().to_string().contains("save as UTF-8"));
     }
     let error = decode_text(b"---\nGr\xfc\xdfe").unwrap_err();
     assert!(error.line == 2 && error.to_string().contains("save as UTF-8"));

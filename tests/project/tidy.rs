@@ -4,7 +4,7 @@ use crate::common::source::{File, code_and_literals, files, literals, repository
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 fn rust() -> Vec<File> {
-    files(&["src", "tests", "cli", "xtask", "benches", "examples"], &[".rs"])
+    files(&["src", "tests", "cli", "xtask", "benches"], &[".rs"])
 }
 
 fn assert_none(violations: &[String]) {

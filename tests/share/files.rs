@@ -5,8 +5,8 @@ use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Act, ConfigError, NodeId, Setup, Timer, Value};
 use paxoscope::scene::timeline;
 use paxoscope::share::{
-    BadMember, EVENTS_MAX, FILE_MAX, FileError, NAMES_MAX, NotJson, Run, RunError, default_cluster,
-    parse_file, parse_packed, write_file, write_packed,
+    BadMember, EVENTS_MAX, FILE_MAX, FileError, NAMES_MAX, NotJson, Run, RunError, decode_text,
+    default_cluster, parse_file, parse_packed, write_file, write_packed,
 };
 use paxoscope::sim::{Event, History, Latency, MomentId, NotEnabled, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
@@ -89,7 +89,7 @@ fn minimal_file_is_accepted() {
     let text = r#"{"paxoscope": 1, "unknown": [1.5, -2],
         "cluster": {"protocol": "synod", "proposers": [{"name": "A", "first": 1}], "acceptors": ["x"], "learners": []},
         "events": [{"event": "request", "node": "A", "value": "v"}, {"event": "prepare", "node": "A", "number": 5}]}"#;
-    let run = parse_file(&format!("\u{feff}{text}")).expect("valid input");
+    let run = parse_file(&decode_text(format!("\u{feff}{text}").as_bytes()).unwrap()).expect("valid input");
     assert_eq!((run.cursor, run.end, run.schedule.is_none()), (MomentId(2), MomentId(2), true));
     assert_eq!(run.events[1], (MomentId(1), Event::Act(NodeId(0), Act::Prepare { round: 5 })));
 }

@@ -4,6 +4,7 @@ use super::paths::{composed, with_slashes};
 use anyhow::{Context, Result};
 use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder, gitconfig_excludes_path};
+use paxoscope::share::peek_text;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -71,7 +72,7 @@ impl Boundary {
         let name = composed(&entry.to_string_lossy());
         match nearest_first.map(|rules| rules.matched(&name, is_folder)).find(|found| !found.is_none())? {
             Match::Ignore(rule) if let Some(list) = rule.from().filter(|list| is_unreadable(list)) => {
-                Some(format!("Git may ignore it, but {} cannot be read", list.display()))
+                Some(format!("Git may ignore it, but {} cannot be read as UTF-8 text", list.display()))
             }
             Match::Ignore(rule) => Some(format!("Git ignores it, by the rule {}", rule.original())),
             Match::Whitelist(_) | Match::None => None,
@@ -93,8 +94,7 @@ fn excludes_file(root: &Path) -> Option<String> {
 fn rules(folder: &Path, name: impl AsRef<Path>) -> Gitignore {
     let list = folder.join(name);
     let bytes = if is_unreadable(&list) { b"*".into() } else { std::fs::read(&list).unwrap_or_default() };
-    let text =
-        paxoscope::share::decode_text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into());
+    let text = peek_text(&bytes);
     let mut builder = GitignoreBuilder::new(composed(&folder.to_string_lossy()));
     builder.case_insensitive(cfg!(any(windows, target_os = "macos"))).ok();
     for line in composed(&text).lines() {
@@ -103,6 +103,7 @@ fn rules(folder: &Path, name: impl AsRef<Path>) -> Gitignore {
     builder.build().unwrap_or_else(|_| Gitignore::empty())
 }
 
+/// In UTF-16 without a byte order mark, no rule would match.
 fn is_unreadable(file: &Path) -> bool {
-    file.is_file() && std::fs::File::open(file).is_err()
+    file.is_file() && !std::fs::read(file).is_ok_and(|bytes| !peek_text(&bytes).contains('\0'))
 }

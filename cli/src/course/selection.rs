@@ -16,7 +16,7 @@ use anyhow::{Context, Result};
 use paxoscope::lesson::is_lecture;
 use paxoscope::lesson::pictures::{Pictures, unbundle};
 use paxoscope::lesson::{CourseFile, Manuscript};
-use paxoscope::share::decode_text;
+use paxoscope::share::{decode_text, peek_text};
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -95,7 +95,7 @@ impl<'a> Selection<'a> {
             .map_err(|error| left_out(Reason::Doubtful(format!("{error:#}"))))?;
         // Even in another encoding, a file shows whether it is private, and whether it is a note.
         let decoded = decode_text(&bytes);
-        let source = decoded.as_ref().map_or_else(|_| String::from_utf8_lossy(&bytes).into(), String::clone);
+        let source = peek_text(&bytes).into_owned();
         let (source, pictures) =
             if is_lecture(&source) { unbundle(&source) } else { (source, Pictures::new()) };
         let front_matter = FrontMatter::read(&source);

@@ -4,7 +4,7 @@ use super::uploader::{System, Uploader};
 use crate::files::{self, has_extension};
 use anyhow::{Context, Result, ensure};
 use paxoscope::app::homework::{HandIn, HandInError};
-use paxoscope::share::decode_text;
+use paxoscope::share::{decode_text, peek_text};
 use std::fs::File;
 use std::io::{BufReader, Cursor, Read, Seek};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
@@ -132,9 +132,9 @@ fn read_bytes(file: impl Read, budget: &mut u64) -> Result<Vec<u8>> {
 }
 
 fn parse(bytes: &[u8]) -> Result<HandIn> {
-    let text = decode_text(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
-    let file = HandIn::parse(&text)?;
-    ensure!(decode_text(bytes).is_ok(), HandInError::Damaged("it is not valid UTF-8".to_owned()));
+    // Another kind of file, such as a picture, is reported as such.
+    let file = HandIn::parse(&peek_text(bytes))?;
+    decode_text(bytes).map_err(|error| HandInError::Damaged(error.to_string()))?;
     Ok(file)
 }
 

@@ -283,12 +283,13 @@ fn sheet_saved_by_excel_is_written_as_utf8_with_commas() {
     let sheet = "Student,ID,Section,Paxoscope (4)\nPoints Possible,,,16\nZoë Šik,11,A,\n";
     let semicolons = format!("sep=;\r\n{};;;\r\n", sheet.replace(',', ";"));
     let (ansi, ..) = encoding_rs::WINDOWS_1252.encode(&semicolons);
-    let tabs: Vec<u8> = sheet.replace(',', "\t").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let tabs: Vec<u8> =
+        format!("\u{feff}{sheet}").replace(',', "\t").encode_utf16().flat_map(u16::to_le_bytes).collect();
     for (saved, is_guessed) in [(&*ansi, true), (&tabs, false)] {
         let Outcome { code, copy, output } =
             grade_with(&[("course.toml", COURSE)], &[["a.json", "Zoë Šik", "1"]], saved, &[]);
         assert_eq!((code, copy), (0, sheet.replace("A,", "A,3").replace("Points", "    Points")));
-        assert_eq!(output.contains("read as Windows-1252"), is_guessed, "{output}");
+        assert_eq!(output.contains("was read as windows-125"), is_guessed, "{output}");
     }
 }
 

@@ -213,7 +213,8 @@ impl RuleView {
 
 /// Lists a stage's rules with those that they replace. Where nothing stays, the new protocol stands alone.
 fn changes(old: &[PlainRule], new: &[PlainRule]) -> Vec<RuleView> {
-    let aligned = align(old, new, |one, other| one.text == other.text);
+    let [before, after] = [old, new].map(|lines| lines.iter().map(|line| &line.text).collect::<Vec<_>>());
+    let aligned = align(&before, &after);
     let keeps_any = aligned.iter().any(|row| matches!(row, Aligned::Both(..)));
     let row = |aligned| match aligned {
         Aligned::Old(index) => keeps_any.then(|| RuleView::new(&old[index], Some(RuleMark::Removed))),

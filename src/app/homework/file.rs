@@ -86,7 +86,7 @@ impl HandIn {
 
     /// Whether a text is meant to be a hand-in file, although it may be cut off.
     pub(crate) fn is_meant(text: &str) -> bool {
-        text.trim_start_matches(['\u{feff}', '{', ' ', '\t', '\r', '\n']).starts_with(VERSION_KEY)
+        text.trim_start_matches(['{', ' ', '\t', '\r', '\n']).starts_with(VERSION_KEY)
     }
 
     /// Parses a hand-in file.
@@ -96,7 +96,7 @@ impl HandIn {
             #[serde(rename = "paxoscope-hand-in")]
             version: u32,
         }
-        let text = text.trim_start_matches('\u{feff}').trim();
+        let text = text.trim();
         let damaged = |error: serde_json::Error| HandInError::Damaged(error.to_string());
         match serde_json::from_str::<Head>(text) {
             Ok(Head { version }) if version > VERSION => return Err(HandInError::Newer(version)),

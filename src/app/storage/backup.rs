@@ -89,7 +89,7 @@ impl Backup {
         }
         const KEY: &str = "\"paxoscope-backup\"";
         // A truncated file is not JSON, but still starts with the key.
-        let start = text.trim_start_matches(['\u{feff}', '{', ' ', '\t', '\r', '\n']);
+        let start = text.trim_start_matches(['{', ' ', '\t', '\r', '\n']);
         start.starts_with(KEY) || text.contains(KEY) && serde_json::from_str::<Probe>(text).is_ok()
     }
 
@@ -120,7 +120,7 @@ impl Backup {
 
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let damaged = |error: serde_json::Error| say("backup-damaged", &[("why", error.to_string().into())]);
-        let file: Value = serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
+        let file: Value = serde_json::from_str(text).map_err(damaged)?;
         if u32::deserialize(&file[VERSION_KEY]).map_err(damaged)? > VERSION {
             return Err(say("backup-newer", &[]));
         }

@@ -6,7 +6,8 @@
 use super::backup::Backup;
 use crate::lesson::is_lecture;
 use crate::lesson::pictures::{BUNDLE_MAX, Pictures, names, unbundle};
-use crate::share::decode_text;
+use crate::share::EncodingError;
+use encoding_rs::{Decoder, UTF_8};
 use std::collections::BTreeSet;
 
 /// The most text besides the pictures. A browser stores about a tenth of this.
@@ -26,33 +27,39 @@ pub fn picture_places(text: &str) -> Vec<(usize, &str)> {
 
 #[derive(Debug, PartialEq)]
 pub enum UnpackError {
-    /// The bytes are not text, for this reason.
-    Encoding(String),
+    Encoding(EncodingError),
     TooLarge,
 }
 
 /// Separates a file into its text and its pictures.
-#[derive(Default)]
 pub struct Unpacker {
+    decoder: Decoder,
     text: String,
-    /// The bytes that may end in the middle of a picture or a character.
-    unread: Vec<u8>,
+    /// The text that may end in the middle of a picture.
+    unread: String,
     is_in_lectures: bool,
     seen: BTreeSet<String>,
 }
 
+impl Default for Unpacker {
+    fn default() -> Self {
+        let (text, unread, seen) = Default::default();
+        Unpacker { decoder: UTF_8.new_decoder(), text, unread, is_in_lectures: false, seen }
+    }
+}
+
 impl Unpacker {
-    /// Reads the next piece, and returns the pictures that are new in it. Only a file of one piece may be in UTF-16.
+    /// Reads the next piece, and returns the pictures that are new in it.
     pub fn push(&mut self, bytes: &[u8], is_last: bool) -> Result<Pictures, UnpackError> {
-        self.unread.extend_from_slice(bytes);
-        let last_gap = || self.unread.iter().rposition(|byte| b" \n)".contains(byte));
+        let room = self.decoder.max_utf8_buffer_length(bytes.len()).ok_or(UnpackError::TooLarge)?;
+        self.unread.reserve(room);
+        let (_, _, is_malformed) = self.decoder.decode_to_string(bytes, &mut self.unread, is_last);
+        EncodingError::check(&self.unread, is_malformed).map_err(|error| {
+            UnpackError::Encoding(EncodingError { line: self.text.matches('\n').count() + error.line })
+        })?;
+        let last_gap = || self.unread.rfind([' ', '\n', ')']);
         let end = if is_last { self.unread.len() } else { last_gap().map_or(0, |at| at + 1) };
-        let whole: Vec<u8> = self.unread.drain(..end).collect();
-        let mut piece = if self.text.is_empty() {
-            decode_text(&whole).map_err(|error| UnpackError::Encoding(error.to_string()))?
-        } else {
-            String::from_utf8(whole).map_err(|error| UnpackError::Encoding(error.to_string()))?
-        };
+        let mut piece: String = self.unread.drain(..end).collect();
         if !self.is_in_lectures {
             self.text += &piece;
             let start = lectures_start(&self.text);

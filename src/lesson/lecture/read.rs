@@ -15,7 +15,7 @@ const FIRST_LINE: SourceLine = SourceLine(1);
 
 /// Whether a file is meant to be a lecture, even if it has errors.
 pub fn is_lecture(source: &str) -> bool {
-    let mut lines = source.trim_start_matches('\u{feff}').trim_start().split(['\n', '\r']).map(str::trim);
+    let mut lines = source.trim_start().split(['\n', '\r']).map(str::trim);
     lines.next() == Some("---")
         && lines.take_while(|line| *line != "---").any(|line| has_key(line, VERSION_KEY))
 }

@@ -60,7 +60,7 @@ fn unsupported_formulas(source: &str) -> impl Iterator<Item = LessonError> {
 
 /// Whether a file is meant to be a lesson, rather than a run or a trace.
 pub fn is_lesson(text: &str) -> bool {
-    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let text = text.trim_start();
     let has_heading =
         || text.lines().any(|line| line.starts_with('#') && line.trim_start_matches('#').starts_with(' '));
     text.is_empty()
@@ -70,7 +70,7 @@ pub fn is_lesson(text: &str) -> bool {
 
 /// Whether a text that fails as a lesson is worth opening in the editor: it has front matter and a body, and is not too long.
 pub(crate) fn could_be_repaired(text: &str) -> bool {
-    let rest = text.trim_start_matches('\u{feff}').trim().strip_prefix("---");
+    let rest = text.trim().strip_prefix("---");
     let has_body = |rest: &str| rest.split_once("\n---").is_none_or(|(_, body)| !body.is_empty());
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)
 }

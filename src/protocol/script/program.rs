@@ -45,7 +45,7 @@ struct Cache {
 impl Program {
     pub(super) fn new(source: &str, stage: Stage) -> Self {
         Program {
-            source: source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"),
+            source: source.replace("\r\n", "\n").replace('\r', "\n"),
             stage,
             script: OnceCell::new(),
             cache: RefCell::default(),

@@ -118,7 +118,8 @@ fn side_by_side(old: &[CodeLine], new: &[CodeLine]) -> Vec<(Option<CodeLine>, Op
         Aligned::New(j) => (None, Some(new[j])),
         Aligned::Both(i, j) => (Some(old[i]), Some(new[j])),
     };
-    align(old, new, |one, other| one.text == other.text).into_iter().map(row).collect()
+    let [before, after] = [old, new].map(|lines| lines.iter().map(|line| &line.text).collect::<Vec<_>>());
+    align(&before, &after).into_iter().map(row).collect()
 }
 
 #[cfg(test)]

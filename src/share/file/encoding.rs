@@ -1,8 +1,10 @@
-//! Decodes text files. Legacy encodings cannot be told apart, so they are refused.
+//! Turns a file's bytes into text. A file is UTF-8, unless a byte order mark says that it is UTF-16.
 
 use crate::text::say;
+use encoding_rs::UTF_8;
+use std::borrow::Cow;
 
-/// A file is neither UTF-8 nor UTF-16.
+/// A file is in another encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", say("file-encoding", &[("line", .line.to_string().into())]))]
 pub struct EncodingError {
@@ -10,24 +12,24 @@ pub struct EncodingError {
     pub line: usize,
 }
 
-/// Decodes UTF-8 or UTF-16, with or without a byte order mark.
+impl EncodingError {
+    /// Checks a decoder's result. UTF-16 without its mark can be valid UTF-8, but is full of NUL characters.
+    pub fn check(text: &str, is_malformed: bool) -> Result<(), Self> {
+        match text.find(|ch| ch == '\0' || is_malformed && ch == char::REPLACEMENT_CHARACTER) {
+            Some(at) => Err(EncodingError { line: text[..at].split('\n').count() }),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Decodes a file, and removes its byte order mark.
 pub fn decode_text(bytes: &[u8]) -> Result<String, EncodingError> {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = bytes.as_chunks();
-        let text: Option<String> =
-            char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect();
-        // UTF-32 read as UTF-16 is full of NUL characters.
-        text.filter(|text| rest.is_empty() && !text.contains('\0')).ok_or(EncodingError { line: 1 })
-    };
-    // All our formats start with an ASCII character, which reveals the byte order.
-    let text = match bytes {
-        [0xff, 0xfe, ..] | [_, 0, ..] => utf16(u16::from_le_bytes)?,
-        [0xfe, 0xff, ..] | [0, _, ..] => utf16(u16::from_be_bytes)?,
-        _ => str::from_utf8(bytes)
-            .map_err(|error| EncodingError {
-                line: bytes[..error.valid_up_to()].split(|&byte| byte == b'\n').count(),
-            })?
-            .to_owned(),
-    };
-    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    EncodingError::check(&text, is_malformed)?;
+    Ok(text.into_owned())
+}
+
+/// Decodes a file or its start well enough to tell what kind of file it is.
+pub fn peek_text(bytes: &[u8]) -> Cow<'_, str> {
+    UTF_8.decode(bytes).0
 }

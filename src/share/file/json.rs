@@ -15,10 +15,9 @@ pub struct NotJson {
     pub column: usize,
 }
 
-/// Parses JSON, ignoring a byte order mark.
+/// Parses JSON.
 pub fn parse(text: &str) -> Result<Value, NotJson> {
-    serde_json::from_str(text.trim_start_matches('\u{feff}'))
-        .map_err(|why| NotJson { line: why.line(), column: why.column() })
+    serde_json::from_str(text).map_err(|why| NotJson { line: why.line(), column: why.column() })
 }
 
 /// Whether parsing a text would take more than about 700 MB. Each value takes 72 bytes, and each array or object several times

@@ -22,7 +22,6 @@ struct Settings {
 
 /// Returns one warning for each setting in `text` that was ignored when it was parsed as `run`.
 pub fn ignored_settings(text: &str, run: &Run) -> Vec<String> {
-    let text = text.trim_start_matches('\u{feff}');
     #[expect(clippy::zero_sized_map_values, reason = "reads the keys of an object and skips its values")]
     let members: BTreeMap<String, IgnoredAny> = serde_json::from_str(text).unwrap_or_default();
     let Settings { cluster, schedule } = serde_json::from_str(text).unwrap_or_default();

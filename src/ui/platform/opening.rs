@@ -7,7 +7,7 @@ use crate::app::{Backup, Problem, Transfer, UnpackError, Unpacker, ViewChange, f
 use crate::lesson::is_lecture;
 use crate::lesson::lecture::addresses::matching_files;
 use crate::protocol::saturating_u32;
-use crate::share::{FILE_MAX, decode_text};
+use crate::share::{FILE_MAX, peek_text};
 use crate::text::say;
 use crate::ui::store::Dispatch;
 use wasm_bindgen_futures::spawn_local;
@@ -51,8 +51,7 @@ async fn open(mut files: Vec<Dropped>, picture_use: PictureUse, dispatch: &Dispa
     let mut others = Vec::new();
     for document in documents {
         let start = start_of(&document.file).await;
-        let text = decode_text(&start).unwrap_or_else(|_| String::from_utf8_lossy(&start).into_owned());
-        if is_lecture(&text) { lectures.push(document) } else { others.push(document) }
+        if is_lecture(&peek_text(&start)) { lectures.push(document) } else { others.push(document) }
     }
     match (&lectures[..], &pictures[..], &others[..]) {
         ([], [], []) => {}
@@ -134,7 +133,7 @@ async fn text_of(file: &File) -> Result<String, Problem> {
     if let Some(advice) = foreign_format(&file.name(), &start) {
         return Err(unreadable(advice));
     }
-    let start = String::from_utf8_lossy(&start);
+    let start = peek_text(&start);
     // Reject a large file, such as a video, without reading it into memory.
     if size_of(file) > FILE_MAX && !is_lecture(&start) && !Backup::is_meant(&start) {
         return Err(Problem::TooLarge(size_of(file)));
@@ -149,7 +148,7 @@ async fn text_of(file: &File) -> Result<String, Problem> {
             piece.ok_or_else(|| unreadable(say("file-unreadable", &[("name", file.name().into())])))?;
         offset += length;
         let found = unpacker.push(&piece, offset >= file.size()).map_err(|error| match error {
-            UnpackError::Encoding(reason) => unreadable(reason),
+            UnpackError::Encoding(error) => unreadable(error.to_string()),
             UnpackError::TooLarge => Problem::TooLarge(size_of(file)),
         })?;
         let blob = |(name, bytes): (String, Vec<u8>)| Some((name.clone(), pictures::blob_of(&name, &bytes)?));

@@ -60,11 +60,11 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::Size => page_size(&page()?),
             Subject::Simulator => simulator(workspace),
             Subject::MultiPaxos => multi_paxos(workspace),
-            Subject::LongRuns => process::run(&mut example(workspace, "long_runs")),
-            Subject::Elections => process::run(&mut example(workspace, "elections")),
-            Subject::Pictures => process::run(&mut example(workspace, "pictures")),
-            Subject::Presets => process::run(&mut example(workspace, "presets")),
-            Subject::Random => process::run(&mut example(workspace, "random_search")),
+            Subject::LongRuns => process::run(&mut benchmark(workspace, "long_runs")),
+            Subject::Elections => process::run(&mut benchmark(workspace, "elections")),
+            Subject::Pictures => process::run(&mut benchmark(workspace, "pictures")),
+            Subject::Presets => process::run(&mut benchmark(workspace, "presets")),
+            Subject::Random => process::run(&mut benchmark(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
             Subject::Class => class::measure(&build_command(workspace, &page()?)?),
             Subject::Grade => grade::measure(workspace, &build_command(workspace, &page()?)?),
@@ -84,7 +84,7 @@ fn page_size(page: &Path) -> Result<()> {
 fn simulator(workspace: &Workspace) -> Result<()> {
     for fault_profile in ["stormy", "calm"] {
         for _ in 0..3 {
-            let mut command = example(workspace, "events_per_second");
+            let mut command = benchmark(workspace, "events_per_second");
             command.arg(fault_profile);
             print!("{fault_profile}: ");
             std::io::stdout().flush()?;
@@ -97,17 +97,14 @@ fn simulator(workspace: &Workspace) -> Result<()> {
 /// Runs three times, as for the simulator.
 fn multi_paxos(workspace: &Workspace) -> Result<()> {
     for _ in 0..3 {
-        process::run(&mut example(workspace, "multi_paxos"))?;
+        process::run(&mut benchmark(workspace, "multi_paxos"))?;
     }
     Ok(())
 }
 
-/// Returns the command that runs an example in the release profile, without the page's features.
-fn example(workspace: &Workspace, name: &str) -> Command {
-    let mut command =
-        workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope", "--no-default-features"]);
-    command.args(["--features=full", "--example", name, "--"]);
-    command
+/// Returns the command that runs a program of `benches/` in the release profile.
+fn benchmark(workspace: &Workspace, name: &str) -> Command {
+    workspace.cargo(&["run", "--profile", "release", "-p", "paxoscope-benches", "--bin", name, "--"])
 }
 
 fn page_in_chromium(workspace: &Workspace, page: &Path, row: Option<&str>) -> Result<()> {

@@ -3,8 +3,8 @@
 use crate::grade::work::shortened;
 use anstream::eprintln;
 use anyhow::{Context, Result, ensure};
-use encoding_rs::WINDOWS_1252;
-use paxoscope::share::decode_text;
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use paxoscope::share::EncodingError;
 use std::path::Path;
 
 const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -26,7 +26,7 @@ impl CsvFile {
         );
         let bytes = crate::files::read_bytes(file)?;
         let text = decode(file, &bytes).with_context(|| format!("cannot read {}", file.display()))?;
-        let text = without_separator_hint(text.trim_start_matches(BYTE_ORDER_MARK));
+        let text = without_separator_hint(&text);
         let reader = |separator| {
             csv::ReaderBuilder::new()
                 .has_headers(false)
@@ -80,19 +80,20 @@ impl CsvFile {
     }
 }
 
-/// Excel's plain "CSV" is in the system's code page, which is Windows-1252 in western languages.
+/// Excel's plain "CSV" is in the system's code page.
 fn decode(file: &Path, bytes: &[u8]) -> Result<String> {
-    let is_unicode = bytes.contains(&0) || bytes.starts_with(BYTE_ORDER_MARK.as_bytes());
-    match decode_text(bytes) {
-        Err(_) if !is_unicode => {
-            eprintln!(
-                "warning: {} was read as Windows-1252. If names look wrong, save it as \"CSV UTF-8\".",
-                file.display()
-            );
-            Ok(WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned())
-        }
-        decoded => Ok(decoded?),
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    let (text, encoding, is_malformed) = detector.guess(None, Utf8Detection::Allow).decode(bytes);
+    EncodingError::check(&text, is_malformed)?;
+    if encoding.output_encoding() != encoding_rs::UTF_8 {
+        eprintln!(
+            "warning: {} was read as {}. If names look wrong, save it as \"CSV UTF-8\".",
+            file.display(),
+            encoding.name()
+        );
     }
+    Ok(text.into_owned())
 }
 
 /// Removes a first line such as `sep=;`, which only Excel reads.

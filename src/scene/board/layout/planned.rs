@@ -18,7 +18,7 @@ use std::mem::{Discriminant, discriminant};
 const PILLS_SHARE: f32 = 0.9;
 
 /// What a column is about. The value is left out, because a new rule may change it.
-#[derive(PartialEq)]
+#[derive(PartialEq, Eq, Hash)]
 enum Subject {
     Message { sender: String, kind: MessageKind, is_late: bool },
     Deed { node: String, deed: Option<Discriminant<Deed>> },
@@ -42,7 +42,7 @@ impl<'a> Layout<'a> {
         let own = outline(&plan.whole);
         let twin = plan.twin.as_ref().map(outline).unwrap_or_default();
         let runs = if plan.follows_twin { [twin, own] } else { [own, twin] };
-        let anchors = align(&runs[0].subjects, &runs[1].subjects, Subject::eq);
+        let anchors = align(&runs[0].subjects, &runs[1].subjects);
         let mut layout = Layout::whole(story, window);
         let fitter = layout.fitter(window);
         // The run with more lanes limits the size of the type in both.

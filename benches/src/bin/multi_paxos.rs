@@ -1,7 +1,7 @@
 //! Measures the throughput of Multi-Paxos and the cost per request, with a full log and three clients. The only fault
 //! is one leader crash halfway through.
 //!
-//! Run `cargo run --profile tool --no-default-features --example multi_paxos`. The optional argument is the number of
+//! Run `cargo run --release -p paxoscope-benches --bin multi_paxos`. The optional argument is the number of
 //! requests per client (default: 1,000).
 #![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 

@@ -1,6 +1,6 @@
 //! Measures the length of links for different numbers of events, and the time to write and parse a run file.
 //!
-//! `cargo run --profile tool --no-default-features --example link_sizes`
+//! `cargo run --release -p paxoscope-benches --bin link_sizes`
 #![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
 use paxoscope::protocol::Setup;

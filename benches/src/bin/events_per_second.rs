@@ -1,6 +1,6 @@
 //! Measures the simulator's events per second under a random scheduler, with five acceptors and two proposers.
 //!
-//! Run `cargo run --profile tool --no-default-features --example events_per_second`. The optional arguments are `calm`
+//! Run `cargo run --release -p paxoscope-benches --bin events_per_second`. The optional arguments are `calm`
 //! or `stormy`, and the number of events (default: 5,000,000).
 #![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
