@@ -12,7 +12,8 @@
 //! | read and write links, run files and traces | [`share`] |
 //! | draw SVG, TikZ or Mermaid | [`picture::export`] |
 //!
-//! [`scene`], [`tools`] and [`app`] serve the page. ARCHITECTURE.md explains the layers.
+//! The examples below will keep working. Other items may change in any release: most are public only for the page, the
+//! command and the tests. ARCHITECTURE.md explains the layers.
 //!
 //! # Run a duel
 //!
@@ -73,6 +74,9 @@
 //!
 //! `ui`, the default, builds the page. `full` adds the interpreter for the lab, [Rhai](https://rhai.rs); without it,
 //! the protocol `script` reports that its code cannot run.
+
+// Some items serve only the page. The build with it still reports those that nothing uses.
+#![cfg_attr(not(feature = "ui"), allow(dead_code, unused_imports))]
 
 pub mod protocol;
 pub mod sim;

@@ -6,7 +6,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::error::ErrorKind;
 use clap::{ArgGroup, Args, CommandFactory, Parser, Subcommand};
 use paxoscope::check::spec::Broken;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use std::path::PathBuf;
 
 /// An interactive teaching visualizer for Paxos
@@ -154,7 +154,7 @@ pub struct Check {
     pub files: Vec<PathBuf>,
     /// Supply the handlers that this stage of the lab supplies (default: none)
     #[arg(long, value_name = "STAGE", value_parser = stage())]
-    pub stage: Option<Stage>,
+    pub stage: Option<LabStage>,
     /// Print the verdicts as a JSON array, with one object per file
     #[arg(long)]
     pub json: bool,
@@ -399,8 +399,8 @@ fn setting(text: &str) -> Result<(String, String), &'static str> {
     Ok((key.trim().to_lowercase().replace('_', "-"), value.trim().to_owned()))
 }
 
-fn stage() -> impl TypedValueParser<Value = Stage> {
-    PossibleValuesParser::new(Stage::all().map(Stage::key))
+fn stage() -> impl TypedValueParser<Value = LabStage> {
+    PossibleValuesParser::new(LabStage::all().map(LabStage::key))
         .map(|name| name.parse().expect("a possible value"))
 }
 

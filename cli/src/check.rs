@@ -5,7 +5,7 @@ use crate::sandbox::{self, Stop};
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, LabReport, Requirement, Status};
 use paxoscope::protocol::Setup;
-use paxoscope::protocol::script::{Config, Stage};
+use paxoscope::protocol::script::{Config, LabStage};
 use paxoscope::scene::lab::{coverage, failure_view, requirement_text};
 use paxoscope::share::{Run, write_link};
 use paxoscope::text::{Terms, say, script_error, script_warnings};
@@ -25,7 +25,7 @@ pub struct Checked {
     pub verdict: String,
     /// Why there are no verdicts, or not all of them.
     error: Option<String>,
-    stage: Option<Stage>,
+    stage: Option<LabStage>,
     warnings: Vec<String>,
     checks: Vec<Verdict>,
     covered: Option<Covered>,
@@ -97,7 +97,7 @@ pub fn run(options: &Check) -> Result<ExitCode> {
 /// Checks a file in a child process. Even reading it must happen there, because that replays a run.
 pub fn check_in_child(
     file: &Path,
-    stage: Option<Stage>,
+    stage: Option<LabStage>,
     site: &str,
     time_limit: Duration,
 ) -> Result<Result<Checked, Stop>> {
@@ -122,7 +122,7 @@ fn run_as_child(options: &Check) -> Result<ExitCode> {
 }
 
 /// Reads the code from a source file, or from a run that contains it.
-fn read(file: &Path, stage: Option<Stage>) -> Result<Setup> {
+fn read(file: &Path, stage: Option<LabStage>) -> Result<Setup> {
     let name = file.to_string_lossy();
     ensure!(
         file.extension().is_none_or(|extension| !extension.eq_ignore_ascii_case("md")),
@@ -153,8 +153,8 @@ fn check(file: &Path, options: &Check) -> Result<Checked> {
     }
     let report = check.run();
     let mut warnings = script_warnings(program);
-    let fits = |stage: &Stage| Config::new(program.source(), *stage).program().error().is_none();
-    if options.stage.is_none() && program.error().is_some() && Stage::all().any(|stage| fits(&stage)) {
+    let fits = |stage: &LabStage| Config::new(program.source(), *stage).program().error().is_none();
+    if options.stage.is_none() && program.error().is_some() && LabStage::all().any(|stage| fits(&stage)) {
         warnings
             .push("If the file is from one of the lab's earlier stages, name it with --stage.".to_owned());
     }

@@ -9,14 +9,14 @@ use std::rc::Rc;
 
 use anstream::eprintln;
 use anyhow::{Context, Result, anyhow, ensure};
-use paxoscope::lesson::{self, Catalogue, Manuscript, library, start_library};
+use paxoscope::lesson::{self, Catalogue, SourceInfo, library, start_library};
 use paxoscope::picture::{
     Form, Motif, Subject, Theme, Wanted, export, export_explanation, export_grid, mermaid_warning,
 };
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch, erratum_notice};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
-use paxoscope::text::{ENGLISH, Terms, languages, say, speak};
+use paxoscope::text::{ENGLISH, Terms, languages, say, set_language};
 use paxoscope::tools::read_run;
 
 use crate::arguments::Export;
@@ -41,7 +41,7 @@ const STEPS: usize = 40;
 /// Writes the pictures, traces and links that the options request.
 pub fn run(options: &Export) -> Result<()> {
     if let Some(tag) = &options.language {
-        ensure!(speak(tag), "unknown language `{tag}`; use one of: {}", language_tags().join(", "));
+        ensure!(set_language(tag), "unknown language `{tag}`; use one of: {}", language_tags().join(", "));
     }
     let mut run = load_run(&options.source, options)?;
     run.title = options.title.clone().unwrap_or(run.title);
@@ -187,7 +187,7 @@ fn import_run(source: &str) -> Result<LoadedRun> {
             eprintln!("warning: {source}:{warning}");
         }
         let lesson = lesson::parse("", &text).map_err(|error| anyhow!("{source}:{error}"))?;
-        if Manuscript::read(&text).is_note {
+        if SourceInfo::read(&text).is_note {
             eprintln!("warning: {source} has neither a script nor a run file, so its run is empty");
         }
         return play_lesson(&lesson, None).map_err(|error| anyhow!("{source}:{error}"));

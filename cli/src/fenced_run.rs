@@ -1,7 +1,7 @@
 //! Finds a run that was pasted into a Markdown code block, as in a chat or a bug report.
 
 use anyhow::{Result, bail};
-use paxoscope::lesson::Manuscript;
+use paxoscope::lesson::SourceInfo;
 use paxoscope::tools::read_run;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
@@ -10,8 +10,8 @@ pub fn fenced_run(text: &str) -> Result<Option<String>> {
     if text.trim_start().starts_with('{') {
         return Ok(None);
     }
-    let (_, body) = Manuscript::split(text);
-    let has_script = !Manuscript::read(&body).is_note;
+    let (_, body) = SourceInfo::split(text);
+    let has_script = !SourceInfo::read(&body).is_note;
     if has_script {
         return Ok(None);
     }

@@ -62,7 +62,7 @@ fn check_files(options: &Lessons) -> Result<report::LessonReport> {
                 course
                     .files
                     .into_iter()
-                    .filter(|file| !file.manuscript.is_lecture)
+                    .filter(|file| !file.source_info.is_lecture)
                     .map(|file| (file.name, file.source)),
             );
         } else {

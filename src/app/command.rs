@@ -2,8 +2,9 @@
 
 use super::lecture::{Direction, LectureAction, LectureDialog};
 use super::{
-    AppState, CheckAction, DialogKind, Fate, Goal, Jump, KeyHint, LayoutChange, Mode, Navigation, Page,
-    Playback, Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange, WhatIfAction,
+    AppState, CheckAction, DialogKind, Goal, Jump, KeyHint, LayoutChange, MessageAction, Mode, Navigation,
+    Page, Playback, Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange,
+    WhatIfAction,
 };
 use crate::app::Route;
 use crate::scene::{Target, Verb};
@@ -80,10 +81,10 @@ static COMMANDS: &[Command] = &[
     }),
     command("skip", &["0"], "0", AppState::has_point_at_stake, |_, _| Quiz::Skip.into()),
     command("deliver-round", &["Shift+d"], "Shift D", AppState::shows_cluster, |target, _| {
-        Simulation::Round(Fate::Deliver, target).into()
+        Simulation::Round(MessageAction::Deliver, target).into()
     }),
     command("drop-round", &["Shift+x"], "Shift X", AppState::shows_cluster, |target, _| {
-        Simulation::Round(Fate::Drop, target).into()
+        Simulation::Round(MessageAction::Drop, target).into()
     }),
     command("finish", &["Shift+End"], "Shift End", AppState::shows_cluster, |_, _| {
         Simulation::Finish(None).into()

@@ -25,7 +25,7 @@ impl<'a> Context<'a> {
 
     /// The open lesson, if it is presented or part of a lecture.
     pub(crate) fn slide_lesson(self) -> Option<&'a LessonPage> {
-        self.page.shown_lesson().filter(|page| self.presentation.is_on || page.course.is_excerpt())
+        self.page.shown_lesson().filter(|page| self.presentation.is_on || page.played.is_excerpt())
     }
 
     pub(crate) fn awaits_answer(self) -> bool {
@@ -49,7 +49,7 @@ impl<'a> Context<'a> {
 
     /// Whether the page shows a note as an article. The editor and a presentation show it part by part.
     pub(crate) fn shows_article(self) -> bool {
-        self.page.lesson().is_some_and(|page| page.course.lesson.is_note() && !page.course.is_excerpt())
+        self.page.lesson().is_some_and(|page| page.played.lesson.is_note() && !page.played.is_excerpt())
             && !self.is_writing
             && !self.presentation.is_seen()
     }
@@ -57,6 +57,6 @@ impl<'a> Context<'a> {
     /// Whether a run is open and its cluster is shown.
     pub(crate) fn shows_cluster(self) -> bool {
         self.page.session().is_some()
-            && !self.shows_article() & self.page.lesson().is_none_or(|page| page.course.lesson.has_cluster())
+            && !self.shows_article() & self.page.lesson().is_none_or(|page| page.played.lesson.has_cluster())
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::app::{AppState, LabAction, Request};
 use crate::protocol::script::remote::{Missing, Results};
-use crate::tools::Task;
+use crate::tools::WorkerRequest;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -151,6 +151,6 @@ impl InputQueue {
         self.worker = WorkerStatus::Busy;
         self.id += 1;
         let calls = serde_json::to_string(missing).expect("calls are plain data");
-        QueueOutcome::Ask(self.id, Task::Calls(&calls).write(self.id))
+        QueueOutcome::Ask(self.id, WorkerRequest::Calls(&calls).write(self.id))
     }
 }

@@ -7,7 +7,7 @@ use crate::scene::measurement::{conditions, question, rows};
 use crate::share::{Run, parse_measurement, write_measurement};
 use crate::sim::{Distribution, History, Measurement, Timing};
 use crate::text::Terms;
-use crate::tools::Task;
+use crate::tools::WorkerRequest;
 use std::rc::Rc;
 
 /// The address of the page.
@@ -228,7 +228,7 @@ impl Measuring {
             Some(code) if self.code.as_ref() != Some(&code) => {
                 self.cancel();
                 self.id += 1;
-                self.request = Some(Task::Measure(&code).write(self.id).into());
+                self.request = Some(WorkerRequest::Measure(&code).write(self.id).into());
                 self.results = Rc::default();
                 self.code = Some(code);
             }

@@ -33,17 +33,14 @@ mod what_if;
 mod worker;
 
 pub use catalogue::comparison::ComparedScript;
-#[cfg(feature = "ui")]
 pub(crate) use catalogue::comparison::SCRIPTS;
 pub use catalogue::home::{Chapter, DeckView, FIRST_LESSON, Home, HomeEntry, Reading, StartGroup};
 pub use catalogue::lists::SyllabusView;
 pub use catalogue::section::Section;
-#[cfg(feature = "ui")]
 pub(crate) use catalogue::{duel, home::SERVERS};
 pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
 pub use checker::{CheckAction, Checker, Finding};
-#[cfg(feature = "ui")]
 pub(crate) use class::{
     Class, Room,
     view::{Bar, ClassPanel, Warning as ClassWarning},
@@ -54,7 +51,7 @@ pub(crate) use context::Context;
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
 pub use course::path::{CoursePart, PathLesson};
-pub use course::scores::{Score, Scores, Sitting};
+pub use course::scores::{Score, Scores, TestAttempt};
 pub(crate) use feature::Effect;
 pub use input_queue::{InputQueue, QueueOutcome};
 pub use lab::record::LabRecord;
@@ -62,10 +59,10 @@ pub use lab::view::{LabView, VerdictsView, stage_title};
 pub use lab::{LabAction, LabTab};
 pub use lesson::cache::LessonCache;
 pub use lesson::caret::{EditorAction, EditorView, Selection};
-pub use lesson::course::PlayedLesson;
 pub use lesson::editor::{Author, AuthorAction};
 pub use lesson::focus::Focus;
 pub use lesson::page::LessonPage;
+pub use lesson::played::PlayedLesson;
 pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
 pub use page::{Page, Sandbox};
@@ -75,19 +72,18 @@ pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
 pub use playback::session::Session;
 pub use presentation::report::{AudienceQuestion, PresenterReport};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
-#[cfg(feature = "ui")]
 pub(crate) use presentation::{
     layout::GridPlace, layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard,
 };
 pub use problem::{Problem, warnings_of};
 pub use request::{
-    Fate, Jump, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer, ViewChange,
+    Jump, MessageAction, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer,
+    ViewChange,
 };
 pub use root::modes::Mode;
 pub use route::{Route, RouteError, is_same_place};
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
 pub use sandbox::guided_duel::DuelHint;
-#[cfg(feature = "ui")]
 pub(crate) use sandbox::guided_duel::{new_cluster, new_sandbox};
 pub use sandbox::prediction::Guess;
 pub use state::{AppState, Kept, first_sandbox};
@@ -95,23 +91,20 @@ pub use storage::backup::Backup;
 pub use storage::bundle::{UnpackError, Unpacker, picture_places};
 pub use storage::drafts::merge_drafts;
 pub use storage::foreign::foreign_format;
-pub use storage::packed_progress::merge_progress;
 pub use storage::progress::{Progress, Theme};
 pub use storage::runs::{Saved, merge_changed};
 pub use storage::site::{merge_fields, storage_scope};
 pub use storage::work::{Stored, Work};
 pub use view::announcement::Announcement;
-#[cfg(feature = "ui")]
 pub(crate) use view::announcement::Feedback;
 pub use view::dialog::{DialogKind, ExportFormat};
 pub use view::layout::Exhibit;
-pub use view::layout::{BoardPlace, Layout, LayoutChange, Preferences};
+pub use view::layout::{DiagramPlace, Layout, LayoutChange, Preferences};
 pub use view::locale::{Locale, LocaleSource};
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use what_if::{ComparedProtocol, FoundView, SearchView, WhatIfAction, WhatIfView};
 pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
 pub use {command::hint_for, view::key_hint::KeyHint};
-#[cfg(feature = "ui")]
 pub(crate) use {
     measurement::Measuring, sandbox::restrictions::describe_restrictions, view::announcement::task_feedback,
 };

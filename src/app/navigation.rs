@@ -68,8 +68,8 @@ impl AppState {
         self.library().load_for(route);
         // Within an open lesson only the stop changes, so the user's branches are kept.
         if let (Page::Lesson(page), Route::Lesson { slug, stop }) = (&mut self.page, route)
-            && page.course.lesson.slug == *slug
-            && *stop <= page.course.last_stop()
+            && page.played.lesson.slug == *slug
+            && *stop <= page.played.last_stop()
         {
             page.go(*stop);
             return;
@@ -137,7 +137,7 @@ impl AppState {
         let history = page.session.history.until_cursor();
         let session = Session::with_history(history, page.session.terms);
         // Other users do not have a custom lesson, so the URL carries the run instead.
-        let link = (!page.course.is_in_catalogue()).then(|| Box::new(session.run()));
+        let link = (!page.played.is_in_catalogue()).then(|| Box::new(session.run()));
         self.page = Page::Sandbox(Sandbox { link, ..Sandbox::new(session, Some(Rc::new(origin))) });
     }
 
@@ -148,7 +148,7 @@ impl AppState {
                 page.session.is_playing = false;
                 page.session.player = Schedule::InOrder;
                 // This makes the script the current line again, which Next and the scrubber describe.
-                page.session.history.travel(page.course.moment(page.course.last_stop()));
+                page.session.history.travel(page.played.moment(page.played.last_stop()));
                 page.go(page.stop);
             }
             Page::Sandbox(sandbox) => {
@@ -204,7 +204,7 @@ impl AppState {
             // Stepping back opens the previous lesson at its last stop.
             if let Page::Lesson(page) = &mut self.page
                 && !is_ahead
-                && page.course.lesson.slug == lesson.slug
+                && page.played.lesson.slug == lesson.slug
             {
                 page.go(usize::MAX);
             }

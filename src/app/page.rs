@@ -33,14 +33,14 @@ pub struct Sandbox {
     /// The run in the link that opened the sandbox, retained so that the URL does not change.
     pub link: Option<Box<Run>>,
     /// The run as originally imported from a file.
-    pub brought: Option<History>,
+    pub imported_run: Option<History>,
 }
 
 impl Sandbox {
     /// Opens a scenario at its final state, with its history.
-    pub(super) fn from_scenario(course: PlayedLesson) -> Self {
-        let session = Session::with_history(course.history.clone(), course.lesson.terms);
-        Sandbox { start: Some(Rc::new(course)), ..Sandbox::new(session, None) }
+    pub(super) fn from_scenario(played: PlayedLesson) -> Self {
+        let session = Session::with_history(played.history.clone(), played.lesson.terms);
+        Sandbox { start: Some(Rc::new(played)), ..Sandbox::new(session, None) }
     }
 
     /// The number of events supplied by the original scenario or link.
@@ -53,17 +53,17 @@ impl Sandbox {
     pub(super) fn is_unmodified_import(&self) -> bool {
         let now = &self.session.history;
         let is_same = |import: &History| import.len() == now.len() && import.names().eq(now.names());
-        self.brought.as_ref().is_some_and(is_same)
+        self.imported_run.as_ref().is_some_and(is_same)
     }
 
     /// Creates a sandbox with no previous run.
     pub(super) fn new(session: Session, origin: Option<Rc<LessonPage>>) -> Self {
-        Sandbox { session, origin, previous: None, next: None, start: None, link: None, brought: None }
+        Sandbox { session, origin, previous: None, next: None, start: None, link: None, imported_run: None }
     }
 
     /// Creates a sandbox for a run from a file or a search. It is saved only once the user changes it.
     pub(super) fn imported(session: Session) -> Self {
-        Sandbox { brought: Some(session.history.clone()), ..Sandbox::new(session, None) }
+        Sandbox { imported_run: Some(session.history.clone()), ..Sandbox::new(session, None) }
     }
 }
 
@@ -87,9 +87,9 @@ impl Page {
     pub fn route(&self) -> Route {
         match self {
             Page::Section(section) => Route::Section(section.clone()),
-            Page::Lesson(page) => Route::Lesson { slug: page.course.lesson.slug.clone(), stop: page.stop },
+            Page::Lesson(page) => Route::Lesson { slug: page.played.lesson.slug.clone(), stop: page.stop },
             Page::Sandbox(Sandbox { origin: Some(lesson), link: None, .. }) => {
-                Route::Explore { slug: lesson.course.lesson.slug.clone(), stop: lesson.stop }
+                Route::Explore { slug: lesson.played.lesson.slug.clone(), stop: lesson.stop }
             }
             Page::Sandbox(Sandbox { start: Some(start), .. }) => {
                 Route::Start { slug: start.lesson.slug.clone() }

@@ -147,9 +147,9 @@ pub enum Simulation {
     /// Apply a verb to all messages of a label, as a single undo step.
     ActOnAll(Verb, Vec<MsgId>),
     /// Deliver or drop these messages as a single undo step.
-    Messages(Fate, Vec<MsgId>),
+    Messages(MessageAction, Vec<MsgId>),
     /// Deliver or drop the round of this message, defaulting to the selected or newest message.
-    Round(Fate, Option<Target>),
+    Round(MessageAction, Option<Target>),
     /// Apply this event, if any, and then finish the work in progress without faults, as a single undo step.
     Finish(Option<Event>),
     /// Start a new run with this cluster.
@@ -169,18 +169,18 @@ pub enum Simulation {
 
 /// The outcome to apply to messages in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum MessageAction {
     /// Deliver the messages.
     Deliver,
     /// Drop the messages.
     Drop,
 }
 
-impl Fate {
+impl MessageAction {
     pub(super) fn event(self, id: MsgId) -> Event {
         match self {
-            Fate::Deliver => Event::Deliver(id),
-            Fate::Drop => Event::Drop(id),
+            MessageAction::Deliver => Event::Deliver(id),
+            MessageAction::Drop => Event::Drop(id),
         }
     }
 }

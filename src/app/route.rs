@@ -4,7 +4,7 @@ use super::catalogue::section::segments;
 use super::{CHALLENGES, Section};
 use crate::check::Experiment;
 use crate::protocol::Setup;
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::share::{
     ClusterError, LinkError, OWN_LINK, OwnPlace, Run, heading_of, parse_cluster, parse_measurement,
     parse_payload, repaired, shortened, unescaped, unwrapped, without_language, without_tracking,
@@ -53,7 +53,7 @@ pub enum Route {
     /// The experiment with this key, which opens in the sandbox.
     Experiment(&'static str),
     /// The student's own code for a stage of the lab, by default the first that has not passed.
-    Lab(Option<Stage>),
+    Lab(Option<LabStage>),
     /// The replay of a route's run under some changes.
     WhatIf(Changes, Box<Route>),
 }
@@ -127,7 +127,7 @@ impl FromStr for Route {
                 return Err(RouteError::Link(error));
             }
             ["lab"] => Some(Route::Lab(None)),
-            ["lab", name] => Stage::all()
+            ["lab", name] => LabStage::all()
                 .find(|stage| stage.key() == name || stage.number().to_string() == name)
                 .map(|stage| Route::Lab(Some(stage))),
             _ => Section::parse(hash).map(Route::Section),

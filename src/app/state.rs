@@ -126,7 +126,7 @@ impl Kept {
     pub(super) fn put(&mut self, page: Page, lab: &mut Lab) {
         let Some(mut page) = lab.keep(page) else { return };
         // A lecture keeps its own pages.
-        if page.shown_lesson().is_some_and(|page| page.course.is_excerpt()) {
+        if page.shown_lesson().is_some_and(|page| page.played.is_excerpt()) {
             return;
         }
         let route = page.route();

@@ -20,8 +20,9 @@ pub(crate) fn protocol(rules: &[RuleView]) -> Element {
 fn rule(rule: &RuleView) -> Element {
     let Some(mark) = rule.mark else { return element("li").child(rule.text) };
     let mark: &str = mark.into();
-    let spoken = element("span").class("visually-hidden").child(say("beat-mark", &[("mark", mark.into())]));
-    element("li").attribute("data-mark", mark).child(spoken).child(rule.text)
+    let description =
+        element("span").class("visually-hidden").child(say("beat-mark", &[("mark", mark.into())]));
+    element("li").attribute("data-mark", mark).child(description).child(rule.text)
 }
 
 /// Renders the failures of a construction, each with the rule that it has forced.

@@ -4,7 +4,7 @@ use super::html::{Element, element, link};
 use super::lesson::route;
 use crate::app::Progress;
 use crate::lesson::{Catalogue, Entry, decks};
-use crate::text::{ENGLISH, say, spoken};
+use crate::text::{ENGLISH, current_language, say};
 
 /// The folder of the articles within a site.
 pub(super) const FOLDER: &str = "read/";
@@ -25,7 +25,7 @@ pub(super) fn render(catalogue: Catalogue, has_article: impl Fn(&str) -> bool) -
     let sections = groups(catalogue).into_iter().filter_map(|group| section(group, &has_article));
     element("div")
         .class("home contents")
-        .attribute("lang", spoken())
+        .attribute("lang", current_language())
         .attribute("data-loading", &say("loading-progress", &[]))
         .attribute("data-failed", &say("loading-failed", &[]))
         .attribute("data-retry", &say("task-retry", &[]))

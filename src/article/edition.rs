@@ -6,7 +6,7 @@ use super::lesson::{Article, route};
 use crate::app::{LessonPage, PlayedLesson, Route};
 use crate::lesson::{Block, Catalogue, Entry, Item, Lesson, LessonError, Syllabus};
 use crate::share::{heading_of, with_language};
-use crate::text::{ENGLISH, Language, direction, in_language, languages, say, spoken};
+use crate::text::{ENGLISH, Language, current_language, direction, in_language, languages, say};
 use std::rc::Rc;
 
 pub struct Edition {
@@ -64,7 +64,7 @@ impl Edition {
             Article { page: &page, catalogue: self.catalogue, shows_every_step: false }.render();
         self.relocate(&mut article, entry.slug);
         let site = self.catalogue.syllabus().map_or("Paxoscope", |course| &course.title);
-        let description = description(&page.course.lesson);
+        let description = description(&page.played.lesson);
         let meta = |kind, key, content| element("meta").attribute(kind, key).attribute("content", content);
         let head = element("head").children([
             element("meta").attribute("charset", "utf-8"),
@@ -96,7 +96,11 @@ impl Edition {
             .class("edition")
             .child(banner)
             .child(element("main").class("reading").child(article));
-        Ok(element("html").attribute("lang", spoken()).attribute("dir", &direction()).child(head).child(body))
+        Ok(element("html")
+            .attribute("lang", current_language())
+            .attribute("dir", &direction())
+            .child(head)
+            .child(body))
     }
 
     /// Makes the page's addresses work from the folder of the articles. `data-live` keeps each one, for the loading page.
@@ -126,8 +130,8 @@ impl Edition {
 }
 
 fn in_page(to: &str) -> String {
-    let is_translated = to.starts_with("#/") && spoken() != ENGLISH;
-    format!("../{}", if is_translated { with_language(to, spoken()) } else { to.to_owned() })
+    let is_translated = to.starts_with("#/") && current_language() != ENGLISH;
+    format!("../{}", if is_translated { with_language(to, current_language()) } else { to.to_owned() })
 }
 
 /// Returns the summary, or else the beginning of the text.

@@ -12,7 +12,7 @@ use crate::app::lecture::item::Material;
 use crate::app::{AppState, Exhibit, Page, Slide, SlideCard};
 use crate::lesson::Block;
 use crate::picture::inline::InlineSvg;
-use crate::scene::board::{Board, Form, Story, Window};
+use crate::scene::diagram::{Diagram, Form, Story, Window};
 use crate::scene::{GridWindow, SheetLine, Size, algorithm, grid, typesetting::count};
 use crate::text::say;
 
@@ -223,7 +223,7 @@ fn figures_of(state: &AppState) -> Vec<Element> {
                 .with_plan(beat.as_ref().map(|beat| &*beat.plan))
         };
         let size = Size { width: WIDTH, height: HEADINGS_HEIGHT + LANE_HEIGHT * count(view.setup().size()) };
-        InlineSvg::explained_board(Board::new(&story, Window::new(size, Form::Full)))
+        InlineSvg::explained_diagram(Diagram::new(&story, Window::new(size, Form::Full)))
     };
     let table = table.filter(|table| !table.rows.is_empty());
     vec![element("figure").child(table.as_ref().map_or_else(diagram, InlineSvg::grid))]

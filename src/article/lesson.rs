@@ -32,7 +32,7 @@ pub(crate) struct Article<'a> {
 
 impl Article<'_> {
     pub fn render(&self) -> Element {
-        let lesson = &self.page.course.lesson;
+        let lesson = &self.page.played.lesson;
         let anchors = &mut Anchors::default();
         let chapter = self.catalogue.find(&lesson.slug).map(|entry| entry.chapter.to_owned());
         let origin =
@@ -41,12 +41,12 @@ impl Article<'_> {
         let start = link(&self.route(0), &say("article-open", &[])).class("button solid");
         let header = element("header")
             .children(line("quiet", &origin))
-            .child(element("h1").child(self.page.course.title(self.catalogue)))
+            .child(element("h1").child(self.page.played.title(self.catalogue)))
             .children(line("lead", &lesson.summary))
             .children((!lesson.is_note()).then(|| element("p").class("live").child(start)));
         element("article")
             .class(if lesson.is_note() { "article note-article" } else { "article" })
-            .optional("lang", self.page.course.language)
+            .optional("lang", self.page.played.language)
             .child(header)
             .children(lesson.intro.iter().map(|block| self.block(block, anchors)))
             .children((0..lesson.parts.len()).map(|index| self.part(index, anchors)))
@@ -58,7 +58,7 @@ impl Article<'_> {
     }
 
     fn part(&self, index: usize, anchors: &mut Anchors) -> Element {
-        let lesson = &self.page.course.lesson;
+        let lesson = &self.page.played.lesson;
         let prose = Prose(self.catalogue);
         let part = &lesson.parts[index];
         let first = self.page.first_stop(index);
@@ -83,7 +83,7 @@ impl Article<'_> {
                 Item::Ask(question) => Some(questions::question(
                     prose,
                     question,
-                    self.page.course.right_answer(index, at),
+                    self.page.played.right_answer(index, at),
                     answer,
                 )),
                 Item::Run(_) => (item.stop_count() > 0).then(|| self.steps(stop, stop + item.stop_count())),
@@ -104,7 +104,7 @@ impl Article<'_> {
 
     fn has_script(&self) -> bool {
         self.page
-            .course
+            .played
             .lesson
             .parts
             .iter()
@@ -138,11 +138,11 @@ impl Article<'_> {
 
     /// Draws the stage at a stop, and the logs if the protocol has any.
     fn picture(&self, stop: usize) -> Element {
-        let subject = self.subject(&self.page.course.history);
+        let subject = self.subject(&self.page.played.history);
         let at = self.events(stop);
         let logs = self
             .page
-            .course
+            .played
             .lesson
             .setup
             .first_slot()
@@ -175,10 +175,10 @@ impl Article<'_> {
                 .child(InlineSvg::diagram(subject, Stretch { from, to: end.min(from + each) }))
         };
         let step = |at: usize| {
-            let sentence = scene::spoken(&View::at(&history, history.line()[at], subject.terms));
+            let sentence = scene::description(&View::at(&history, history.line()[at], subject.terms));
             element("li").child(InlineSvg::stage(subject, at, STAGE_SIZE)).child(format!("{at}. {sentence}"))
         };
-        let is_long = self.page.course.run.events.len() > LONG_LESSON_STEPS;
+        let is_long = self.page.played.run.events.len() > LONG_LESSON_STEPS;
         let strip = element("ol")
             .class("strip")
             .attribute("data-many", &is_long.to_string())
@@ -188,7 +188,7 @@ impl Article<'_> {
 
     fn neighbours(&self) -> Element {
         let neighbour = |(is_ahead, key, rel)| {
-            let entry = self.catalogue.neighbour(&self.page.course.lesson.slug, is_ahead)?;
+            let entry = self.catalogue.neighbour(&self.page.played.lesson.slug, is_ahead)?;
             Some(
                 link(&route(entry.slug, 0), &say(key, &[("title", entry.title.into())]))
                     .attribute("rel", rel),
@@ -201,22 +201,22 @@ impl Article<'_> {
     }
 
     fn subject<'a>(&'a self, history: &'a History) -> Subject<'a> {
-        let LessonPage { session, course, .. } = self.page;
-        Subject { history, terms: session.terms, lanes: &session.lanes, title: &course.lesson.title }
+        let LessonPage { session, played, .. } = self.page;
+        Subject { history, terms: session.terms, lanes: &session.lanes, title: &played.lesson.title }
     }
 
     fn history_at(&self, events: usize) -> History {
-        let mut history = self.page.course.history.clone();
+        let mut history = self.page.played.history.clone();
         history.seek(events);
         history
     }
 
     fn events(&self, stop: usize) -> usize {
-        self.page.course.run.stops[stop].events
+        self.page.played.run.stops[stop].events
     }
 
     fn route(&self, stop: usize) -> String {
-        route(&self.page.course.lesson.slug, stop)
+        route(&self.page.played.lesson.slug, stop)
     }
 }
 
@@ -228,11 +228,11 @@ pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {
     match figure {
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
-        Figure::Roles if page.course.lesson.setup.first_slot().is_some() => {
+        Figure::Roles if page.played.lesson.setup.first_slot().is_some() => {
             scene::state_machines(&page.session.view())
         }
         Figure::Roles => {
-            scene::roles(&Notation { setup: &page.course.lesson.setup, terms: page.session.terms })
+            scene::roles(&Notation { setup: &page.played.lesson.setup, terms: page.session.terms })
         }
         Figure::Office => scene::election_chart(),
     }

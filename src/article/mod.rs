@@ -3,20 +3,16 @@
 //! One tree of elements serves the files of the reading edition, the notes in the page and the printed lesson. The page also
 //! takes a lesson's narration from `prose`.
 
-#[cfg(feature = "ui")]
 pub(crate) mod beat;
 mod contents;
 mod edition;
-#[cfg(feature = "ui")]
 mod handout;
 pub(crate) mod html;
 pub(crate) mod lesson;
 mod math;
 pub(crate) mod prose;
 mod questions;
-#[cfg(feature = "ui")]
 pub(crate) mod sheet;
-#[cfg(feature = "ui")]
 pub(crate) mod slides;
 
 pub use edition::{ArticleFile, Edition};

@@ -12,7 +12,7 @@ use crate::app::{AppState, Backdrop, Exhibit, GridPlace, LessonPage, PresenterRe
 use crate::lesson::Item;
 use crate::picture::inline::InlineSvg;
 use crate::picture::{Subject, decimal};
-use crate::scene::board::{Board, Form, Story, Window};
+use crate::scene::diagram::{Diagram, Form, Story, Window};
 use crate::scene::measurement::Chart;
 use crate::scene::{GridWindow, Lanes, Size, View, algorithm, grid, safety, unsafe_rules};
 use crate::sim::{Distribution, Measurement};
@@ -99,7 +99,7 @@ pub(super) fn warning(state: &AppState) -> Option<Element> {
 pub(super) fn card(prose: Prose, page: &LessonPage, card: SlideCard) -> Option<Element> {
     let SlideCard::Question(item, columns) = card else {
         let place = page.task()?;
-        let task = page.course.task(place)?;
+        let task = page.played.task(place)?;
         let (label, text) = if page.stop == place.end {
             ("task-shown", &task.explanation)
         } else {
@@ -136,9 +136,9 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
             height: DRAWN_EM * (layout.body.height - layout.band.height),
         };
         let story = Story::new(&session.history, session.terms, &session.lanes).with_plan(Some(&beat.plan));
-        let board = || InlineSvg::explained_board(Board::new(&story, Window::new(size, Form::Full)));
+        let diagram = || InlineSvg::explained_diagram(Diagram::new(&story, Window::new(size, Form::Full)));
         let picture =
-            if beat.recap.is_empty() { element("figure").child(board()) } else { recap(&beat.recap) };
+            if beat.recap.is_empty() { element("figure").child(diagram()) } else { recap(&beat.recap) };
         return vec![
             picture.attribute("style", &format!("flex:{}", decimal(BEAT_SHARE / (1.0 - BEAT_SHARE), 2))),
             protocol(&beat.rules),
@@ -164,7 +164,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
             why: state.why(),
             ..Story::new(&session.history, session.terms, &session.lanes)
         };
-        Some(InlineSvg::explained_board(Board::new(&story, Window::new(size, Form::Full))))
+        Some(InlineSvg::explained_diagram(Diagram::new(&story, Window::new(size, Form::Full))))
     };
     let figure = |drawing: Option<InlineSvg>| drawing.map(|drawing| element("figure").child(drawing));
     let halves = match (slide.backdrop, layout.grid) {
@@ -194,7 +194,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
 /// The figures and pictures that take the stage's place at this stop.
 pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
     let picture = |block: &crate::lesson::Block| block.is_picture().then(|| prose.block(block));
-    let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0).filter_map(picture);
+    let intro = page.played.lesson.intro.iter().filter(|_| page.stop == 0).filter_map(picture);
     let news = page.readable().iter().enumerate().filter(|(index, _)| page.is_news(*index));
     let news = news.filter_map(|(_, item)| match item {
         Item::Figure(figure) => {

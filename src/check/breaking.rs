@@ -20,14 +20,14 @@ const RUNS_FROM_START: u64 = 20_000;
 
 pub(crate) struct BreakingSearch {
     /// The random searches that are left, each with the run up to its root.
-    stages: VecDeque<Stage>,
+    stages: VecDeque<SearchStart>,
     /// The standard check with the replay's rules, and the run up to its root.
     standard: Option<(History, StandardCheck)>,
     /// The number of random runs in the stages that have ended.
     runs: u64,
 }
 
-struct Stage {
+struct SearchStart {
     opening: History,
     /// The number of steps that the opening shares with the replay.
     shared: usize,
@@ -74,7 +74,7 @@ fn visible_violations(setup: &Setup) -> Vec<Goal> {
     checks(setup).claimed_goals().into_iter().filter(is_visible).collect()
 }
 
-impl Stage {
+impl SearchStart {
     fn new(replay: &History, shared: usize, scope: Scope) -> Self {
         let mut opening = replay.clone();
         opening.seek(shared);
@@ -91,7 +91,7 @@ impl Stage {
         // Without goals, the random search would check everything.
         let runs = if goals.is_empty() { 0 } else { runs };
         let search = RandomSearch::new(vec![root], &goals, RandomSearch::SEED, runs).with_scope(scope);
-        Stage { opening, shared, search }
+        SearchStart { opening, shared, search }
     }
 }
 
@@ -103,7 +103,7 @@ impl BreakingSearch {
         let stage = |start: usize, has_fixed_values: bool| {
             // A run from the initial state has to lose the disks itself.
             let unreliable_disks = if start == 0 { replay.lost_disks() } else { NodeSet::default() };
-            Stage::new(replay, start, Scope { unreliable_disks, has_fixed_values })
+            SearchStart::new(replay, start, Scope { unreliable_disks, has_fixed_values })
         };
         // A class would blame a proposer that changes its mind. So if there are rivals, that is the last resort.
         let setup = replay.world().setup();
@@ -120,7 +120,7 @@ impl BreakingSearch {
 
     /// Does about as much work as expanding this many states. Returns the conclusion, once there is one.
     pub fn advance(&mut self, states: u32) -> Option<Conclusion> {
-        if let Some(Stage { opening, shared, search }) = self.stages.front_mut() {
+        if let Some(SearchStart { opening, shared, search }) = self.stages.front_mut() {
             search.advance(states.div_ceil(StandardCheck::STATES_PER_RUN));
             if let Some(Counterexample { events, violation, .. }) = search.counterexample() {
                 return Some(found(opening.clone(), events, violation, Some(*shared)));

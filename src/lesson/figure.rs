@@ -26,11 +26,6 @@ impl Figure {
             Figure::Office => "office".to_owned(),
         }
     }
-
-    /// Parses the content of a `figure` block, such as the output of [`Figure::words`].
-    pub fn of_words(words: &str) -> Option<Self> {
-        parse(Span::within(words, 0..words.len())).ok()
-    }
 }
 
 /// The most nodes that are legible in the lesson panel. The number must be odd: 2f + 1 nodes tolerate f failures.
@@ -56,12 +51,13 @@ pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
 
 #[cfg(test)]
 mod tests {
-    use super::Figure;
+    use super::{Figure, Span, parse};
 
     #[test]
     fn only_odd_sizes_are_read_back() {
         for figure in [Figure::Majorities, Figure::Failures] {
-            let read: Vec<_> = (0..12).filter_map(|nodes| Figure::of_words(&figure(nodes).words())).collect();
+            let read_back = |words: String| parse(Span::within(&words, 0..words.len())).ok();
+            let read: Vec<_> = (0..12).filter_map(|nodes| read_back(figure(nodes).words())).collect();
             assert_eq!(read, [3, 5, 7, 9].map(figure));
         }
     }

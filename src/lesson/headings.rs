@@ -1,6 +1,6 @@
 //! The headings of a lesson, and the anchors by which links refer to them.
 
-use super::{Block, Item, Lesson, Run};
+use super::{Block, Item, Lesson, LessonRun};
 use std::collections::BTreeMap;
 
 /// Names headings in order, as GitHub does: `Phase 1` is `phase-1`, and then `phase-1-1`.
@@ -26,7 +26,7 @@ impl Anchors {
 }
 
 /// Returns the anchor of each heading, with the stop that shows it.
-pub fn headings(lesson: &Lesson, run: &Run) -> Vec<(String, usize)> {
+pub fn headings(lesson: &Lesson, run: &LessonRun) -> Vec<(String, usize)> {
     let mut anchors = Anchors::default();
     let mut found: Vec<_> =
         lesson.intro.iter().filter_map(|block| Some((anchors.of_block(block)?, 0))).collect();

@@ -18,11 +18,11 @@ impl InlineSvg {
     }
 
     pub fn diagram(subject: Subject<'_>, stretch: Stretch) -> Self {
-        Self(svg::inline(&super::board(subject, stretch), &title(subject, Motif::Diagram(stretch))))
+        Self(svg::inline(&super::diagram(subject, stretch), &title(subject, Motif::Diagram(stretch))))
     }
 
     pub fn illustration(figure: &Illustration) -> Self {
-        Self(svg::inline(&figure.drawing, &figure.spoken))
+        Self(svg::inline(&figure.drawing, &figure.description))
     }
 
     pub fn markup(&self) -> &str {
@@ -31,22 +31,21 @@ impl InlineSvg {
 }
 
 /// Pictures of what the page shows, which hides the outcome while a question is open.
-#[cfg(feature = "ui")]
 impl InlineSvg {
     pub fn view(view: &crate::scene::View<'_>, group: &crate::scene::StepGroup<'_>, size: Size) -> Self {
         Self(svg::inline(&super::stage_of(view, group, size), &crate::text::say("region-network", &[])))
     }
 
     /// The shapes of the steps after `settled` are marked, so that the style sheet can animate them.
-    pub fn board(board: &crate::scene::board::Board, settled: usize) -> Self {
-        Self(svg::inline_after(&board.drawing, &crate::text::say("time-diagram", &[]), settled))
+    pub fn animated_diagram(diagram: &crate::scene::diagram::Diagram, settled: usize) -> Self {
+        Self(svg::inline_after(&diagram.drawing, &crate::text::say("time-diagram", &[]), settled))
     }
 
-    /// Draws a board for print, with its answer to *Why?* below it.
-    pub fn explained_board(board: crate::scene::board::Board) -> Self {
-        let drawing = match &board.explanation {
-            Some(text) => super::with_lines(board.drawing, text, crate::scene::Ink::CardText),
-            None => board.drawing,
+    /// Draws a diagram for print, with its answer to *Why?* below it.
+    pub fn explained_diagram(diagram: crate::scene::diagram::Diagram) -> Self {
+        let drawing = match &diagram.explanation {
+            Some(text) => super::with_lines(diagram.drawing, text, crate::scene::Ink::CardText),
+            None => diagram.drawing,
         };
         Self(svg::inline(&drawing, &crate::text::say("time-diagram", &[])))
     }

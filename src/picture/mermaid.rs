@@ -10,7 +10,7 @@ use crate::text::{Notation, grouped, say};
 pub(super) fn mermaid(subject: Subject<'_>, stretch: Stretch, theme: Theme, title: &str) -> String {
     let Subject { history, terms, .. } = subject;
     let notation = Notation { setup: history.world().setup(), terms };
-    let lanes = subject.lanes.on_board(notation.setup).into_iter();
+    let lanes = subject.lanes.on_diagram(notation.setup).into_iter();
     let shown: Vec<NodeId> = lanes.filter_map(|(node, is_shown)| is_shown.then_some(node)).collect();
     let participant = |(index, &node)| format!("participant n{index} as {}", escape(&notation.node(node)));
     let warning = warning(history, terms, stretch.to).map(SequenceLine::SharedNote);

@@ -24,8 +24,8 @@ pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};
 use tikz::Fit;
 
-use crate::scene::board::{self, Board, Story, Window};
 use crate::scene::causes::Why;
+use crate::scene::diagram::{self, Diagram, Story, Window};
 use crate::scene::measurement::{Chart, question};
 use crate::scene::{
     Anchor, Drawing, Grid, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size, StageLayout, StepGroup,
@@ -100,7 +100,7 @@ pub fn export(subject: Subject<'_>, wanted: Wanted) -> String {
         (Motif::Stage(at), Form::Mermaid) => return as_mermaid(Stretch { from: 0, to: at }),
         (Motif::Diagram(stretch), Form::Mermaid) => return as_mermaid(stretch),
         (Motif::Stage(at), _) => stage(subject, at, STAGE_SIZE),
-        (Motif::Diagram(stretch), _) => board(subject, stretch),
+        (Motif::Diagram(stretch), _) => diagram(subject, stretch),
     };
     render(&drawing, wanted, &title)
 }
@@ -126,8 +126,8 @@ pub fn export_explanation(
     history.seek(at);
     let why = why.or_else(|| Why::at_cursor(&history)).filter(|_| form != Form::Mermaid)?;
     let story = Story { why: Some(why), ..Story::new(&history, subject.terms, subject.lanes) };
-    let board = Board::new(&story, Window::new(EXPLANATION_SIZE, board::Form::Full));
-    let drawing = with_lines(board.drawing, &board.explanation?, Ink::CardText);
+    let diagram = Diagram::new(&story, Window::new(EXPLANATION_SIZE, diagram::Form::Full));
+    let drawing = with_lines(diagram.drawing, &diagram.explanation?, Ink::CardText);
     let drawing = with_warning(drawing, warning(&history, subject.terms, at));
     let motif = Motif::Diagram(Stretch { from: 0, to: history.position() });
     Some(render(&drawing, Wanted { motif, form, theme }, &title(subject, motif)))
@@ -205,9 +205,9 @@ fn title(subject: Subject<'_>, motif: Motif) -> String {
     }
 }
 
-fn board(Subject { history, terms, lanes, .. }: Subject<'_>, stretch: Stretch) -> Drawing {
-    let board = Board::figure(&Story::new(history, terms, lanes), stretch);
-    with_warning(board.drawing, warning(history, terms, stretch.to))
+fn diagram(Subject { history, terms, lanes, .. }: Subject<'_>, stretch: Stretch) -> Drawing {
+    let diagram = Diagram::figure(&Story::new(history, terms, lanes), stretch);
+    with_warning(diagram.drawing, warning(history, terms, stretch.to))
 }
 
 /// Draws the curves of a measurement as an SVG file.

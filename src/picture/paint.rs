@@ -2,7 +2,7 @@
 
 use super::Palette;
 use crate::protocol::MessageKind;
-use crate::scene::board::{BoardInk, Glow, Tone};
+use crate::scene::diagram::{DiagramInk, Glow, Tone};
 use crate::scene::typesetting::Weight;
 use crate::scene::{CellState, Emphasis, Ink, Part};
 
@@ -104,7 +104,7 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
         },
         Ink::Wire => stroked("line", 1.5),
         Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
-        Ink::Board(ink) => board_paint(ink),
+        Ink::Diagram(ink) => diagram_paint(ink),
         Ink::Cell { state, value, owner } => cell_paint(state, value, owner),
         Ink::CellText(state) => cell_text(state),
         Ink::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
@@ -166,43 +166,43 @@ fn colour(tone: Tone) -> &'static str {
     }
 }
 
-fn board_paint(ink: BoardInk) -> Paint {
+fn diagram_paint(ink: DiagramInk) -> Paint {
     match ink {
-        BoardInk::Lane => stroked("line", 1.1),
-        BoardInk::LaneDown => Paint { dash: vec![3.0, 4.0], ..stroked("bad", 1.8) },
-        BoardInk::Band => Paint { opacity: 0.16, ..filled("warn") },
-        BoardInk::Lease(tone) => Paint { opacity: 0.45, ..filled(colour(tone)) },
-        BoardInk::Grant(tone) => Paint { opacity: 0.18, ..filled(colour(tone)) },
-        BoardInk::Ungranted(tone) => {
+        DiagramInk::Lane => stroked("line", 1.1),
+        DiagramInk::LaneDown => Paint { dash: vec![3.0, 4.0], ..stroked("bad", 1.8) },
+        DiagramInk::Band => Paint { opacity: 0.16, ..filled("warn") },
+        DiagramInk::Lease(tone) => Paint { opacity: 0.45, ..filled(colour(tone)) },
+        DiagramInk::Grant(tone) => Paint { opacity: 0.18, ..filled(colour(tone)) },
+        DiagramInk::Ungranted(tone) => {
             Paint { dash: vec![2.0, 2.5], opacity: 0.7, ..stroked(colour(tone), 0.8) }
         }
-        BoardInk::Request(tone) => stroked(colour(tone), 1.5),
-        BoardInk::Reply(tone) | BoardInk::Divider(tone) => {
+        DiagramInk::Request(tone) => stroked(colour(tone), 1.5),
+        DiagramInk::Reply(tone) | DiagramInk::Divider(tone) => {
             Paint { opacity: 0.65, ..stroked(colour(tone), 0.9) }
         }
-        BoardInk::InFlight(tone) => Paint { dash: vec![2.5, 3.0], ..stroked(colour(tone), 1.3) },
-        BoardInk::Held(tone) => Paint { dash: vec![1.2, 5.0], ..stroked(colour(tone), 3.5) },
-        BoardInk::Lost(tone) => stroked(colour(tone), 2.0),
-        BoardInk::Sign(tone) => stroked(colour(tone), 1.7),
-        BoardInk::Fill(tone) => filled(colour(tone)),
-        BoardInk::Frame(tone) | BoardInk::Promise(tone) => framed(colour(tone), 1.2),
-        BoardInk::Accepted { owner: ballot, value: slot } => {
+        DiagramInk::InFlight(tone) => Paint { dash: vec![2.5, 3.0], ..stroked(colour(tone), 1.3) },
+        DiagramInk::Held(tone) => Paint { dash: vec![1.2, 5.0], ..stroked(colour(tone), 3.5) },
+        DiagramInk::Lost(tone) => stroked(colour(tone), 2.0),
+        DiagramInk::Sign(tone) => stroked(colour(tone), 1.7),
+        DiagramInk::Fill(tone) => filled(colour(tone)),
+        DiagramInk::Frame(tone) | DiagramInk::Promise(tone) => framed(colour(tone), 1.2),
+        DiagramInk::Accepted { owner: ballot, value: slot } => {
             Paint { fill: Some(value(slot)), ..stroked(owner(ballot), 1.2) }
         }
-        BoardInk::Result(slot) => filled(value(slot)),
-        BoardInk::Waiting => Paint { dash: vec![4.0, 3.0], ..framed("muted", 1.2) },
-        BoardInk::Thread(Glow::Step) => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
-        BoardInk::Thread(Glow::Violation) => Paint { opacity: 0.25, ..stroked("bad", 9.0) },
-        BoardInk::Thread(Glow::Repair) => Paint { opacity: 0.3, ..stroked("ok", 9.0) },
-        BoardInk::Omission | BoardInk::Plate => filled("bg"),
-        BoardInk::Stem(tone) => Paint { opacity: 0.3, ..stroked(colour(tone), 3.0) },
-        BoardInk::Refusal | BoardInk::Timer => framed("ink", 1.2),
-        BoardInk::Crash => filled("bad"),
-        BoardInk::Restart => framed("ok", 1.2),
-        BoardInk::Ghost | BoardInk::Uncounted => Paint { dash: vec![3.0, 3.0], ..framed("muted", 1.2) },
-        BoardInk::Chosen(tone) => stroked(colour(tone), 1.3),
-        BoardInk::ChosenArea(tone) => Paint { opacity: 0.16, ..filled(colour(tone)) },
-        BoardInk::State => framed("line", 1.1),
-        BoardInk::Label(tone, weight) => prose(colour(tone), 13.0, weight == Weight::Bold),
+        DiagramInk::Result(slot) => filled(value(slot)),
+        DiagramInk::Waiting => Paint { dash: vec![4.0, 3.0], ..framed("muted", 1.2) },
+        DiagramInk::Thread(Glow::Step) => Paint { opacity: 0.35, ..stroked(VALUES[0], 9.0) },
+        DiagramInk::Thread(Glow::Violation) => Paint { opacity: 0.25, ..stroked("bad", 9.0) },
+        DiagramInk::Thread(Glow::Repair) => Paint { opacity: 0.3, ..stroked("ok", 9.0) },
+        DiagramInk::Omission | DiagramInk::Plate => filled("bg"),
+        DiagramInk::Stem(tone) => Paint { opacity: 0.3, ..stroked(colour(tone), 3.0) },
+        DiagramInk::Refusal | DiagramInk::Timer => framed("ink", 1.2),
+        DiagramInk::Crash => filled("bad"),
+        DiagramInk::Restart => framed("ok", 1.2),
+        DiagramInk::Ghost | DiagramInk::Uncounted => Paint { dash: vec![3.0, 3.0], ..framed("muted", 1.2) },
+        DiagramInk::Chosen(tone) => stroked(colour(tone), 1.3),
+        DiagramInk::ChosenArea(tone) => Paint { opacity: 0.16, ..filled(colour(tone)) },
+        DiagramInk::State => framed("line", 1.1),
+        DiagramInk::Label(tone, weight) => prose(colour(tone), 13.0, weight == Weight::Bold),
     }
 }

@@ -222,7 +222,7 @@ impl Pen {
         if opacity < 1.0 {
             style.push(attribute("opacity", &number(opacity)));
         }
-        if let (Ink::Board(ink), true) = (part.ink, self.is_inline) {
+        if let (Ink::Diagram(ink), true) = (part.ink, self.is_inline) {
             style.push(attribute("data-ink", ink.into()));
             style.extend(part.is_unknown.then(|| attribute("data-unknown", "true")));
             if part.rest.is_some_and(|step| step > self.settled) {

@@ -61,7 +61,7 @@ impl Node {
     }
 
     /// The action that the node would take unprompted, if any: a follow-up action or its first prepare.
-    pub fn wish(&self, setup: &Setup, me: NodeId) -> Option<Act> {
+    pub fn next_action(&self, setup: &Setup, me: NodeId) -> Option<Act> {
         // This runs for every event, so avoid listing all actions when only one is a candidate.
         with_context!(self, setup, me, |node, context| match node.phase() {
             Phase::Idle => node.acts(context).first().copied(),

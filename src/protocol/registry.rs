@@ -30,7 +30,6 @@ protocols! {
 
 impl Setup {
     /// The protocols that the sandbox's menu lists first.
-    #[cfg(feature = "ui")]
     pub(crate) const MAIN_KEYS: [&'static str; 5] =
         ["synod", ladder::textbook::KEY, raft::KEY, "pmmc", "two-phase-commit"];
 

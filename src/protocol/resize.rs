@@ -25,9 +25,9 @@ impl Setup {
         let value = if old.parse::<u8>().is_ok() {
             count.to_string()
         } else {
-            let mut wishes = Member::parse_list(&old).ok()?.into_iter().map(|member| member.wants);
+            let mut conditions = Member::parse_list(&old).ok()?.into_iter().map(|member| member.wants);
             let members: Vec<Member> =
-                names.into_iter().map(|name| Member { name, wants: wishes.next().flatten() }).collect();
+                names.into_iter().map(|name| Member { name, wants: conditions.next().flatten() }).collect();
             Member::write_list(&members)
         };
         let mut setup = self.clone();

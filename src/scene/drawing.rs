@@ -125,7 +125,7 @@ pub enum Ink {
     WireCut,
     /// A part of the diagram.
     #[from]
-    Board(super::board::BoardInk),
+    Diagram(super::diagram::DiagramInk),
     /// A cell of a grid, with the palette indices of its value and of its row's owner.
     Cell { state: CellState, value: usize, owner: Option<usize> },
     /// The text in a cell.

@@ -83,5 +83,5 @@ pub(crate) fn crash_summary(view: &super::View<'_>, before: &World, node: NodeId
     let describe = |fields: Vec<String>| {
         Arg::from(if fields.is_empty() { view.terms.nothing() } else { fields.join(", ") })
     };
-    say("diagram-crash", &[("kept", describe(kept)), ("lost", describe(lost))])
+    say("crash-kept-and-lost", &[("kept", describe(kept)), ("lost", describe(lost))])
 }

@@ -15,7 +15,7 @@ pub struct Illustration {
     /// The figure's shapes.
     pub drawing: Drawing,
     /// The description for screen readers.
-    pub spoken: String,
+    pub description: String,
 }
 
 /// The figure width, which fits the narrowest lesson panel.
@@ -29,8 +29,8 @@ pub fn majorities(nodes: u32) -> Illustration {
     row.bands(&mut pen, labels);
     (0..nodes).for_each(|node| row.node(&mut pen, node));
     row.intersection(&mut pen, &say("figure-meet", &[]));
-    let spoken = say("figure-majorities-spoken", &row.args());
-    Illustration { drawing: pen.finish(130.0), spoken }
+    let description = say("figure-majorities-description", &row.args());
+    Illustration { drawing: pen.finish(130.0), description }
 }
 
 /// Draws a majority that has accepted a value, the maximum number of failures, and the surviving node that still has
@@ -49,8 +49,8 @@ pub fn failures(nodes: u32) -> Illustration {
         }
     }
     row.intersection(&mut pen, &say("figure-remembers", &[]));
-    let spoken = say("figure-failures-spoken", &row.args());
-    Illustration { drawing: pen.finish(130.0), spoken }
+    let description = say("figure-failures-description", &row.args());
+    Illustration { drawing: pen.finish(130.0), description }
 }
 
 /// The y coordinates of the nodes and of the labels below them.
@@ -155,8 +155,8 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
         pen.arrow(kind, name(kind), from, to, 50.0 + 30.0 * count(row));
     }
     let names = |role| Arg::from(notation.nodes(setup.with_role(role)));
-    let mut spoken = say(
-        "figure-roles-spoken",
+    let mut description = say(
+        "figure-roles-description",
         &[
             ("proposers", names(Role::Proposer)),
             ("acceptors", names(Role::Acceptor)),
@@ -172,9 +172,9 @@ pub fn roles(notation: &Notation<'_>) -> Illustration {
         pen.arrow(kind, name(kind), from, learners, y);
         height = height.max(y + 10.0);
         let args = [("learners", names(Role::Learner)), ("told", name(kind).into())];
-        spoken = format!("{spoken} {}", say(&format!("figure-roles-{}", kind.key()), &args));
+        description = format!("{description} {}", say(&format!("figure-roles-{}", kind.key()), &args));
     }
-    Illustration { drawing: pen.finish(height), spoken }
+    Illustration { drawing: pen.finish(height), description }
 }
 
 /// Returns the longest form of a node's name that fits its card.

@@ -25,7 +25,7 @@ impl Lanes {
 
     /// Like [`Lanes::all`], but unless the user has chosen an order, rivals face each other across the acceptors, and
     /// clients across the servers.
-    pub(crate) fn on_board(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
+    pub(crate) fn on_diagram(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
         let mut lanes = self.all(setup);
         if self.order.is_empty() {
             lanes.sort_by_key(|&(node, _)| setup.role(node) != Role::Client);
@@ -38,9 +38,12 @@ impl Lanes {
         lanes
     }
 
-    /// Returns the lanes with the board's order as the chosen one.
-    pub(crate) fn in_board_order(&self, setup: &Setup) -> Self {
-        Lanes { order: self.on_board(setup).into_iter().map(|(node, _)| node).collect(), hidden: self.hidden }
+    /// Returns the lanes with the diagram's order as the chosen one.
+    pub(crate) fn in_diagram_order(&self, setup: &Setup) -> Self {
+        Lanes {
+            order: self.on_diagram(setup).into_iter().map(|(node, _)| node).collect(),
+            hidden: self.hidden,
+        }
     }
 
     /// Returns the hidden nodes.
@@ -83,7 +86,7 @@ impl Lanes {
         let lane = |(node, is_shown): (NodeId, bool)| {
             [if is_shown { "" } else { "-" }, &node.index().to_string()].concat()
         };
-        self.on_board(setup).into_iter().map(lane).collect::<Vec<_>>().join(",")
+        self.on_diagram(setup).into_iter().map(lane).collect::<Vec<_>>().join(",")
     }
 
     /// Parses the output of [`Lanes::write`].

@@ -1,6 +1,6 @@
 //! The view model: the layout, labels and narration of a moment, as plain data. `ui/` only renders it.
 
-pub mod board;
+pub mod diagram;
 pub mod causes;
 pub(crate) mod alignment;
 mod colours;
@@ -34,7 +34,6 @@ pub(crate) use controls::rounds::round_with;
 pub use controls::rounds::{Round, has_routine_steps, rounds};
 pub use controls::timeline::arrival_owner;
 pub use controls::timeline::{Flag, Fork, Tick, Timeline, flag_words, timeline};
-#[cfg(feature = "ui")]
 pub(crate) use controls::timing::Slider;
 pub use drawing::{Anchor, Drawing, Ink, Part, Shape};
 pub use fields::FieldRow;
@@ -43,7 +42,7 @@ pub use lanes::{Lanes, Stretch};
 pub(crate) use motion::flow::{FRAME_MS, Flow, Micros, pace};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
-pub use narration::{event_words, invitation, rule_name, spoken};
+pub use narration::{description, event_words, invitation, rule_name};
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub use panels::caveats::clock_assumption;
 pub(crate) use panels::caveats::early_expiry_notice;
@@ -52,7 +51,6 @@ pub use panels::caveats::unsafe_rules;
 pub(crate) use panels::caveats::violation_cause;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
-#[cfg(feature = "ui")]
 pub(crate) use panels::costs::has_costs;
 pub use panels::knowledge::Knowledge;
 pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};
@@ -81,7 +79,7 @@ pub use stage::place::{Point, Rect, bounded};
 pub use stage::popover::beside;
 pub use stage::refusals::{RefusalTag, Severity};
 pub use stage::reports::ReportLine;
-pub use stage::route::Route;
+pub use stage::route::Curve;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};

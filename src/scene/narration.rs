@@ -135,12 +135,12 @@ fn packet_args(notation: &Notation<'_>, packet: &Packet) -> [(&'static str, Arg)
 
 /// Describes an in-flight message in a sentence: its content, sender and receiver, and whether it is a duplicate or
 /// held.
-pub(super) fn message_spoken(notation: &Notation<'_>, packet: &Packet) -> String {
+pub(super) fn describe_message(notation: &Notation<'_>, packet: &Packet) -> String {
     let yes_no = |condition: bool| Arg::from(if condition { "yes" } else { "no" });
     let [message, from, to] = packet_args(notation, packet);
     let args =
         [message, from, to, ("copy", yes_no(packet.copy_of.is_some())), ("held", yes_no(packet.is_held))];
-    say("message-spoken", &args)
+    say("message-description", &args)
 }
 
 fn groups_text(notation: &Notation<'_>, groups: &[NodeSet]) -> String {
@@ -150,7 +150,7 @@ fn groups_text(notation: &Notation<'_>, groups: &[NodeSet]) -> String {
 }
 
 /// Describes the last step in full sentences, for the live region and the inspector.
-pub fn spoken(view: &View<'_>) -> String {
+pub fn description(view: &View<'_>) -> String {
     let Some(step) = view.step else {
         return say("step-start", &[]);
     };

@@ -49,12 +49,12 @@ pub fn state_machines(view: &View<'_>) -> Illustration {
     }
     let describe = |&server: &NodeId| {
         let args = [("node", view.notation().node(server).into()), ("state", state(view, server).into())];
-        say("figure-machine-spoken", &args)
+        say("figure-machine-description", &args)
     };
-    let spoken: Vec<String> =
-        [say("figure-machines-spoken", &[])].into_iter().chain(servers.iter().map(describe)).collect();
+    let description: Vec<String> =
+        [say("figure-machines-description", &[])].into_iter().chain(servers.iter().map(describe)).collect();
     let rows = servers.len().max(clients.len());
-    Illustration { drawing: pen.finish(TOP + PITCH * count(rows)), spoken: spoken.join(" ") }
+    Illustration { drawing: pen.finish(TOP + PITCH * count(rows)), description: description.join(" ") }
 }
 
 fn draw_server(pen: &mut Pen, view: &View<'_>, server: NodeId, y: f32) {

@@ -31,7 +31,7 @@ pub use file::lint::ignored_settings;
 pub use file::schema::BadMember;
 pub(crate) use file::schema::{read_event, write_event};
 pub use file::{EVENTS_MAX, FILE_MAX, FileError, MOMENT_NAME_MAX, NAMES_MAX, parse_file, write_file};
-pub use link::base64::{Signs, decode, encode};
+pub use link::base64::{Alphabet, decode, encode};
 pub use link::consequences::OWN;
 pub(crate) use link::consequences::link_consequences;
 pub use link::lesson::{OWN_LINK, OwnPlace, parse_own_link, write_own_link};

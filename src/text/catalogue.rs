@@ -62,12 +62,12 @@ pub fn keys() -> Vec<String> {
 }
 
 /// The messages of one language.
-pub(super) struct Catalogue {
+pub(super) struct Messages {
     bundle: FluentBundle<FluentResource>,
     is_rtl: bool,
 }
 
-impl Catalogue {
+impl Messages {
     pub(super) fn new(tag: &str, messages: &str) -> Self {
         let mut bundle =
             FluentBundle::new(vec![tag.parse().expect("a language's folder is named by its tag")]);
@@ -81,7 +81,7 @@ impl Catalogue {
             FluentValue::Number(number) => Some(grouped(number.value as u64)),
             _ => None,
         }));
-        let mut catalogue = Catalogue { bundle, is_rtl: false };
+        let mut catalogue = Messages { bundle, is_rtl: false };
         catalogue.is_rtl = catalogue.format("language-direction", None, &[]).as_deref() == Some("rtl");
         catalogue.bundle.set_use_isolating(catalogue.is_rtl);
         catalogue
@@ -139,14 +139,14 @@ mod tests {
             ("rtl", "(8,A)", "a \u{2068}(8,A)\u{2069}"),
         ] {
             let catalogue =
-                Catalogue::new("he", &format!("language-direction = {direction}\nkey = a {{ $x }}"));
+                Messages::new("he", &format!("language-direction = {direction}\nkey = a {{ $x }}"));
             assert_eq!(catalogue.format("key", None, &[("x", value.into())]).as_deref(), Some(expected));
         }
     }
 
     #[test]
     fn numbers_select_a_plural_form_and_are_grouped() {
-        let catalogue = Catalogue::new("en", "key = { $n ->\n [one] one step\n *[other] { $n } steps\n }");
+        let catalogue = Messages::new("en", "key = { $n ->\n [one] one step\n *[other] { $n } steps\n }");
         let steps =
             |count: u32| catalogue.format("key", None, &[("n", count.into())]).expect("the message exists");
         assert_eq!([steps(1), steps(12_345)], ["one step", "12,345 steps"]);

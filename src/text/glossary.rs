@@ -2,7 +2,7 @@
 //! inflected forms. This module splits a text at those forms so that the page can link them.
 
 use super::catalogue::{attribute, has, say};
-use super::language::{in_english, spoken};
+use super::language::{current_language, in_english};
 use crate::protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};
 
@@ -42,11 +42,11 @@ thread_local! {
 /// Returns the glossary of the current language.
 fn glossary() -> &'static Glossary {
     CACHE.with_borrow_mut(|cache| {
-        if let Some((_, glossary)) = cache.iter().find(|(language, _)| *language == spoken()) {
+        if let Some((_, glossary)) = cache.iter().find(|(language, _)| *language == current_language()) {
             return *glossary;
         }
         let glossary: &'static Glossary = Box::leak(Box::new(Glossary::read()));
-        cache.push((spoken(), glossary));
+        cache.push((current_language(), glossary));
         glossary
     })
 }

@@ -2,7 +2,7 @@
 
 use super::say;
 use crate::protocol::errata::Erratum;
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::protocol::{NodeState, Phase, Role, Setup, Timer};
 
 /// A type whose every value has a message in the catalogue.
@@ -36,7 +36,7 @@ labels! {
     NodeState => "state-{}",
     Phase => "phase-{}",
     Role => "role-{}",
-    Stage => "lab-stage-{}",
+    LabStage => "lab-stage-{}",
     Timer => "timer-{}",
 }
 

@@ -1,6 +1,6 @@
 //! The embedded languages. Each thread has one current language, so callers of [`say`] never name it.
 
-use super::catalogue::{Catalogue, say};
+use super::catalogue::{Messages, say};
 use std::cell::{Cell, OnceCell};
 
 /// A language of the interface.
@@ -30,7 +30,7 @@ pub(crate) static SOURCES: &[Source] = include!(concat!(env!("OUT_DIR"), "/langu
 
 thread_local! {
     /// One catalogue for each of [`SOURCES`], parsed on first use.
-    static CATALOGUES: Vec<OnceCell<Catalogue>> = SOURCES.iter().map(|_| OnceCell::new()).collect();
+    static CATALOGUES: Vec<OnceCell<Messages>> = SOURCES.iter().map(|_| OnceCell::new()).collect();
     /// The position of the current language in [`SOURCES`].
     static CURRENT: Cell<usize> = const { Cell::new(0) };
 }
@@ -41,12 +41,12 @@ pub fn languages() -> impl Iterator<Item = Language> {
 }
 
 /// Sets the current language. Returns false, and changes nothing, if the tag is unknown.
-pub fn speak(tag: &str) -> bool {
+pub fn set_language(tag: &str) -> bool {
     SOURCES.iter().position(|source| source.tag == tag).inspect(|&found| CURRENT.set(found)).is_some()
 }
 
 /// The tag of the current language.
-pub fn spoken() -> &'static str {
+pub fn current_language() -> &'static str {
     SOURCES[CURRENT.get()].tag
 }
 
@@ -63,17 +63,17 @@ pub fn in_english<T>(act: impl FnOnce() -> T) -> T {
 /// Runs a function in a language, and then returns to the current one.
 pub(crate) fn in_language<T>(tag: &str, act: impl FnOnce() -> T) -> T {
     let current = CURRENT.get();
-    speak(tag);
+    set_language(tag);
     let result = act();
     CURRENT.set(current);
     result
 }
 
 /// Runs a lookup in the current language, falling back to English.
-pub(super) fn with_catalogues<T>(find: impl Fn(&Catalogue) -> Option<T>) -> Option<T> {
+pub(super) fn with_catalogues<T>(find: impl Fn(&Messages) -> Option<T>) -> Option<T> {
     CATALOGUES.with(|catalogues| {
         [CURRENT.get(), 0].into_iter().find_map(|at| {
-            find(catalogues[at].get_or_init(|| Catalogue::new(SOURCES[at].tag, SOURCES[at].messages)))
+            find(catalogues[at].get_or_init(|| Messages::new(SOURCES[at].tag, SOURCES[at].messages)))
         })
     })
 }

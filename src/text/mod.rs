@@ -29,7 +29,8 @@ pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
 pub(crate) use label::{Label, labels, plural_role};
 pub use language::{
-    ENGLISH, Language, direction, grouped, in_english, languages, phrase, speak, spoken, tenths,
+    ENGLISH, Language, current_language, direction, grouped, in_english, languages, phrase, set_language,
+    tenths,
 };
 pub(crate) use language::{in_language, milliseconds, time_number};
 pub(crate) use notation::pair;

@@ -4,7 +4,7 @@ use super::breaking::BreakingJob;
 use super::check::SearchJob;
 use super::lab::LabJob;
 use super::measure::MeasurementJob;
-use super::{Job, Picture, Reply, Task, Writing, apply_locale, read_run, write_reply};
+use super::{Job, Picture, Reply, WorkerRequest, Writing, apply_locale, read_run, write_reply};
 use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
 use crate::scene::Lanes;
 use crate::share::{
@@ -29,16 +29,18 @@ pub fn begin(request: &str) -> Begun {
     if apply_locale(request) {
         return Begun::Answered(None);
     }
-    let (id, job) = match Task::parse(request) {
-        Some((id, Some(Task::StandardCheck(run)))) => {
+    let (id, job) = match WorkerRequest::parse(request) {
+        Some((id, Some(WorkerRequest::StandardCheck(run)))) => {
             (id, SearchJob::begin_standard(id, run).map(Job::search))
         }
-        Some((id, Some(Task::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
-        Some((id, Some(Task::Measure(code)))) => (id, MeasurementJob::begin(id, code).map(Job::measurement)),
-        Some((id, Some(Task::Break(plan, replay)))) => {
+        Some((id, Some(WorkerRequest::CodeCheck(run)))) => (id, LabJob::begin(id, run).map(Job::lab)),
+        Some((id, Some(WorkerRequest::Measure(code)))) => {
+            (id, MeasurementJob::begin(id, code).map(Job::measurement))
+        }
+        Some((id, Some(WorkerRequest::Break(plan, replay)))) => {
             (id, BreakingJob::begin(id, plan, replay).map(Job::breaking))
         }
-        Some((id, Some(Task::Check(check)))) => (id, SearchJob::begin(id, &check).map(Job::search)),
+        Some((id, Some(WorkerRequest::Check(check)))) => (id, SearchJob::begin(id, &check).map(Job::search)),
         _ => return Begun::Answered(answer(request)),
     };
     match job {
@@ -50,7 +52,7 @@ pub fn begin(request: &str) -> Begun {
 /// Answers a request that needs no job. Returns `None` if the request has no readable id. A request with an unexpected
 /// body is reported as coming from another build.
 pub fn answer(request: &str) -> Option<String> {
-    let (id, task) = Task::parse(request)?;
+    let (id, task) = WorkerRequest::parse(request)?;
     let done = task.ok_or_else(|| say("problem-tools-other", &[])).and_then(|task| perform(&task));
     Some(match done {
         Ok(text) => write_reply(Reply::Done(id, &text)),
@@ -59,11 +61,11 @@ pub fn answer(request: &str) -> Option<String> {
 }
 
 /// Performs a request. Returns the resulting text or an error message.
-fn perform(task: &Task<'_>) -> Result<String, String> {
+fn perform(task: &WorkerRequest<'_>) -> Result<String, String> {
     match task {
         // A text that is too long for a QR code gets an empty reply.
-        Task::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
-        Task::Write(writing, run) => {
+        WorkerRequest::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
+        WorkerRequest::Write(writing, run) => {
             let run = &unpack(run)?;
             Ok(match writing {
                 Writing::File => write_file(run),
@@ -76,20 +78,24 @@ fn perform(task: &Task<'_>) -> Result<String, String> {
                 Writing::Tlc(file) => file.text_for(&run.setup),
             })
         }
-        Task::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
-        Task::DrawGrid(picture, at) => draw(picture, |subject, wanted| {
+        WorkerRequest::Draw(picture) => draw(picture, |subject, wanted| Ok(export(subject, wanted))),
+        WorkerRequest::DrawGrid(picture, at) => draw(picture, |subject, wanted| {
             export_grid(subject, *at, wanted.form, wanted.theme).ok_or_else(|| say("export-no-grid", &[]))
         }),
-        Task::DrawExplanation(picture, at, why) => draw(picture, |subject, wanted| {
+        WorkerRequest::DrawExplanation(picture, at, why) => draw(picture, |subject, wanted| {
             export_explanation(subject, *at, Some(*why), wanted.form, wanted.theme)
                 .ok_or_else(|| say("problem-tools-other", &[]))
         }),
-        Task::Calls(calls) => super::lab::answer_calls(calls),
+        WorkerRequest::Calls(calls) => super::lab::answer_calls(calls),
         // Checks run as jobs, which `begin` starts.
-        Task::Check(_) | Task::StandardCheck(_) | Task::CodeCheck(_) | Task::Measure(_) | Task::Break(..) => {
-            Err(say("problem-tools-other", &[]))
+        WorkerRequest::Check(_)
+        | WorkerRequest::StandardCheck(_)
+        | WorkerRequest::CodeCheck(_)
+        | WorkerRequest::Measure(_)
+        | WorkerRequest::Break(..) => Err(say("problem-tools-other", &[])),
+        WorkerRequest::Open(text) => {
+            read_run(text).map(|run| write_packed(&run)).map_err(|error| error.words())
         }
-        Task::Open(text) => read_run(text).map(|run| write_packed(&run)).map_err(|error| error.words()),
     }
 }
 

@@ -5,7 +5,7 @@ use super::frame;
 use crate::check::spec::TlcFile;
 use crate::picture::Wanted;
 use crate::scene::causes::Why;
-use crate::text::{speak, spoken};
+use crate::text::{current_language, set_language};
 use serde::{Deserialize, Serialize};
 
 /// The version that the worker reports when it is ready.
@@ -13,7 +13,7 @@ pub const BUILD: &str = env!("CARGO_PKG_VERSION");
 
 /// A request from the page to the worker.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Task<'a> {
+pub enum WorkerRequest<'a> {
     /// Generates the QR code of a text.
     Code(&'a str),
     /// Exports a packed run in the given format.
@@ -125,27 +125,29 @@ struct SetLanguage {
     tag: String,
 }
 
-impl<'a> Task<'a> {
+impl<'a> WorkerRequest<'a> {
     /// Encodes the task. The reply repeats its `id`.
     pub fn write(&self, id: u32) -> String {
         let drawing = |picture: &Picture<'a>| {
             [picture.lanes, picture.title.lines().next().unwrap_or_default(), picture.run]
         };
         let (kind, texts): (_, &[&str]) = match *self {
-            Task::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
-            Task::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
-            Task::Calls(calls) => (RequestKind::Calls, &[calls]),
-            Task::Measure(code) => (RequestKind::Measure, &[code]),
-            Task::Break(plan, replay) => (RequestKind::Break(plan), &[replay]),
-            Task::DrawGrid(ref picture, at) => (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture)),
-            Task::DrawExplanation(ref picture, at, why) => {
+            WorkerRequest::StandardCheck(run) => (RequestKind::StandardCheck, &[run]),
+            WorkerRequest::CodeCheck(run) => (RequestKind::CodeCheck, &[run]),
+            WorkerRequest::Calls(calls) => (RequestKind::Calls, &[calls]),
+            WorkerRequest::Measure(code) => (RequestKind::Measure, &[code]),
+            WorkerRequest::Break(plan, replay) => (RequestKind::Break(plan), &[replay]),
+            WorkerRequest::DrawGrid(ref picture, at) => {
+                (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture))
+            }
+            WorkerRequest::DrawExplanation(ref picture, at, why) => {
                 (RequestKind::DrawExplanation(picture.wanted, at, why), &drawing(picture))
             }
-            Task::Code(text) => (RequestKind::Code, &[text]),
-            Task::Open(text) => (RequestKind::Open, &[text]),
-            Task::Write(writing, run) => (RequestKind::Write(writing), &[run]),
-            Task::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
-            Task::Check(Check { at, is_hint, bounds, goals, run }) => {
+            WorkerRequest::Code(text) => (RequestKind::Code, &[text]),
+            WorkerRequest::Open(text) => (RequestKind::Open, &[text]),
+            WorkerRequest::Write(writing, run) => (RequestKind::Write(writing), &[run]),
+            WorkerRequest::Draw(ref picture) => (RequestKind::Draw(picture.wanted), &drawing(picture)),
+            WorkerRequest::Check(Check { at, is_hint, bounds, goals, run }) => {
                 (RequestKind::Check { at, is_hint }, &[bounds, goals, run])
             }
         };
@@ -156,25 +158,25 @@ impl<'a> Task<'a> {
     pub fn parse(message: &'a str) -> Option<(u32, Option<Self>)> {
         let ((id, kind), texts) = frame::parse(message)?;
         let task = match (kind, &texts[..]) {
-            (RequestKind::StandardCheck, [run]) => Task::StandardCheck(run),
-            (RequestKind::CodeCheck, [run]) => Task::CodeCheck(run),
-            (RequestKind::Calls, [calls]) => Task::Calls(calls),
-            (RequestKind::Measure, [code]) => Task::Measure(code),
-            (RequestKind::Break(plan), [replay]) => Task::Break(plan, replay),
+            (RequestKind::StandardCheck, [run]) => WorkerRequest::StandardCheck(run),
+            (RequestKind::CodeCheck, [run]) => WorkerRequest::CodeCheck(run),
+            (RequestKind::Calls, [calls]) => WorkerRequest::Calls(calls),
+            (RequestKind::Measure, [code]) => WorkerRequest::Measure(code),
+            (RequestKind::Break(plan), [replay]) => WorkerRequest::Break(plan, replay),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
-                Task::DrawGrid(Picture { wanted, lanes, title, run }, at)
+                WorkerRequest::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }
             (RequestKind::DrawExplanation(wanted, at, why), [lanes, title, run]) => {
-                Task::DrawExplanation(Picture { wanted, lanes, title, run }, at, why)
+                WorkerRequest::DrawExplanation(Picture { wanted, lanes, title, run }, at, why)
             }
-            (RequestKind::Code, [text]) => Task::Code(text),
-            (RequestKind::Open, [text]) => Task::Open(text),
-            (RequestKind::Write(writing), [run]) => Task::Write(writing, run),
+            (RequestKind::Code, [text]) => WorkerRequest::Code(text),
+            (RequestKind::Open, [text]) => WorkerRequest::Open(text),
+            (RequestKind::Write(writing), [run]) => WorkerRequest::Write(writing, run),
             (RequestKind::Draw(wanted), [lanes, title, run]) => {
-                Task::Draw(Picture { wanted, lanes, title, run })
+                WorkerRequest::Draw(Picture { wanted, lanes, title, run })
             }
             (RequestKind::Check { at, is_hint }, [bounds, goals, run]) => {
-                Task::Check(Check { at, is_hint, bounds, goals, run })
+                WorkerRequest::Check(Check { at, is_hint, bounds, goals, run })
             }
             _ => return Some((id, None)),
         };
@@ -184,12 +186,12 @@ impl<'a> Task<'a> {
 
 /// Encodes a request to switch to the current language.
 pub fn write_locale() -> String {
-    frame::write(&SetLanguage { tag: spoken().to_owned() }, &[])
+    frame::write(&SetLanguage { tag: current_language().to_owned() }, &[])
 }
 
 /// Switches the language if the request came from [`write_locale`].
 pub fn apply_locale(request: &str) -> bool {
-    frame::parse(request).is_some_and(|(SetLanguage { tag }, _)| speak(&tag))
+    frame::parse(request).is_some_and(|(SetLanguage { tag }, _)| set_language(&tag))
 }
 
 /// Encodes a reply.

@@ -20,7 +20,8 @@ pub use check::words as words_of_bounds;
 pub use drafts::without_errors;
 pub use job::Job;
 pub use message::{
-    BUILD, Check, Picture, Reply, Task, Writing, apply_locale, parse_reply, write_locale, write_reply,
+    BUILD, Check, Picture, Reply, WorkerRequest, Writing, apply_locale, parse_reply, write_locale,
+    write_reply,
 };
 pub use reading::{Unreadable, read_run};
 pub use report::{Sample, SearchReport, SearchState};

@@ -47,7 +47,7 @@ use crate::app::{
 use crate::protocol::script::HAS_INTERPRETER;
 use crate::scene::causes::Why;
 use crate::sim::Restrictions;
-use crate::text::spoken;
+use crate::text::current_language;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -90,7 +90,7 @@ fn Shell(props: &ShellProps) -> Html {
     });
     let state = &store.0;
     let theme = state.progress.theme;
-    use_effect_with((theme, title(state), spoken()), |(theme, title, _)| {
+    use_effect_with((theme, title(state), current_language()), |(theme, title, _)| {
         document::update_document(*theme, title);
     });
     use_effect_with(state.locale, |locale| {
@@ -116,7 +116,7 @@ fn Shell(props: &ShellProps) -> Html {
     let state: &Store = &store;
     let screen = html! {
         <ContextProvider<Dispatch> context={dispatch.clone()}>
-            <ContextProvider<Language> context={Language(spoken())}>
+            <ContextProvider<Language> context={Language(current_language())}>
                 if !shows_presentation(state) && !state.is_asking_what_if() {
                     <Banner ..BannerProps::of(state) />
                 }
@@ -236,7 +236,7 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
 
 #[component]
 fn Announcements(StateProps { state }: &StateProps) -> Html {
-    html! { <LiveRegion announcements={state.aloud()} /> }
+    html! { <LiveRegion announcements={state.announcements()} /> }
 }
 
 /// Renders the open dialog, if any.

@@ -60,10 +60,10 @@ pub fn trail(state: &AppState) -> Vec<String> {
         Page::Section(Section::Front) => Vec::new(),
         Page::Section(section) => vec![section.title()],
         Page::Lesson(page) => {
-            let lesson = &page.course.lesson;
+            let lesson = &page.played.lesson;
             let deck = lesson.deck.filter(|_| !site_catalogue().is_in_course(&lesson.slug));
             let deck = deck.map(|deck| deck.title.to_owned());
-            deck.into_iter().chain([page.course.title(site_catalogue()).to_owned()]).collect()
+            deck.into_iter().chain([page.played.title(site_catalogue()).to_owned()]).collect()
         }
         Page::Sandbox(_) if let Some(question) = state.what_if.title() => vec![question],
         Page::Sandbox(_) if state.page.is_lab() => state.lab.trail(&state.page).unwrap_or_default(),

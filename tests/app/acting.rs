@@ -3,8 +3,8 @@
 use crate::common::seeds;
 use crate::common::student::at;
 use paxoscope::app::{
-    AppState, ClockAction, Fate, KeyHint, KeyPress, Playback, PresentationAction, Simulation, ViewChange,
-    commands, hint_for, request_for,
+    AppState, ClockAction, KeyHint, KeyPress, MessageAction, Playback, PresentationAction, Simulation,
+    ViewChange, commands, hint_for, request_for,
 };
 use paxoscope::protocol::{NodeId, Role, Setup};
 use paxoscope::scene::{GridWindow, Target, Verb, grid_beside_stage, node_panel};
@@ -80,7 +80,7 @@ fn playback_waits_at_the_menu_of_a_message_and_goes_on_after_a_drop() {
         state.handle(Simulation::Act(Verb::Drop, None));
         assert!(is_playing(&state) && !state.waits_for_menu(), "{address}");
         let id = oldest(&mut state);
-        state.handle(Simulation::Messages(Fate::Drop, vec![id]));
+        state.handle(Simulation::Messages(MessageAction::Drop, vec![id]));
         assert!(is_playing(&state), "{address}");
         let id = oldest(&mut state);
         state.handle(Simulation::Do(Event::Deliver(id)));
@@ -181,7 +181,7 @@ fn captions_lead_with_a_choice_and_the_inspector_has_no_brackets() {
             let chosen = world(&state).ledger().all_chosen().count();
             match turn % 8 {
                 7 => state.handle(Simulation::Finish(None)),
-                1 | 4 => state.handle(Simulation::Round(Fate::Deliver, None)),
+                1 | 4 => state.handle(Simulation::Round(MessageAction::Deliver, None)),
                 _ => state.handle(Playback::Step),
             }
             let caption = state.caption(200.0);

@@ -23,9 +23,9 @@ fn lesson(state: &AppState) -> &LessonPage {
 
 /// Applies `action` and returns the announcements that it adds, joined by spaces.
 fn announce(state: &mut AppState, action: Request) -> String {
-    let before = state.aloud();
+    let before = state.announcements();
     state.handle(action);
-    let after = state.aloud();
+    let after = state.announcements();
     let added = after.iter().filter(|announcement: &&Announcement| !before.contains(announcement));
     added.map(|announcement| announcement.1.as_str()).collect::<Vec<_>>().join(" ")
 }
@@ -45,13 +45,13 @@ fn every_step_is_announced_and_narration_is_read_once() {
             {
                 narrated.extend(story.into_iter().cloned());
             }
-            if page.stop == page.course.last_stop() && !page.is_to_be_told() {
+            if page.stop == page.played.last_stop() && !page.is_to_be_told() {
                 break;
             }
             let announced = announce(&mut state, Request::Playback(Playback::Step));
             assert!(!announced.trim().is_empty(), "{}: the step is not announced", state.address());
         }
-        let lesson = &lesson(&state).course.lesson;
+        let lesson = &lesson(&state).played.lesson;
         let items = lesson.parts.iter().flat_map(|part| &part.items);
         let prose = items.filter_map(|item| if let Item::Prose(block) = item { Some(block) } else { None });
         let all: Vec<Block> = lesson.intro.iter().chain(prose).cloned().collect();

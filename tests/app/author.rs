@@ -35,8 +35,8 @@ fn recorded_run_opens_as_a_lesson_in_the_editor() {
     let events: Vec<_> = state.session().expect("a run").history.events().cloned().collect();
     write(&mut state, AuthorAction::Record(Rc::from("My own run")));
     assert_eq!(state.problem, None);
-    assert_eq!(lesson(&state).course.lesson.title, "My own run");
-    assert_eq!(lesson(&state).course.run.events, events);
+    assert_eq!(lesson(&state).played.lesson.title, "My own run");
+    assert_eq!(lesson(&state).played.run.events, events);
     assert!(state.is_writing());
     assert_eq!(state.page.route(), "#/lesson/own/0".parse::<Route>().expect("an address"));
     state.handle(Playback::Step);
@@ -47,14 +47,14 @@ fn recorded_run_opens_as_a_lesson_in_the_editor() {
 fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
     let mut state = opened("#/");
     state.handle(Transfer::Import(Rc::from(SMALL)));
-    assert_eq!(lesson(&state).course.run.events.len(), 2);
+    assert_eq!(lesson(&state).played.run.events.len(), 2);
     write(&mut state, AuthorAction::Toggle);
     state.handle(Jump::Last);
     let stop = lesson(&state).stop;
     let longer = SMALL.replace("-> top", "-> top, mid");
     write(&mut state, AuthorAction::Edit(Rc::from(&*longer)));
     assert_eq!(
-        (lesson(&state).course.run.events.len(), lesson(&state).stop),
+        (lesson(&state).played.run.events.len(), lesson(&state).stop),
         (3, stop),
         "the stop is unchanged"
     );
@@ -62,10 +62,10 @@ fn edit_replays_the_lesson_and_an_error_keeps_the_last_valid_version() {
     write(&mut state, AuthorAction::Edit(Rc::from(&*broken)));
     assert!(state.author.mistake.starts_with("14:"), "{}", state.author.mistake);
     assert!(state.author.mistake.contains("nobody"), "{}", state.author.mistake);
-    assert_eq!(lesson(&state).course.run.events.len(), 3);
+    assert_eq!(lesson(&state).played.run.events.len(), 3);
     assert_eq!((&*state.author.source, &state.problem), (&*broken, &None), "the typed text is kept");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL)));
-    assert_eq!((&*state.author.mistake, lesson(&state).course.run.events.len()), ("", 2));
+    assert_eq!((&*state.author.mistake, lesson(&state).played.run.events.len()), ("", 2));
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn invalid_dropped_lesson_is_reported_and_the_open_lesson_stays() {
         "{:?}",
         state.problem
     );
-    assert_eq!(lesson(&state).course.lesson.slug, "duel");
+    assert_eq!(lesson(&state).played.lesson.slug, "duel");
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn lesson_round_trips_through_a_link() {
     let link = state.author.link.clone().expect("a link");
     assert!(link.starts_with(OWN_LINK) && link.len() < 220, "{link}");
     let other = opened(&link);
-    assert_eq!(lesson(&other).course.lesson.title, "Mine");
+    assert_eq!(lesson(&other).played.lesson.title, "Mine");
     assert!(!other.is_writing(), "a link does not open the editor");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", "Yours"))));
     assert_eq!(state.author.link, None, "an edit invalidates the link");
@@ -99,7 +99,7 @@ fn draft_is_restored_on_the_next_visit() {
     let mut state = AppState::new(Progress::default());
     state.author.kept = Rc::from(SMALL);
     state.handle(Navigation::Go("#/lesson/own/2".parse::<Route>().expect("an address")));
-    assert_eq!((lesson(&state).course.lesson.title.as_str(), lesson(&state).stop), ("Mine", 2));
+    assert_eq!((lesson(&state).played.lesson.title.as_str(), lesson(&state).stop), ("Mine", 2));
     let state = opened("#/lesson/own/0");
     assert_eq!(state.problem, Some(Problem::NoSuchLesson("own".to_owned())), "there is no stored draft");
 }
@@ -130,10 +130,10 @@ fn html_and_script_links_in_a_lesson_stay_text() {
     state.handle(Transfer::Import(Rc::from(&*hostile)));
     assert_eq!(state.problem, None);
     let text = Inline::Text("[x](javascript:alert(1)) & more".to_owned());
-    assert_eq!(lesson(&state).course.lesson.parts[0].items[0], Item::Prose(Block::Paragraph(vec![text])));
+    assert_eq!(lesson(&state).played.lesson.parts[0].items[0], Item::Prose(Block::Paragraph(vec![text])));
     let hostile = SMALL.replace("title: Mine", "title: <img src=x onerror=alert(1)>");
     state.handle(Transfer::Import(Rc::from(&*hostile)));
-    assert_eq!(lesson(&state).course.lesson.title, "<img src=x onerror=alert(1)>", "the title is plain text");
+    assert_eq!(lesson(&state).played.lesson.title, "<img src=x onerror=alert(1)>", "the title is plain text");
 }
 
 /// Returns a state with one draft, which has the given title.
@@ -158,14 +158,14 @@ fn draft_survives_opening_other_lessons() {
         state.handle(Transfer::Import(Rc::from(text)));
         assert_eq!(drafts(&state), ["Green tea"]);
     }
-    assert_eq!(lesson(&state).course.lesson.title, "A friend's");
+    assert_eq!(lesson(&state).played.lesson.title, "A friend's");
     write(&mut state, AuthorAction::Edit(Rc::from(SMALL.replace("Mine", "A friend's, better"))));
     state.handle(Navigation::Go("#/sandbox".parse::<Route>().expect("an address")));
     state.handle(Playback::Step);
     write(&mut state, AuthorAction::Record(Rc::from("Recorded")));
     assert_eq!(drafts(&state), ["Recorded", "A friend's, better", "Green tea"]);
     write(&mut state, AuthorAction::Resume(draft));
-    assert_eq!(lesson(&state).course.lesson.title, "Green tea");
+    assert_eq!(lesson(&state).played.lesson.title, "Green tea");
     assert_eq!(drafts(&state), ["Green tea", "Recorded", "A friend's, better"]);
     write(&mut state, AuthorAction::Edit(Rc::from("")));
     assert_eq!(drafts(&state), ["Recorded", "A friend's, better"], "an empty draft is deleted");
@@ -183,14 +183,14 @@ fn invalid_draft_is_restored_on_the_next_visit() {
     assert!(next.is_writing() && next.problem.is_none(), "{:?}", next.problem);
     assert_eq!((&*next.author.source, &next.author.mistake), (&*broken, &state.author.mistake));
     assert_eq!(next.address(), "#/lesson/own/0", "an invalid draft has no shareable address");
-    let shown = &lesson(&next).course;
+    let shown = &lesson(&next).played;
     assert_eq!(
         (&*shown.lesson.title, shown.run.events.len()),
         ("Mine", 2),
         "only the invalid line is skipped"
     );
     write(&mut next, AuthorAction::Edit(Rc::from(SMALL)));
-    assert_eq!((lesson(&next).course.lesson.title.as_str(), drafts(&next)), ("Mine", vec!["Mine"]));
+    assert_eq!((lesson(&next).played.lesson.title.as_str(), drafts(&next)), ("Mine", vec!["Mine"]));
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn draft_with_invalid_front_matter_opens_in_the_editor() {
         state.author.kept = Rc::from(SMALL.replace(valid, mistake));
         state.handle(Navigation::Go("#/lesson/own/0".parse::<Route>().expect("an address")));
         assert!(state.is_writing() && !state.author.mistake.is_empty(), "{mistake}: {:?}", state.problem);
-        assert_eq!(lesson(&state).course.lesson.title, title, "{mistake}");
+        assert_eq!(lesson(&state).played.lesson.title, title, "{mistake}");
     }
 }
 
@@ -213,7 +213,7 @@ fn draft_with_an_unknown_key_opens_with_a_warning() {
     let mut state = opened("#/");
     state.author.kept = Rc::from(SMALL.replace("summary: s", "summary: s\nsun: s"));
     state.handle(Navigation::Go("#/lesson/own/0".parse::<Route>().expect("an address")));
-    assert_eq!(lesson(&state).course.lesson.title, "Mine");
+    assert_eq!(lesson(&state).played.lesson.title, "Mine");
     let warning = "4:1: Unknown front-matter key \"sun\" is ignored";
     assert_eq!(state.problem, Some(Problem::Warning(warning.into())));
 }
@@ -224,7 +224,7 @@ fn custom_lesson_address_opens_in_another_browser() {
     state.handle(Playback::Step);
     let address = state.address();
     let mut other = opened(&address);
-    assert_eq!((lesson(&other).course.lesson.title.as_str(), lesson(&other).stop), ("Tea", 1), "{address}");
+    assert_eq!((lesson(&other).played.lesson.title.as_str(), lesson(&other).stop), ("Tea", 1), "{address}");
     assert_eq!(
         (other.address(), drafts(&other)),
         (address.clone(), vec![]),
@@ -260,7 +260,7 @@ fn returning_to_a_custom_lesson_restores_its_source() {
     state.handle(Transfer::Import(Rc::from(SMALL)));
     state.handle(Navigation::Arrive(sandbox));
     state.handle(Navigation::Return);
-    assert_eq!(lesson(&state).course.lesson.title, "Tea");
+    assert_eq!(lesson(&state).played.lesson.title, "Tea");
     assert!(state.author.source.contains("Tea"), "{}", state.author.source);
 }
 

@@ -7,7 +7,7 @@ use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::share::{default_cluster, parse_packed, write_packed};
-use paxoscope::tools::{Begun, Reply, SearchReport, SearchState, Task, begin, parse_reply};
+use paxoscope::tools::{Begun, Reply, SearchReport, SearchState, WorkerRequest, begin, parse_reply};
 
 fn sandbox(key: &str) -> AppState {
     let mut state = AppState::new(Progress::default());
@@ -299,7 +299,9 @@ fn disabled_rule_is_disabled_in_the_search() {
         act(&mut state, CheckAction::Try(experiment.key));
         act(&mut state, CheckAction::Begin { is_from_now: false });
         let (_, request) = state.checker.waiting().expect("a pending search");
-        let Some((_, Some(Task::Check(check)))) = Task::parse(&request) else { panic!("{request}") };
+        let Some((_, Some(WorkerRequest::Check(check)))) = WorkerRequest::parse(&request) else {
+            panic!("{request}")
+        };
         let searched = parse_packed(check.run).expect("a run").setup;
         assert_eq!(Ok(&*searched), experiment.setup().as_ref(), "{}", experiment.key);
     }

@@ -13,9 +13,9 @@ use paxoscope::app::{
 use paxoscope::check::{Property, judge, properties};
 use paxoscope::lesson::construction::{BeatKind, Construction};
 use paxoscope::scene::Size;
-use paxoscope::scene::board::{Board, Story, Window};
+use paxoscope::scene::diagram::{Diagram, Story, Window};
 use paxoscope::sim::{Event, History, RandomSchedule, Schedule, World};
-use paxoscope::text::speak;
+use paxoscope::text::set_language;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -60,16 +60,16 @@ fn at_beat(deck: &str, stage: &str, kind: BeatKind) -> AppState {
     at(&format!("#/build/{deck}/{}", construction.find(stage, kind).expect("a beat")))
 }
 
-fn board(state: &AppState) -> Board {
+fn diagram(state: &AppState) -> Diagram {
     let session = state.session().expect("a run");
     let view = beat(state);
     let story = Story::new(&session.history, session.terms, &session.lanes).with_plan(Some(&view.plan));
-    Board::new(&story, Window { size: PICTURE, ..crate::scene::board::SLIDE })
+    Diagram::new(&story, Window { size: PICTURE, ..crate::scene::diagram::SLIDE })
 }
 
 fn has_text(state: &AppState, wanted: &str) -> bool {
-    let board = board(state);
-    board.texts.iter().chain(&board.bars).any(|(text, _)| text.contains(wanted))
+    let diagram = diagram(state);
+    diagram.texts.iter().chain(&diagram.bars).any(|(text, _)| text.contains(wanted))
 }
 
 fn marked_rules(state: &AppState, mark: RuleMark) -> Vec<&'static str> {
@@ -86,10 +86,10 @@ fn carry(state: &mut AppState) -> Status {
 fn page_down_shows_every_slide_in_both_languages() {
     for deck in Construction::decks() {
         let [english, german] = ["en", "de"].map(|language| {
-            speak(language);
+            set_language(language);
             slides(deck.key).iter().map(|slide| (slide.address(), beat(slide).caption)).collect::<Vec<_>>()
         });
-        speak("en");
+        set_language("en");
         let last = at(&english.last().expect("a slide").0);
         assert_eq!(beat(&last).beat.beat().kind, BeatKind::Ending, "{}", deck.key);
         assert_eq!(english.len(), german.len());
@@ -107,7 +107,7 @@ fn every_slide_opens_from_its_address_and_fits_unfolded() {
         let opened = at(&address);
         assert_eq!(beat(&opened).caption, beat(&slide).caption, "{address}");
         assert_eq!(history(&opened).world(), history(&slide).world(), "{address}");
-        assert_eq!(board(&opened).scrollback, 0, "{address}");
+        assert_eq!(diagram(&opened).scrollback, 0, "{address}");
     }
 }
 
@@ -119,9 +119,9 @@ fn marks_keep_their_place_within_a_beat() {
             if view.beat.index != beat(&pair[0]).beat.index || view.beat.beat().kind == BeatKind::Choice {
                 continue;
             }
-            let later = board(&pair[1]).landmarks;
-            for mark in board(&pair[0]).landmarks {
-                let is_same = |other: &paxoscope::scene::board::Landmark| {
+            let later = diagram(&pair[1]).landmarks;
+            for mark in diagram(&pair[0]).landmarks {
+                let is_same = |other: &paxoscope::scene::diagram::Landmark| {
                     other.step == mark.step && (other.rect.centre().y - mark.rect.centre().y).abs() < 1.0
                 };
                 assert!(later.iter().any(is_same), "{}: step {}", pair[1].address(), mark.step);
@@ -136,7 +136,7 @@ fn repair_keeps_the_problems_first_vote_and_crash_in_place() {
         [("Ballots", BeatKind::Problem, 2), ("Reports", BeatKind::Again, 1)].map(|(stage, kind, presses)| {
             let mut state = at_beat("meling", stage, kind);
             (0..presses).for_each(|_| press(&mut state, "PageDown"));
-            let texts = board(&state).texts;
+            let texts = diagram(&state).texts;
             ["(1, m1)", "crash"].map(|wanted| texts.iter().find(|(text, _)| text == wanted).expect(wanted).1)
         });
     assert_eq!(places[0], places[1]);

@@ -3,7 +3,7 @@
 use crate::common::student::{at, page};
 use paxoscope::app::{LayoutChange, Navigation, PlayedLesson, Progress, Scores, Section};
 use paxoscope::lesson::{Block, Catalogue, Inline, Item, library, start_library};
-use paxoscope::text::{Terms, speak};
+use paxoscope::text::{Terms, set_language};
 use std::rc::Rc;
 
 #[test]
@@ -48,8 +48,8 @@ fn challenges_and_experiments_have_addresses() {
 }
 
 /// Returns the lessons of the course in the current language.
-fn course() -> Vec<Rc<PlayedLesson>> {
-    slugs().iter().map(|slug| Rc::clone(&page(&at(&format!("#/lesson/{slug}"))).course)).collect()
+fn played() -> Vec<Rc<PlayedLesson>> {
+    slugs().iter().map(|slug| Rc::clone(&page(&at(&format!("#/lesson/{slug}"))).played)).collect()
 }
 
 /// Returns the course with its optional part.
@@ -80,13 +80,13 @@ fn raft_lessons_are_optional() {
 }
 
 /// Returns the texts of each question's answers, and the index of the correct one.
-fn questions(course: &PlayedLesson) -> Vec<(Vec<String>, usize)> {
+fn questions(played: &PlayedLesson) -> Vec<(Vec<String>, usize)> {
     let mut questions = Vec::new();
-    for (part, content) in course.lesson.parts.iter().enumerate() {
+    for (part, content) in played.lesson.parts.iter().enumerate() {
         for (item, content) in content.items.iter().enumerate() {
             let Item::Ask(question) = content else { continue };
             let marked = question.choices.iter().position(|choice| choice.is_right);
-            let right = course.run.verdict(part, item).map(|verdict| verdict.choice).or(marked);
+            let right = played.run.verdict(part, item).map(|verdict| verdict.choice).or(marked);
             questions
                 .push((question.choices.iter().map(|it| Inline::plain(&it.text)).collect(), right.unwrap()));
         }
@@ -103,11 +103,11 @@ fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
             .all(|(slug, entry)| slug == entry.slug)
     );
     let path = Catalogue::default().learning_path(&Progress::default());
-    for (at, course) in course().iter().enumerate() {
-        let tasks = course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
-        let questions = questions(course);
-        assert!(tasks >= 1 && questions.len() >= 3, "{}", course.lesson.slug);
-        assert!(questions.iter().all(|(answers, _)| answers.len() >= 3), "{}", course.lesson.slug);
+    for (at, played) in played().iter().enumerate() {
+        let tasks = played.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
+        let questions = questions(played);
+        assert!(tasks >= 1 && questions.len() >= 3, "{}", played.lesson.slug);
+        assert!(questions.iter().all(|(answers, _)| answers.len() >= 3), "{}", played.lesson.slug);
         assert!(
             path.get(at)
                 .is_none_or(|it| it.score(&Scores::default()).total as usize == tasks + questions.len())
@@ -118,8 +118,8 @@ fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
 #[test]
 fn neither_position_nor_length_nor_no_gives_the_answer_away() {
     for (tag, yes, no) in [("en", "Yes", "No"), ("de", "Ja", "Nein")] {
-        speak(tag);
-        let questions: Vec<_> = course().iter().flat_map(|course| questions(course)).collect();
+        set_language(tag);
+        let questions: Vec<_> = played().iter().flat_map(|played| questions(played)).collect();
         let starts = |answer: &str, word: &str| answer.split([',', ':', '.']).next() == Some(word);
         let by_length = |answers: &[String]| {
             let mut order: Vec<usize> = (0..answers.len()).collect();
@@ -171,7 +171,7 @@ fn released_course_lessons_keep_their_steps() {
         ("multi-paxos", 24, 27),
         ("leader-change", 27, 32),
     ] {
-        let run = &page(&at(&format!("#/lesson/course-{name}"))).course.run.clone();
+        let run = &page(&at(&format!("#/lesson/course-{name}"))).played.run.clone();
         assert_eq!(run.stops[stops - 1].events, events, "{name}");
     }
 }

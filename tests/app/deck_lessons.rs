@@ -1,7 +1,7 @@
 //! The decks' lessons: which picture leads, and whether the words keep pace with it.
 
 use crate::common::student::{at, page};
-use paxoscope::app::{AppState, BoardPlace, KeyPress, LayoutChange, Navigation, Playback, request_for};
+use paxoscope::app::{AppState, DiagramPlace, KeyPress, LayoutChange, Navigation, Playback, request_for};
 use paxoscope::lesson::Catalogue;
 use paxoscope::sim::Event;
 
@@ -13,7 +13,7 @@ fn press_v(state: &mut AppState) {
 #[test]
 fn diagram_leads_in_the_decks_that_draw_diagrams() {
     let places = ["attempt-1", "send-accept", "two-proposers", "course-problem"]
-        .map(|slug| at(&format!("#/lesson/{slug}")).board_place() == BoardPlace::Alone);
+        .map(|slug| at(&format!("#/lesson/{slug}")).diagram_place() == DiagramPlace::Alone);
     assert_eq!(places, [true, true, false, false]);
 }
 
@@ -22,14 +22,14 @@ fn choice_of_the_stage_is_remembered() {
     let mut state = at("#/lesson/attempt-1");
     press_v(&mut state);
     state.handle(Navigation::Arrive("#/lesson/attempt-2".to_owned()));
-    assert_eq!(state.board_place(), BoardPlace::Beside);
+    assert_eq!(state.diagram_place(), DiagramPlace::Beside);
     let stored = serde_json::to_string(&state.layout().preferences).expect("JSON");
     let mut later = at("#/");
     later.handle(LayoutChange::Restore(serde_json::from_str(&stored).expect("preferences")));
     later.handle(Navigation::Arrive("#/lesson/attempt-1".to_owned()));
-    assert_eq!(later.board_place(), BoardPlace::Beside);
+    assert_eq!(later.diagram_place(), DiagramPlace::Beside);
     press_v(&mut later);
-    assert_eq!(later.board_place(), BoardPlace::Alone);
+    assert_eq!(later.diagram_place(), DiagramPlace::Alone);
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn no_heading_reports_a_crash_or_a_choice_too_early() {
     let mut checked = 0;
     for entry in Catalogue::default().lessons() {
         let mut state = at(&format!("#/lesson/{}", entry.slug));
-        for stop in 0..page(&state).course.run.stops.len() {
+        for stop in 0..page(&state).played.run.stops.len() {
             state.handle(Navigation::Arrive(format!("#/lesson/{}/{stop}", entry.slug)));
             let history = &page(&state).session.history;
             let is_true = match state.part_heading().unwrap_or_default() {

@@ -65,7 +65,7 @@ fn step_follows_the_caret() {
 fn every_stop_of_the_built_in_lessons_has_a_line_that_leads_back_to_it() {
     for (slug, source) in BUILT_IN.iter().step_by(7) {
         let mut state = editing(source);
-        state.handle(Jump::Seek(page(&state).course.last_stop()));
+        state.handle(Jump::Seek(page(&state).played.last_stop()));
         let (last, line) = (page(&state).stop, state.editor().and_then(|it| it.stop_line).expect(slug));
         state.handle(EditorAction::MoveCaret(1));
         state.handle(EditorAction::MoveCaret(line));
@@ -75,7 +75,7 @@ fn every_stop_of_the_built_in_lessons_has_a_line_that_leads_back_to_it() {
 
 #[test]
 fn added_text_and_questions_appear_at_the_current_step_and_change_no_event() {
-    let events = page(&editing(SOURCE)).course.run.events.clone();
+    let events = page(&editing(SOURCE)).played.run.events.clone();
     for line in 1..=21 {
         for (action, text) in [
             (EditorAction::AddText, "Explain this step here."),
@@ -87,7 +87,7 @@ fn added_text_and_questions_appear_at_the_current_step_and_change_no_event() {
             state.handle(action);
             let source = &state.author.source;
             assert_eq!((&*state.author.mistake, page(&state).stop), ("", stop), "{line}:\n{source}");
-            assert_eq!(page(&state).course.run.events, events);
+            assert_eq!(page(&state).played.run.events, events);
             assert_eq!(source.lines().nth(caret(&state) - 1), Some(text), "{source}");
             let is_shown = state.narration().iter().any(|block| block.plain() == text)
                 || state.current_question().is_some();
@@ -147,7 +147,7 @@ fn dropped_file_with_an_error_opens_in_the_editor_at_that_line() {
     assert_eq!(state.author.drafts().count(), 1);
     let notes = dropped("# Notes\n```\ncode\n```");
     assert!(notes.problem.is_none() && notes.author.kept.is_empty());
-    assert_eq!(page(&notes).course.lesson.title, "Notes");
+    assert_eq!(page(&notes).played.lesson.title, "Notes");
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn exploration_of_a_dropped_lesson_survives_a_reload() {
     let mut after = reloaded(&reloaded(&state, ""), "");
     assert_eq!((position(&after), position(&state)), (7, 7));
     after.handle(Navigation::Return);
-    assert_eq!((page(&after).stop, &*page(&after).course.lesson.title), (stop, "Mine"));
+    assert_eq!((page(&after).stop, &*page(&after).played.lesson.title), (stop, "Mine"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::common::student::at;
 use paxoscope::app::{CourseAction, ExamProblem, Progress, exam};
 use paxoscope::lesson::Catalogue;
-use paxoscope::text::speak;
+use paxoscope::text::set_language;
 use std::collections::BTreeSet;
 
 fn answer(problem: &ExamProblem) -> &str {
@@ -52,7 +52,7 @@ fn seed_gives_the_same_test_in_every_language() {
     };
     let english: Vec<_> = (0..10).map(keys).collect();
     assert_ne!(english[0], english[1]);
-    speak("de");
+    set_language("de");
     assert_eq!((0..10).map(keys).collect::<Vec<_>>(), english);
 }
 

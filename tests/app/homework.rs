@@ -8,7 +8,7 @@ use paxoscope::app::{
     Transfer, Work, exam,
 };
 use paxoscope::lesson::Syllabus;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use serde_json::{Value, json};
 
 const HEAD: &str = "---\ntitle: Tea\nproposers: A wants tea\nacceptors: x y z\n---\n";
@@ -52,7 +52,7 @@ fn take_lesson(state: &mut AppState, student: Student) {
     for _ in 0..20 {
         act(state, student);
     }
-    assert_eq!(page(state).stop, page(state).course.last_stop());
+    assert_eq!(page(state).stop, page(state).played.last_stop());
 }
 
 fn finished_course() -> (AnswerKey, Value) {
@@ -176,14 +176,16 @@ fn course_can_withhold_the_labs_solutions() {
     syllabus.hides_solutions = true;
     let mut state = in_course(syllabus, "#/lab/promise");
     state.handle(LabAction::Solve);
-    assert_eq!(&*state.lab_view().expect("the lab").source, Stage::Promise.starting_code());
-    for (asked, opened) in [("crash", Stage::Promise), ("decide", Stage::Choose), ("whole", Stage::Whole)] {
+    assert_eq!(&*state.lab_view().expect("the lab").source, LabStage::Promise.starting_code());
+    for (asked, opened) in
+        [("crash", LabStage::Promise), ("decide", LabStage::Choose), ("whole", LabStage::Whole)]
+    {
         state.handle(Navigation::Arrive(format!("#/lab/{asked}")));
         assert_eq!((state.lab_stage(), state.notice.is_some()), (Some(opened), asked != "whole"));
     }
     state.handle(LabAction::Load(LabRecord::from_json(r#"{"promise":{"code":"","passed":true}}"#)));
     state.handle(Navigation::Arrive("#/lab/accept".to_owned()));
-    assert_eq!(state.lab_stage(), Some(Stage::Accept));
+    assert_eq!(state.lab_stage(), Some(LabStage::Accept));
 }
 
 #[test]
@@ -201,7 +203,7 @@ fn test_that_one_tab_has_finished_cannot_be_retaken_in_another() {
 #[test]
 fn work_from_other_tabs_and_backups_is_handed_in() {
     let mut first = at_task("quorums");
-    while page(&first).course.lesson.slug == "course-quorums" {
+    while page(&first).played.lesson.slug == "course-quorums" {
         act(&mut first, Student::Diligent);
     }
     let expected = hand_in(&mut first)["lessons"].take();
@@ -249,7 +251,7 @@ fn solution_of_a_rewritten_lesson_keeps_its_point() {
     let earlier = include_str!("../../static/earlier-lessons/safe-reads.md");
     let own = Syllabus { sources: [("tea".to_owned(), earlier.to_owned())].into(), ..course(&[]) };
     let mut state = in_course(own, "#/lesson/tea");
-    while state.session().is_some() && page(&state).stop < page(&state).course.last_stop() {
+    while state.session().is_some() && page(&state).stop < page(&state).played.last_stop() {
         act(&mut state, Student::Diligent);
     }
     let mut file = hand_in(&mut state);

@@ -8,7 +8,7 @@ use paxoscope::app::{
 use paxoscope::check::lab::{Requirement, Status};
 use paxoscope::lesson::Syllabus;
 use paxoscope::protocol::NodeId;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use paxoscope::scene::node_panel;
 use paxoscope::sim::History;
 use paxoscope::tools::{Begun, Reply, begin, parse_reply};
@@ -48,7 +48,7 @@ fn check(state: &mut AppState, slices: usize) {
 }
 
 fn faulty() -> String {
-    Stage::Accept.solution().replace(">= this.disk.promised", ">= this.disk.voted")
+    LabStage::Accept.solution().replace(">= this.disk.promised", ">= this.disk.voted")
 }
 
 fn failed() -> AppState {
@@ -81,7 +81,12 @@ fn failure_plays_up_to_its_first_wrong_step_and_then_to_its_end() {
     let verdicts = state.lab_verdicts().unwrap();
     let (requirement, failure) = &verdicts.failures[0];
     assert_eq!((*requirement, verdicts.percent, verdicts.others.len()), (Requirement::Agreement, None, 6));
-    assert!(state.aloud().iter().any(|(_, text)| text.contains("accepts ballot 1 after promising ballot 2")));
+    assert!(
+        state
+            .announcements()
+            .iter()
+            .any(|(_, text)| text.contains("accepts ballot 1 after promising ballot 2"))
+    );
     for stop in [failure.step, history(&state).line().len() - 1] {
         while state.session().unwrap().is_playing {
             state.handle(Playback::Tick);
@@ -97,7 +102,7 @@ fn edit_replays_the_run_even_after_half_typed_code() {
     let mut state = failed();
     state.handle(LabAction::Show(Requirement::Agreement));
     let before = (history(&state).position(), history(&state).line().len());
-    for source in [Stage::Accept.solution().as_str(), "fn", Stage::Accept.starting_code()] {
+    for source in [LabStage::Accept.solution().as_str(), "fn", LabStage::Accept.starting_code()] {
         edit(&mut state, source);
         assert!(chosen_at_end(&state) < 2 && state.lab_verdicts().unwrap().is_outdated);
     }
@@ -132,15 +137,15 @@ fn stepping_by_hand_shows_the_students_fields() {
 #[test]
 fn pass_is_saved_and_leads_to_the_next_stage_in_ci() {
     let mut state = at("#/lab");
-    edit(&mut state, &Stage::Promise.solution());
+    edit(&mut state, &LabStage::Promise.solution());
     check(&mut state, usize::MAX);
     assert!(state.lab_verdicts().unwrap().has_passed);
     let mut later = at("#/");
     later.handle(LabAction::Load(LabRecord::from_json(&state.lab.record().to_json())));
     go(&mut later, "#/lab");
-    assert_eq!((view(&later).stage, view(&later).passed), (Stage::Accept, vec![Stage::Promise]));
+    assert_eq!((view(&later).stage, view(&later).passed), (LabStage::Accept, vec![LabStage::Promise]));
     go(&mut later, "#/lab/promise");
-    assert_eq!(*view(&later).source, Stage::Promise.solution());
+    assert_eq!(*view(&later).source, LabStage::Promise.solution());
 }
 
 #[test]
@@ -149,7 +154,7 @@ fn cancelled_check_never_passes() {
         [|it| it.handle(LabAction::Cancel), |it| edit(it, "// "), |it| go(it, "#/")];
     for leave in leave {
         let mut state = at("#/lab");
-        edit(&mut state, &Stage::Promise.solution());
+        edit(&mut state, &LabStage::Promise.solution());
         check(&mut state, 1);
         assert!(state.lab_verdicts().unwrap().percent.is_some());
         leave(&mut state);
@@ -169,13 +174,13 @@ fn linked_code_never_replaces_the_students_own() {
     edit(&mut state, "// mine");
     go(&mut state, &link);
     assert!(!view(&state).is_own && *view(&state).source == faulty() && chosen_at_end(&state) == 2);
-    edit(&mut state, &Stage::Accept.solution());
-    assert_eq!(state.lab.record().code(state.catalogue, Stage::Accept), "// mine");
+    edit(&mut state, &LabStage::Accept.solution());
+    assert_eq!(state.lab.record().code(state.catalogue, LabStage::Accept), "// mine");
     assert_eq!(view(&at(&state.address())).source, view(&state).source, "the address carries the edit");
     state.handle(LabAction::Keep);
     assert_eq!(
-        (state.address().as_str(), state.lab.record().code(state.catalogue, Stage::Accept)),
-        ("#/lab/accept", &*Stage::Accept.solution())
+        (state.address().as_str(), state.lab.record().code(state.catalogue, LabStage::Accept)),
+        ("#/lab/accept", &*LabStage::Accept.solution())
     );
     state.handle(LabAction::RestoreEarlier);
     assert_eq!(&*view(&state).source, "// mine");
@@ -199,7 +204,7 @@ fn solution_and_reset_keep_the_students_code() {
     }
     assert_eq!(view(&state).hints.len(), 3);
     state.handle(LabAction::Solve);
-    assert_eq!(*view(&state).source, Stage::Choose.solution());
+    assert_eq!(*view(&state).source, LabStage::Choose.solution());
     state.handle(LabAction::Reset);
     assert!(!view(&state).is_changed);
     state.handle(LabAction::RestoreEarlier);
@@ -241,7 +246,7 @@ fn downloaded_file_and_backup_bring_the_code_back() {
     });
     assert_eq!(
         (view(&other).stage, &*view(&other).source, view(&other).is_own),
-        (Stage::Crash, "// mine\n", false)
+        (LabStage::Crash, "// mine\n", false)
     );
     let mut other = at("#/lab/crash");
     other.handle(Transfer::Import(backup.text.clone()));
@@ -251,19 +256,19 @@ fn downloaded_file_and_backup_bring_the_code_back() {
 #[test]
 fn course_supplies_its_own_starting_code() {
     let mut syllabus = Syllabus::default();
-    syllabus.lab.insert(Stage::Whole, "// ours".to_owned());
+    syllabus.lab.insert(LabStage::Whole, "// ours".to_owned());
     let syllabus: Syllabus = serde_json::from_value(serde_json::json!(syllabus)).unwrap();
     let at = |address| crate::common::student::in_course(syllabus.clone(), address);
     assert_eq!((&*view(&at("#/lab/whole")).source, view(&at("#/lab/whole")).is_changed), ("// ours", false));
-    assert_eq!(&*view(&at("#/lab/promise")).source, Stage::Promise.starting_code());
+    assert_eq!(&*view(&at("#/lab/promise")).source, LabStage::Promise.starting_code());
 }
 
 #[test]
 fn every_stage_has_its_texts_in_every_language() {
     for language in paxoscope::text::languages() {
-        for stage in Stage::all() {
+        for stage in LabStage::all() {
             let mut state = at(&format!("#/lab/{}", stage.key()));
-            paxoscope::text::speak(language.tag);
+            paxoscope::text::set_language(language.tag);
             (0..3).for_each(|_| state.handle(LabAction::Hint));
             let texts = ["task", "supplied"]
                 .map(|part| paxoscope::text::say(&format!("lab-stage-{}.{part}", stage.key()), &[]));
@@ -283,7 +288,7 @@ fn tick_follows_the_code_that_earned_it() {
         [(faulty(), true), ("// a".to_owned(), false), ("// b".to_owned(), false), (faulty(), true)]
     {
         edit(&mut state, &source);
-        assert_eq!(view(&state).passed.contains(&Stage::Accept), is_ticked, "{source}");
+        assert_eq!(view(&state).passed.contains(&LabStage::Accept), is_ticked, "{source}");
     }
     check(&mut state, usize::MAX);
     edit(&mut state, "// a");
@@ -298,7 +303,7 @@ fn showing_the_solution_is_recorded() {
     state.handle(LabAction::Reset);
     let mut later = at("#/lab/promise");
     later.handle(LabAction::Load(LabRecord::from_json(&state.lab.record().to_json())));
-    assert_eq!(view(&later).solutions_shown, [Stage::Choose]);
+    assert_eq!(view(&later).solutions_shown, [LabStage::Choose]);
 }
 
 #[test]

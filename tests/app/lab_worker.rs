@@ -5,7 +5,7 @@ use paxoscope::app::{
     AppState, InputQueue, LabAction, Navigation, Playback, QueueOutcome, Request, Simulation,
 };
 use paxoscope::protocol::NodeId;
-use paxoscope::protocol::script::{Cause, Stage};
+use paxoscope::protocol::script::{Cause, LabStage};
 use paxoscope::scene::{Medium, StageLayout};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};
 use paxoscope::tools::{Reply, answer, parse_reply};
@@ -32,7 +32,7 @@ fn reply(queue: &mut InputQueue, id: u32, message: &str) {
 
 fn lab() -> InputQueue {
     let mut queue = InputQueue::new(|| at("#/lab/whole"));
-    queue.push(edit(&Stage::Whole.solution()));
+    queue.push(edit(&LabStage::Whole.solution()));
     serve(&mut queue);
     queue
 }
@@ -55,7 +55,7 @@ fn stormy(seed: u64) -> Request {
 
 #[test]
 fn steps_through_the_worker_equal_direct_ones() {
-    let solution = Stage::Whole.solution();
+    let solution = LabStage::Whole.solution();
     let edits = [
         solution.replace(">= this.disk.promised", "> this.disk.promised"),
         solution.replace(">= this.disk.promised", ">= ()"),
@@ -118,7 +118,7 @@ fn step_whose_worker_is_ended_stops_only_its_node() {
 #[test]
 fn typing_during_the_wait_shows_only_the_last_text() {
     let mut queue = lab();
-    let text = |number| format!("{}// {number}", Stage::Whole.solution());
+    let text = |number| format!("{}// {number}", LabStage::Whole.solution());
     queue.push(edit(&text(1)));
     let QueueOutcome::Ask(id, message) = queue.run() else { panic!("new code needs the worker") };
     queue.push(edit(&text(2)));

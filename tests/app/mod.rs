@@ -42,7 +42,7 @@ mod rounds;
 mod captions;
 mod long_runs;
 pub(crate) mod what_if;
-mod what_if_board;
+mod what_if_diagram;
 mod what_if_outcomes;
 mod what_if_properties;
 mod what_if_search;

@@ -1,7 +1,9 @@
 //! Which gestures are animated, what the page shows meanwhile, and how long playback dwells.
 
 use super::presentation::opened;
-use paxoscope::app::{AppState, Fate, Focus, Jump, LayoutChange, Playback, Request, Simulation, ViewChange};
+use paxoscope::app::{
+    AppState, Focus, Jump, LayoutChange, MessageAction, Playback, Request, Simulation, ViewChange,
+};
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::scene::{GridWindow, PhaseKind, Target, card_offers, grid};
 use paxoscope::sim::Event;
@@ -38,7 +40,7 @@ fn steps_are_animated_and_jumps_are_not() {
     let mut state = opened("#/sandbox");
     assert_eq!(animate(&mut state, Playback::Step), [PhaseKind::Arrive, PhaseKind::Reply]);
     let round = [PhaseKind::Travel, PhaseKind::Arrive, PhaseKind::Reply];
-    assert_eq!(animate(&mut state, Simulation::Round(Fate::Deliver, None)), round);
+    assert_eq!(animate(&mut state, Simulation::Round(MessageAction::Deliver, None)), round);
     assert_eq!(animate(&mut state, Playback::Undo), []);
     assert_eq!(animate(&mut state, Playback::Redo), round);
     for jump in [Jump::Back, Jump::First, Jump::Last] {
@@ -50,12 +52,12 @@ fn steps_are_animated_and_jumps_are_not() {
 fn round_is_announced_whole_and_survives_a_selection() {
     let mut state = opened("#/sandbox");
     state.handle(Playback::Step);
-    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
     state.handle(ViewChange::Select(Some(Target::Node(NodeId(0)))));
     assert!(
-        state.aloud()[0].1.starts_with("A₁, A₂ and A₃ receive prepare (1,A) from A."),
+        state.announcements()[0].1.starts_with("A₁, A₂ and A₃ receive prepare (1,A) from A."),
         "{:?}",
-        state.aloud()
+        state.announcements()
     );
 }
 
@@ -87,11 +89,11 @@ fn playback_dwells_on_decisions_failures_and_new_text() {
         state.dwell_ms()
     };
     dwell(Playback::Step.into());
-    let routine = dwell(Simulation::Round(Fate::Deliver, None).into());
-    dwell(Simulation::Round(Fate::Deliver, None).into());
+    let routine = dwell(Simulation::Round(MessageAction::Deliver, None).into());
+    dwell(Simulation::Round(MessageAction::Deliver, None).into());
     dwell(Playback::Step.into());
-    assert!(dwell(Simulation::Round(Fate::Deliver, None).into()) > routine + 1000, "a decision");
-    let failure = dwell(Simulation::Round(Fate::Drop, None).into());
+    assert!(dwell(Simulation::Round(MessageAction::Deliver, None).into()) > routine + 1000, "a decision");
+    let failure = dwell(Simulation::Round(MessageAction::Drop, None).into());
     assert!(failure > routine + 500, "a failure");
     assert_eq!(dwell(Playback::Faster.into()), failure / 2);
     let [with_text, without] =
@@ -107,7 +109,7 @@ fn routine_steps_follow_a_delivery_and_share_its_undo() {
     let mut before_last = 0;
     for _ in 0..4 {
         before_last = position(&state);
-        state.handle(Simulation::Round(Fate::Deliver, None));
+        state.handle(Simulation::Round(MessageAction::Deliver, None));
         let world = state.view().expect("a run").world;
         let mut servers = world.setup().nodes().filter(|&node| world.setup().role(node) == Role::Server);
         assert!(servers.all(|node| world.acts(node).is_empty()), "a routine step is left");

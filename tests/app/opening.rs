@@ -43,7 +43,7 @@ fn resuming_beyond_the_end_opens_the_last_stop() {
     let mut state = AppState::new(progress);
     state.handle(Navigation::Go(route));
     let Page::Lesson(page) = &state.page else { panic!("{:?}", state.problem) };
-    assert_eq!(page.stop, page.course.last_stop());
+    assert_eq!(page.stop, page.played.last_stop());
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
             if page.waits_for_answer() {
                 questions += 1;
                 state.handle(Simulation::Choose(1));
-            } else if page.stop < page.course.last_stop() {
+            } else if page.stop < page.played.last_stop() {
                 state.handle(Playback::Step);
             } else {
                 break;

@@ -107,7 +107,7 @@ fn right_answers_get_full_marks_whatever_comes_between_them() {
         let mut visited = Vec::new();
         while !browser.front().lesson_score().expect("a score").is_complete() {
             visited.push(browser.front().address());
-            let is_lost = page(browser.front()).course.lesson.slug != lesson.slug || visited.len() > 2_000;
+            let is_lost = page(browser.front()).played.lesson.slug != lesson.slug || visited.len() > 2_000;
             assert!(!is_lost, "seed {seed} has left a point behind: {:?}", browser.scores);
             if rng.random_range(0..=3) == 0 {
                 browser.wander(&mut rng, &visited);
@@ -162,7 +162,7 @@ fn presenter_steps_past_questions() {
     for _ in 0..80 {
         state.handle_input(Playback::Step);
     }
-    assert_ne!(page(&state).course.lesson.slug, "course-problem");
+    assert_ne!(page(&state).played.lesson.slug, "course-problem");
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn at_end(slug: &str) -> AppState {
 }
 
 fn slug(state: &AppState) -> String {
-    lesson(state).course.lesson.slug.clone()
+    lesson(state).played.lesson.slug.clone()
 }
 
 /// An embedding page decides what comes next, and the last lesson has no successor.
@@ -160,7 +160,7 @@ fn remote_steps_through_a_whole_lesson_and_back() {
     let mut state = opened("#/lesson/duel/0");
     press(&mut state, "f");
     assert!(state.presentation.is_on);
-    let last = lesson(&state).course.last_stop();
+    let last = lesson(&state).played.last_stop();
     let (mut stops, mut revealed) = (vec![0], 0);
     while stop(&state) < last {
         press(&mut state, "PageDown");

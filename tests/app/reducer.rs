@@ -121,7 +121,7 @@ fn stepping_reveals_the_answer_and_going_back_allows_answering() {
 #[test]
 fn answering_plays_until_the_question_is_decided() {
     let mut state = opened("#/lesson/numbers/0");
-    let last = lesson(&state).course.lesson.parts.len() - 1;
+    let last = lesson(&state).played.lesson.parts.len() - 1;
     state.handle(Jump::Part(last));
     let item = lesson(&state).open_question().expect("a question").0;
     let before = lesson(&state).stop;
@@ -147,7 +147,7 @@ fn playback_waits_at_every_question_and_resumes_after_each() {
         }
     }
     assert_eq!(waits, 2);
-    assert_eq!(lesson(&state).stop, lesson(&state).course.last_stop());
+    assert_eq!(lesson(&state).stop, lesson(&state).played.last_stop());
 }
 
 #[test]
@@ -248,7 +248,7 @@ fn undo_returns_to_the_part_in_which_the_step_was_taken() {
 fn step_past_the_end_adds_no_undo_entry() {
     let last = Catalogue::default().lessons().last().expect("a lesson").slug;
     let Page::Lesson(page) = opened(&format!("#/lesson/{last}/0")).page else { panic!("a lesson") };
-    let mut state = opened(&format!("#/lesson/{last}/{}", page.course.last_stop()));
+    let mut state = opened(&format!("#/lesson/{last}/{}", page.played.last_stop()));
     step(&mut state, 2);
     assert!(!is_enabled(&state, "undo"));
 }

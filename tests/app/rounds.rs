@@ -4,8 +4,8 @@ use super::presentation::opened;
 use crate::common::runs::tree;
 use crate::common::student::make;
 use paxoscope::app::{
-    AppState, Fate, Jump, LayoutChange, Playback, PresentationAction, Request, Simulation, TimeChange,
-    ViewChange,
+    AppState, Jump, LayoutChange, MessageAction, Playback, PresentationAction, Request, Simulation,
+    TimeChange, ViewChange,
 };
 use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::{NodeId, Setup};
@@ -29,10 +29,10 @@ fn step(state: &AppState) -> usize {
 fn five_acceptors_decide_in_five_gestures() {
     let mut state = opened("#/sandbox?acceptors=5");
     press_card(&mut state, 0);
-    state.handle(Simulation::Round(Fate::Deliver, None));
-    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
     press_card(&mut state, 0);
-    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
     assert_eq!(state.view().expect("a run").world.ledger().chosen.len(), 1);
     assert_eq!(step(&state), 17);
     state.handle(Playback::Undo);
@@ -43,13 +43,13 @@ fn five_acceptors_decide_in_five_gestures() {
 fn promises_and_rejections_of_one_prepare_are_one_round() {
     let mut state = opened("#/sandbox?rejections=answered");
     press_card(&mut state, 1);
-    state.handle(Simulation::Messages(Fate::Deliver, in_flight(&state)[0].nodes[0].1.clone()));
+    state.handle(Simulation::Messages(MessageAction::Deliver, in_flight(&state)[0].nodes[0].1.clone()));
     press_card(&mut state, 0);
-    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
     let labels: Vec<_> =
         in_flight(&state).iter().map(|it| format!("{} ×{}", it.label, it.nodes.len())).collect();
     assert_eq!(labels, ["replies to A ×3", "promise (2,B) to B ×1", "prepare (2,B) from B ×2"]);
-    state.handle(Simulation::Round(Fate::Drop, None));
+    state.handle(Simulation::Round(MessageAction::Drop, None));
     assert_eq!(in_flight(&state).len(), 2);
 }
 
@@ -96,7 +96,7 @@ fn stepping_by_round_skips_no_text_or_question() {
 
 /// Presses a chip of the bar's first row, and returns the row's label.
 fn press_chip(state: &mut AppState, chip: usize) -> String {
-    state.handle(Simulation::Messages(Fate::Deliver, state.round_rows()[0].chips[chip].1.clone()));
+    state.handle(Simulation::Messages(MessageAction::Deliver, state.round_rows()[0].chips[chip].1.clone()));
     state.round_rows()[0].label.clone()
 }
 
@@ -128,8 +128,8 @@ fn each_proposer_keeps_its_row_and_reaches_its_older_rounds() {
 fn caption_explains_a_late_promise_and_does_not_repeat_the_delivery() {
     let mut state = opened("#/sandbox?protocol=textbook-multi-paxos&servers=5");
     make(&mut state, "fire S2");
-    state.handle(Simulation::Round(Fate::Deliver, None));
-    state.handle(Simulation::Round(Fate::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
+    state.handle(Simulation::Round(MessageAction::Deliver, None));
     assert_eq!(
         state.caption(40.0),
         "S₂ becomes leader with ballot 2. S₂ ignores S₄’s promise: phase 1 of that ballot is already over (likewise from S₅)."

@@ -2,8 +2,8 @@
 
 use crate::common::student::{Student, act, at, page, take_course};
 use paxoscope::app::{
-    AppState, CourseAction, Fate, Jump, Navigation, Playback, PresentationAction, Progress, Quiz, Reading,
-    Request, Scores, Section, Simulation, TaskAction, TaskStatus,
+    AppState, CourseAction, Jump, MessageAction, Navigation, Playback, PresentationAction, Progress, Quiz,
+    Reading, Request, Scores, Section, Simulation, TaskAction, TaskStatus,
 };
 use paxoscope::check::{Property, judge};
 use paxoscope::lesson::{Catalogue, Item, PracticeRole};
@@ -59,7 +59,7 @@ fn wrong_answers_finish_nothing_and_all_come_back() {
 #[test]
 fn review_of_one_lesson_returns_to_its_end() {
     let mut state = at("#/lesson/course-phases");
-    while page(&state).stop < page(&state).course.last_stop() {
+    while page(&state).stop < page(&state).played.last_stop() {
         act(&mut state, Student::Careless);
     }
     state.handle(CourseAction::Review);
@@ -67,7 +67,7 @@ fn review_of_one_lesson_returns_to_its_end() {
     while state.review_left().is_some() {
         act(&mut state, Student::Diligent);
     }
-    assert_eq!((page(&state).stop, finished(&state)), (page(&state).course.last_stop(), 1));
+    assert_eq!((page(&state).stop, finished(&state)), (page(&state).played.last_stop(), 1));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn after_wrong_answer() -> AppState {
 
 #[test]
 fn feedback_explains_the_given_answer_before_the_correct_one() {
-    let (_, text) = after_wrong_answer().aloud().pop().expect("feedback");
+    let (_, text) = after_wrong_answer().announcements().pop().expect("feedback");
     let places =
         ["You answered “It accepts", "That would choose x", "The answer is “It refuses", "A2 told P2"]
             .map(|part| text.find(part).unwrap_or_else(|| panic!("{part}: {text}")));
@@ -160,7 +160,7 @@ fn takeaway_is_hidden_until_the_last_question_is_answered() {
 fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
     let (page, moves) = (page(state), page(state).session.history.world().progress());
     match rng.random_range(0..13) {
-        0 => Jump::Seek(rng.random_range(0..page.course.last_stop())).into(),
+        0 => Jump::Seek(rng.random_range(0..page.played.last_stop())).into(),
         1 => Jump::NextPart.into(),
         2 => Playback::TravelTo(rng.random_range(0..page.session.history.line().len())).into(),
         3 => Jump::Back.into(),
@@ -168,10 +168,10 @@ fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
         5 => Simulation::Choose(rng.random_range(1..4)).into(),
         6 => [TaskAction::Show, TaskAction::Retry][rng.random_range(0..2)].into(),
         7 if !moves.is_empty() => Simulation::Do(moves[rng.random_range(0..moves.len())].clone()).into(),
-        8 if page.stop < page.course.last_stop() => Playback::Step.into(),
+        8 if page.stop < page.played.last_stop() => Playback::Step.into(),
         9 => Playback::Undo.into(),
-        10 if page.stop < page.course.last_stop() => Quiz::Skip.into(),
-        _ => Simulation::Round(Fate::Deliver, None).into(),
+        10 if page.stop < page.played.last_stop() => Quiz::Skip.into(),
+        _ => Simulation::Round(MessageAction::Deliver, None).into(),
     }
 }
 
@@ -206,10 +206,10 @@ fn gesture_that_solves_a_task_stops_there() {
     let mut state = crate::common::student::at_task("second-vote");
     let before = state.lesson_score().unwrap();
     state.handle(Simulation::Do(
-        page(&state).course.run.events[page(&state).session.history.position()].clone(),
+        page(&state).played.run.events[page(&state).session.history.position()].clone(),
     ));
     while state.task().is_some_and(|task| task.status == TaskStatus::Begun) {
-        state.handle(Simulation::Round(Fate::Deliver, None));
+        state.handle(Simulation::Round(MessageAction::Deliver, None));
     }
     let after = state.lesson_score().unwrap();
     assert_eq!(

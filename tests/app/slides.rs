@@ -13,7 +13,7 @@ fn presented(hash: &str) -> AppState {
 /// Returns the lesson, its stop and the slide at that stop.
 fn place(state: &AppState) -> (String, usize, usize) {
     let Page::Lesson(page) = &state.page else { panic!("a lesson is open") };
-    (page.course.lesson.slug.clone(), page.stop, state.slide_and_count().0)
+    (page.played.lesson.slug.clone(), page.stop, state.slide_and_count().0)
 }
 
 /// Steps to the next lesson, and returns the stops on the way, one for each slide.

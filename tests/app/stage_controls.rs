@@ -1,7 +1,9 @@
 //! Which controls the stage offers, and what the header's and the home page's buttons do.
 
 use crate::common::student::{at, at_task, make};
-use paxoscope::app::{AppState, DuelHint, Fate, LayoutChange, Navigation, Playback, Progress, Simulation};
+use paxoscope::app::{
+    AppState, DuelHint, LayoutChange, MessageAction, Navigation, Playback, Progress, Simulation,
+};
 use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::scene::{BallotPhase, next_action, step_phase};
@@ -13,7 +15,7 @@ fn press_card(state: &mut AppState, node: u8) {
 }
 
 fn deliver_row(state: &mut AppState, row: usize) {
-    state.handle(Simulation::Messages(Fate::Deliver, state.round_rows().remove(row).messages));
+    state.handle(Simulation::Messages(MessageAction::Deliver, state.round_rows().remove(row).messages));
 }
 
 fn position(state: &AppState) -> usize {
@@ -45,10 +47,10 @@ fn reply_to_a_partly_delivered_round_has_its_own_button() {
     let mut state = at_task("takeover");
     make(&mut state, "suspect S3");
     let row = |state: &AppState| state.round_rows().into_iter().find(|row| row.owner == "S₃").expect("a row");
-    state.handle(Simulation::Messages(Fate::Deliver, row(&state).chips.remove(0).1));
+    state.handle(Simulation::Messages(MessageAction::Deliver, row(&state).chips.remove(0).1));
     assert_eq!(row(&state).label, "prepare 3");
     assert!(row(&state).next_label.starts_with("promise 3"));
-    state.handle(Simulation::Messages(Fate::Deliver, row(&state).next_messages));
+    state.handle(Simulation::Messages(MessageAction::Deliver, row(&state).next_messages));
     assert_eq!(state.view().expect("a run").world.leaders().len(), 2);
 }
 

@@ -2,8 +2,8 @@
 
 use crate::common::student::{at, at_task, make, page};
 use paxoscope::app::{
-    AppState, CourseAction, Fate, Jump, Playback, Problem, Scores, Simulation, TaskAction, TaskStatus,
-    is_enabled,
+    AppState, CourseAction, Jump, MessageAction, Playback, Problem, Scores, Simulation, TaskAction,
+    TaskStatus, is_enabled,
 };
 use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::Act;
@@ -42,9 +42,9 @@ fn move_after_any_scripted_solution_keeps_the_task_solved() {
         let mut state = at_task(lesson.entry.slug.trim_start_matches("course-"));
         while status(&state) != TaskStatus::Solved {
             let page = page(&state);
-            state.handle(Simulation::Do(page.course.run.events[page.session.history.position()].clone()));
+            state.handle(Simulation::Do(page.played.run.events[page.session.history.position()].clone()));
         }
-        let link = page(&state).course.lesson.setup.links().pop().expect("a link");
+        let link = page(&state).played.lesson.setup.links().pop().expect("a link");
         let is_cut = page(&state).session.history.world().cuts().contains(&link);
         state.handle(Simulation::Do(if is_cut { Event::Mend(link) } else { Event::Cut(link) }));
         assert_eq!((&state.problem, status(&state)), (&None, TaskStatus::Solved), "{}", lesson.entry.slug);
@@ -59,7 +59,12 @@ fn dead_end_is_explained_and_retry_starts_again() {
     let start = page(&state).stop;
     make(&mut state, "P1>A2 accept");
     assert_eq!(status(&state), TaskStatus::DeadEnd(0));
-    assert!(state.aloud().iter().any(|(_, text)| text.starts_with("Not this way. Ballot 1 has its second")));
+    assert!(
+        state
+            .announcements()
+            .iter()
+            .any(|(_, text)| text.starts_with("Not this way. Ballot 1 has its second"))
+    );
     make(&mut state, "P2 prepares 2; P2>A2 prepare; P2>A3 prepare");
     assert_eq!((status(&state), passed(&state)), (TaskStatus::DeadEnd(0), 0));
     state.handle(TaskAction::Retry);
@@ -74,7 +79,7 @@ fn forbidden_moves_are_refused_until_the_task_is_solved() {
         make(&mut state, command);
         assert!(matches!(&state.problem, Some(Problem::Forbidden { .. })), "{command}");
     }
-    state.handle(Simulation::Round(Fate::Drop, None));
+    state.handle(Simulation::Round(MessageAction::Drop, None));
     assert_eq!(page(&state).session.history.cursor(), cursor);
     make(&mut state, "P2 prepares 2; P2>A2 prepare; P2>A3 prepare; crash A2");
     assert_eq!(state.problem, None);
@@ -201,7 +206,7 @@ fn task_starts(skipped: usize) -> Vec<AppState> {
     let mut starts = Vec::new();
     for entry in Catalogue::default().lessons().skip(1).take(LESSONS).skip(skipped) {
         let mut state = at(&format!("#/lesson/{}", entry.slug));
-        while page(&state).stop < page(&state).course.last_stop() {
+        while page(&state).stop < page(&state).played.last_stop() {
             if state.task().is_some_and(|task| task.status == TaskStatus::New) {
                 starts.push(state.clone());
             }
@@ -266,12 +271,12 @@ fn later_tasks_need_a_decision() {
 #[test]
 fn hopeless_attempt_is_reported_until_it_is_undone() {
     let mut state = at_task("possible-logs");
-    state.handle(Simulation::Round(Fate::Drop, None));
+    state.handle(Simulation::Round(MessageAction::Drop, None));
     assert_eq!(status(&state), TaskStatus::OutOfReach);
     state.handle(Playback::Undo);
     assert_eq!(status(&state), TaskStatus::New);
     let mut state = at("#/lesson/course-raft-figure-8/57");
-    state.handle(Simulation::Round(Fate::Drop, None));
+    state.handle(Simulation::Round(MessageAction::Drop, None));
     assert_eq!(status(&state), TaskStatus::Begun, "a heartbeat resends the entry");
     make(&mut state, "suspect S4; S4>S5 prepare");
     assert!(matches!(status(&state), TaskStatus::DeadEnd(_) | TaskStatus::OutOfReach));
@@ -281,7 +286,7 @@ fn hopeless_attempt_is_reported_until_it_is_undone() {
 #[test]
 fn solvable_attempt_is_never_called_hopeless() {
     for mut state in task_starts(0) {
-        let solution = page(&state).course.run.events[page(&state).session.history.position()..].to_vec();
+        let solution = page(&state).played.run.events[page(&state).session.history.position()..].to_vec();
         for event in solution {
             if let Some(packet) = world(&state).in_flight().first().filter(|packet| !packet.is_held) {
                 let mut aside = state.clone();

@@ -93,7 +93,7 @@ fn timed_tasks_need_the_right_settings() {
 fn wait_stops_where_the_task_ends() {
     let mut state = at_task("time-continents");
     assert!(!is_solved_after_waiting(state.clone(), Time::ms(500)));
-    let solution = crate::common::student::page(&state).course.run.events.clone();
+    let solution = crate::common::student::page(&state).played.run.events.clone();
     let position = state.session().expect("a run").history.position();
     for request in &solution[position..][..2] {
         state.handle(paxoscope::app::Simulation::Do(request.clone()));
@@ -184,7 +184,7 @@ fn panel_closes_when_another_run_opens() {
 fn narration_names_the_settings_that_change() {
     let mut state = timed_sandbox();
     set(&mut state, "timeouts: 40..50, loss: 5%");
-    let sentence = paxoscope::scene::spoken(&state.view().expect("a run"));
+    let sentence = paxoscope::scene::description(&state.view().expect("a run"));
     assert_eq!(sentence.replace('\u{a0}', " "), "From 0 ms on: timeout 40–50 ms, loss 5%.");
 }
 

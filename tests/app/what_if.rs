@@ -203,7 +203,13 @@ fn escape_returns_to_the_very_slide() {
     let mut state = at("#/lesson/course-adoption/17");
     state.handle(PresentationAction::Present);
     let slide = |state: &AppState| {
-        (state.address(), state.slide_and_count(), state.tab_state(), state.aloud(), state.presentation)
+        (
+            state.address(),
+            state.slide_and_count(),
+            state.tab_state(),
+            state.announcements(),
+            state.presentation,
+        )
     };
     let escapes: [Request; 2] = [ViewChange::Close.into(), PresentationAction::Leave.into()];
     for escape in escapes.into_iter().cycle().take(8) {

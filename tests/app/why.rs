@@ -3,12 +3,12 @@
 use crate::common::lessons::played;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
-use crate::scene::board::{SLIDE, places};
-use paxoscope::app::{AppState, BoardPlace, KeyPress, Playback, ViewChange, WhatIfAction, request_for};
+use crate::scene::diagram::{SLIDE, places};
+use paxoscope::app::{AppState, DiagramPlace, KeyPress, Playback, ViewChange, WhatIfAction, request_for};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::Lanes;
-use paxoscope::scene::board::{Board, Story};
 use paxoscope::scene::causes::Why;
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::what_if::{Change, Past};
 use paxoscope::text::Terms;
 
@@ -25,12 +25,12 @@ fn answer_takes_the_stages_place_until_the_user_moves_on() {
         [ask, |state| state.handle_input(ViewChange::Close), |state| state.handle(Playback::Step)];
     for end in endings {
         let mut state = at("#/explore/paxos-run/13");
-        let before = (state.board_place(), state.shows_grid());
+        let before = (state.diagram_place(), state.shows_grid());
         ask(&mut state);
         assert!(state.why().is_some());
-        assert_eq!((state.board_place(), state.shows_grid()), (BoardPlace::Alone, false));
+        assert_eq!((state.diagram_place(), state.shows_grid()), (DiagramPlace::Alone, false));
         end(&mut state);
-        assert_eq!((state.why(), (state.board_place(), state.shows_grid())), (None, before));
+        assert_eq!((state.why(), (state.diagram_place(), state.shows_grid())), (None, before));
     }
 }
 
@@ -56,10 +56,10 @@ fn key_asks_about_the_replay_and_escape_closes_only_the_answer() {
     assert_eq!(state.what_if_view().map(|view| view.why), Some(None));
 }
 
-fn replay_board(past: &Past) -> Board {
+fn replay_diagram(past: &Past) -> Diagram {
     let lanes = Lanes::default();
     let changes = past.changed_steps();
-    Board::new(&Story { changes: &changes, ..Story::new(past.shown(), Terms::Standard, &lanes) }, SLIDE)
+    Diagram::new(&Story { changes: &changes, ..Story::new(past.shown(), Terms::Standard, &lanes) }, SLIDE)
 }
 
 #[test]
@@ -69,10 +69,10 @@ fn crash_after_one_vote_is_drawn_before_the_other_votes() {
         "A prepares 1; deliver every prepare; deliver every promise; A sends accept; deliver accept A -> X",
     );
     let crash = Change::Crash(NodeId(0), run.position());
-    let board = replay_board(&Past::of(run, Terms::Standard).with(&crash).expect("the change applies"));
-    let crash = places(&board, "crash")[0].x;
-    let votes = places(&board, "(1, foo)");
-    assert_eq!(votes.iter().filter(|vote| vote.x < crash).count(), 1, "{:?}", board.texts);
+    let diagram = replay_diagram(&Past::of(run, Terms::Standard).with(&crash).expect("the change applies"));
+    let crash = places(&diagram, "crash")[0].x;
+    let votes = places(&diagram, "(1, foo)");
+    assert_eq!(votes.iter().filter(|vote| vote.x < crash).count(), 1, "{:?}", diagram.texts);
     assert!(votes.len() >= 3);
 }
 
@@ -84,5 +84,5 @@ fn early_change_stays_in_view_in_a_long_replay() {
     let run = played(DUEL, &rounds.join("; "));
     let past =
         Past::of(run, Terms::Standard).with(&Change::Reboot(NodeId(2), 4)).expect("the change applies");
-    assert_eq!(places(&replay_board(&past), "crash").len(), 1);
+    assert_eq!(places(&replay_diagram(&past), "crash").len(), 1);
 }

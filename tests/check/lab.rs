@@ -5,10 +5,10 @@ use crate::common::lab::{cluster, edited, first_failure};
 use crate::common::seeds;
 use crate::common::source::files;
 use paxoscope::check::lab::{CodeCheck, Exhaustive, Grade, LabReport, Requirement, Status};
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use paxoscope::scene::lab::coverage;
 
-fn check(source: &str, stage: Stage) -> LabReport {
+fn check(source: &str, stage: LabStage) -> LabReport {
     CodeCheck::new(&cluster(source, stage)).unwrap().run()
 }
 
@@ -19,7 +19,7 @@ fn assert_cases_are(grade: Grade, step: u8) {
         cases.iter().filter(|file| file.path.contains(&format!("/{}-", grade.key()))).collect();
     assert!(cases.len() >= 2);
     for file in seeds::one_in(step, cases) {
-        assert_eq!(check(&file.text, Stage::Whole).grade(), Some(grade), "{}", file.path);
+        assert_eq!(check(&file.text, LabStage::Whole).grade(), Some(grade), "{}", file.path);
     }
 }
 
@@ -40,8 +40,8 @@ fn stuck_cases_stall_in_ci() {
 
 #[test]
 fn pass_states_its_coverage_and_mostly_uses_the_cache_in_ci() {
-    assert_eq!(Stage::Whole.solution(), case("lab/safe-reference.rhai").replace('\r', ""));
-    let setup = cluster(&Stage::Whole.solution(), Stage::Whole);
+    assert_eq!(LabStage::Whole.solution(), case("lab/safe-reference.rhai").replace('\r', ""));
+    let setup = cluster(&LabStage::Whole.solution(), LabStage::Whole);
     let report = CodeCheck::new(&setup).unwrap().run();
     assert!(report.verdicts.iter().all(|(_, status)| matches!(status, Status::Passed)));
     assert!(matches!(report.exhaustive, Exhaustive::Complete { states: 10_000.. }));
@@ -54,7 +54,7 @@ fn pass_states_its_coverage_and_mostly_uses_the_cache_in_ci() {
 
 #[test]
 fn every_stage_starts_with_a_failure() {
-    let first = Stage::all().map(|stage| first_failure(stage.starting_code(), stage).unwrap().1.sentence);
+    let first = LabStage::all().map(|stage| first_failure(stage.starting_code(), stage).unwrap().1.sentence);
     let expected = [
         "A₁ does not answer the prepare for ballot 1",
         "A₁ does not answer the accept for ballot 1",
@@ -133,7 +133,7 @@ fn first_wrong_step_is_named_with_its_lines_in_ci() {
         (("decide(this.value)", "decide(\"w\")"), "decides w, although a majority has voted for", 42),
     ] {
         let (_, failure) =
-            first_failure(&edited(&[edit]), Stage::Whole).unwrap_or_else(|| panic!("{edit:?} passes"));
+            first_failure(&edited(&[edit]), LabStage::Whole).unwrap_or_else(|| panic!("{edit:?} passes"));
         assert!(
             failure.sentence.contains(expected) && failure.lines.contains(&line),
             "{edit:?}: {failure:?}"
@@ -153,18 +153,22 @@ fn each_progress_requirement_can_fail_alone() {
         (("ballot > this.disk.promised", "this.disk.promised == 0"), Requirement::LaterProposer),
         (("this = #{ ballot: ballot", retries), Requirement::LaterProposer),
     ] {
-        assert_eq!(first_failure(&edited(&[edit]), Stage::Whole).map(|it| it.0), Some(expected), "{edit:?}");
+        assert_eq!(
+            first_failure(&edited(&[edit]), LabStage::Whole).map(|it| it.0),
+            Some(expected),
+            "{edit:?}"
+        );
     }
 }
 
 #[test]
 fn supplied_handler_does_not_depend_on_the_students_value_in_ci() {
     // A late promise changes `this.value`, but no second accept is sent.
-    let source = Stage::Choose
+    let source = LabStage::Choose
         .solution()
         .replace(" || is_quorum(this.promises) {", " {")
         .replace("if is_quorum(this.promises)", "if this.promises.len() == acceptor_count() / 2 + 1");
-    assert_eq!(check(&source, Stage::Choose).grade(), Some(Grade::Safe));
+    assert_eq!(check(&source, LabStage::Choose).grade(), Some(Grade::Safe));
 }
 
 #[test]
@@ -173,7 +177,7 @@ fn endless_messages_are_a_stall() {
         ("ballot > this.disk.promised", "true"),
         ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true"),
     ]);
-    assert!(first_failure(&source, Stage::Whole).unwrap().1.sentence.contains("keep sending"));
+    assert!(first_failure(&source, LabStage::Whole).unwrap().1.sentence.contains("keep sending"));
 }
 
 #[test]
@@ -182,7 +186,7 @@ fn error_that_needs_a_restart_is_found() {
         ("#{ ballot: 0, value: ()", "#{ ballot: (), value: ()"),
         ("ballot != this.ballot", "ballot < this.ballot"),
     ]);
-    let report = check(&source, Stage::Whole);
+    let report = check(&source, LabStage::Whole);
     assert_eq!(report.grade(), Some(Grade::Error));
     assert!(
         report
@@ -195,18 +199,18 @@ fn error_that_needs_a_restart_is_found() {
 #[test]
 fn slices_do_not_change_the_result() {
     let source = case("lab/unsafe-adopts-last.rhai");
-    let mut sliced = CodeCheck::new(&cluster(&source, Stage::Whole)).unwrap();
+    let mut sliced = CodeCheck::new(&cluster(&source, LabStage::Whole)).unwrap();
     while !sliced.advance(7) {}
     let events = |report: &LabReport| {
         report.failure(Requirement::Agreement).unwrap().events().cloned().collect::<Vec<_>>()
     };
-    assert_eq!(events(sliced.report()), events(&check(&source, Stage::Whole)));
+    assert_eq!(events(sliced.report()), events(&check(&source, LabStage::Whole)));
 }
 
 #[test]
 fn acceptor_that_never_changes_its_value_stalls_in_its_stage() {
     let source = case("lab-stages/stuck-accept-stage-never-changes-value.rhai");
-    let (requirement, failure) = first_failure(&source, Stage::Accept).unwrap();
+    let (requirement, failure) = first_failure(&source, LabStage::Accept).unwrap();
     assert_eq!(requirement, Requirement::LaterProposer);
     assert!(
         failure.headline.contains("acceptors down")
@@ -216,7 +220,8 @@ fn acceptor_that_never_changes_its_value_stalls_in_its_stage() {
 
 #[test]
 fn stopped_exhaustive_search_says_how_far_it_got() {
-    let mut check = CodeCheck::new(&cluster(&case("lab/safe-textbook-reject.rhai"), Stage::Whole)).unwrap();
+    let mut check =
+        CodeCheck::new(&cluster(&case("lab/safe-textbook-reject.rhai"), LabStage::Whole)).unwrap();
     while check.report().exhaustive == Exhaustive::Unfinished && !check.advance(20) {}
     assert_eq!(check.report().exhaustive, Exhaustive::Abandoned);
     let sentence = &coverage(check.report())[0];
@@ -232,14 +237,14 @@ fn debugging_history_does_not_stop_the_exhaustive_search() {
         ("fn on_prepare(from, ballot) {", "fn on_prepare(from, ballot) { this.log.push(ballot);"),
     ]);
     let states = |source: &str| {
-        let mut check = CodeCheck::new(&cluster(source, Stage::Whole)).unwrap();
+        let mut check = CodeCheck::new(&cluster(source, LabStage::Whole)).unwrap();
         while check.report().exhaustive == Exhaustive::Unfinished && !check.advance(20) {}
         check.report().exhaustive
     };
-    assert_eq!(states(&source), states(&Stage::Whole.solution()));
+    assert_eq!(states(&source), states(&LabStage::Whole.solution()));
     let reading =
         source.replace("this.log.push(ballot);", "this.log.push(ballot); if this.log.len() > 2 { return; }");
-    assert_eq!(first_failure(&reading, Stage::Whole).unwrap().0, Requirement::LaterProposer);
+    assert_eq!(first_failure(&reading, LabStage::Whole).unwrap().0, Requirement::LaterProposer);
 }
 
 #[test]
@@ -253,7 +258,7 @@ fn refusals_are_explained_as_the_verdict_counts_them() {
     ] {
         let refusal = refusing(reply);
         let edits: Vec<_> = [(vote, refusal.as_str())].into_iter().chain(edit).collect();
-        let (_, failure) = first_failure(&edited(&edits), Stage::Whole).unwrap();
+        let (_, failure) = first_failure(&edited(&edits), LabStage::Whole).unwrap();
         assert!(failure.sentence.contains(expected), "{reply}: {failure:?}");
     }
 }
@@ -261,14 +266,14 @@ fn refusals_are_explained_as_the_verdict_counts_them() {
 #[test]
 fn change_to_a_copy_is_named_as_the_cause() {
     let source = edited(&[("this.disk.promised = ballot;", "let d = this.disk; d.promised = ballot;")]);
-    let (_, failure) = first_failure(&source, Stage::Whole).unwrap();
+    let (_, failure) = first_failure(&source, LabStage::Whole).unwrap();
     assert!(failure.sentence.contains("Line 8: `d` is a copy"), "{failure:?}");
 }
 
 #[test]
 fn stall_after_a_made_up_ballot_blames_that_ballot() {
     let source = case("lab/unsafe-reject-picks-next-ballot.rhai");
-    let (requirement, failure) = first_failure(&source, Stage::Whole).unwrap();
+    let (requirement, failure) = first_failure(&source, LabStage::Whole).unwrap();
     assert_eq!(requirement, Requirement::LaterProposer);
     assert!(failure.sentence.contains("which it was not given"), "{}", failure.sentence);
 }

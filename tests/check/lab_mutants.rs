@@ -1,7 +1,7 @@
 //! Mutation testing of the lab's check. Every mutant of the reference solution must fail, or be known to be correct.
 
 use crate::common::lab::{edited, first_failure};
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 
 const COMPARISONS: [&str; 6] = ["<", "<=", ">", ">=", "==", "!="];
 
@@ -21,7 +21,7 @@ const CORRECT: [(&str, &str); 4] = [
 
 /// Returns the mutants of the reference's lines in this range, each with its name.
 fn mutants(range: std::ops::RangeInclusive<usize>) -> Vec<(String, String)> {
-    let reference = Stage::Whole.solution();
+    let reference = LabStage::Whole.solution();
     let lines: Vec<&str> = reference.lines().collect();
     let mut mutants = Vec::new();
     for (number, line) in (1..).zip(&lines).filter(|(number, _)| range.contains(number)) {
@@ -57,7 +57,7 @@ fn assert_survivors_are_correct(range: std::ops::RangeInclusive<usize>, count: u
     let mutants = mutants(range);
     assert_eq!(mutants.len(), count);
     for (name, source) in mutants {
-        let failure = first_failure(&source, Stage::Whole);
+        let failure = first_failure(&source, LabStage::Whole);
         assert_eq!(
             failure.is_none(),
             CORRECT.iter().any(|(correct, _)| *correct == name),
@@ -106,7 +106,7 @@ fn mistakes_that_need_a_large_run_are_found_in_ci() {
         &[("ballot != this.ballot || from in this.votes", "ballot < this.ballot || from in this.votes")],
     ];
     for edits in mistakes {
-        let failure = first_failure(&edited(edits), Stage::Whole);
+        let failure = first_failure(&edited(edits), LabStage::Whole);
         assert!(
             failure.as_ref().is_some_and(|(it, _)| !it.is_progress() && it.key() != "runs"),
             "{edits:?}: {failure:?}"

@@ -4,7 +4,7 @@ use super::what_if::false_statements;
 use crate::common::cases::case;
 use crate::common::student::at;
 use paxoscope::app::AppState;
-use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::{Lanes, LineMark, StepGroup, Stretch, algorithm, proof, safety};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
@@ -18,9 +18,9 @@ fn run(state: &AppState) -> History {
     state.session().expect("a run").history.until_cursor()
 }
 
-fn board(name: &str) -> Board {
+fn diagram(name: &str) -> Diagram {
     let run = run(&opened(name));
-    Board::figure(&Story::new(&run, Terms::Standard, &Lanes::default()), Stretch::all(&run))
+    Diagram::figure(&Story::new(&run, Terms::Standard, &Lanes::default()), Stretch::all(&run))
 }
 
 #[test]
@@ -73,14 +73,14 @@ fn link_with_an_impossible_move_opens_and_explains_it() {
 }
 
 #[test]
-fn board_outlines_every_vote_of_a_quorum() {
+fn diagram_outlines_every_vote_of_a_quorum() {
     for (name, title, count) in [
         ("raft-outline-1", "x is now committed at index 1, on S₁, S₂", 1),
         ("raft-outline-2", "d is now committed at index 3, on S₂, S₃, S₅", 2),
         ("missing-vote", "x is chosen in ballot 1 by A₁, A₃", 2),
     ] {
         assert_eq!(
-            board(name).outlines.iter().filter(|(text, _)| text.contains(title)).count(),
+            diagram(name).outlines.iter().filter(|(text, _)| text.contains(title)).count(),
             count,
             "{name}"
         );
@@ -89,17 +89,17 @@ fn board_outlines_every_vote_of_a_quorum() {
 
 #[test]
 fn word_chosen_stands_at_the_vote_that_completes_the_quorum() {
-    let board = board("chosen-word-1");
-    let (_, word) = board.texts.iter().find(|(text, _)| text.starts_with("chosen: ")).expect("the word");
-    let mut outlines: Vec<f32> = board.outlines.iter().map(|(_, rect)| rect.centre().x).collect();
+    let diagram = diagram("chosen-word-1");
+    let (_, word) = diagram.texts.iter().find(|(text, _)| text.starts_with("chosen: ")).expect("the word");
+    let mut outlines: Vec<f32> = diagram.outlines.iter().map(|(_, rect)| rect.centre().x).collect();
     outlines.sort_by(f32::total_cmp);
     assert!((word.centre().x - outlines[1]).abs() < (word.centre().x - outlines[0]).abs());
 }
 
 #[test]
 fn heartbeats_are_counted_for_each_sender() {
-    let board = board("heartbeats-1");
-    let headings = board.texts.windows(2).filter(|lines| lines[1].0 == "heartbeats");
+    let diagram = diagram("heartbeats-1");
+    let headings = diagram.texts.windows(2).filter(|lines| lines[1].0 == "heartbeats");
     let mut counts: Vec<&str> = headings.map(|lines| lines[0].0.as_str()).collect();
     counts.sort_unstable();
     assert_eq!(counts, ["2", "3"]);

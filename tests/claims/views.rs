@@ -1,4 +1,4 @@
-//! The status, the board's outlines and the algorithm's marked lines are true of the exported trace.
+//! The status, the diagram's outlines and the algorithm's marked lines are true of the exported trace.
 
 use super::parts;
 use super::trace::{Trace, is_log};
@@ -7,7 +7,7 @@ use crate::common::lessons::for_every_step;
 use crate::common::runs::scheduled_events;
 use crate::common::seeds;
 use paxoscope::protocol::{MessageKind, NodeId, Proposal, Setup};
-use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::what_if::{Change, Changes, Topic};
 use paxoscope::scene::{
     Lanes, LineMark, Rect, Safety, SheetLine, StepGroup, Stretch, View, algorithm, is_single_decree, safety,
@@ -22,7 +22,7 @@ use std::rc::Rc;
 #[derive(Clone)]
 struct Shown {
     status: Safety,
-    board: Board,
+    diagram: Diagram,
     /// The algorithm's marked lines, after the last step alone.
     lines: Vec<SheetLine>,
 }
@@ -35,8 +35,9 @@ impl Shown {
         let mut lines =
             if is_single_decree(view.setup()) { algorithm(Some((view, last_step))) } else { Vec::new() };
         lines.retain(|line| line.mark.is_some());
-        let board = Board::figure(&Story::new(run, Terms::Standard, &Lanes::default()), Stretch::all(run));
-        Shown { status: safety(&view), board, lines }
+        let diagram =
+            Diagram::figure(&Story::new(run, Terms::Standard, &Lanes::default()), Stretch::all(run));
+        Shown { status: safety(&view), diagram, lines }
     }
 }
 
@@ -91,28 +92,28 @@ fn status_fault(trace: &Trace, status: &Safety) -> Option<String> {
 }
 
 /// The steps that an outline encloses, with their nodes.
-fn enclosed(board: &Board, outline: Rect) -> impl Iterator<Item = (NodeId, usize)> {
+fn enclosed(diagram: &Diagram, outline: Rect) -> impl Iterator<Item = (NodeId, usize)> {
     // On a time axis, a step's box stands at the end of its landmark.
     let is_inside =
         move |rect: Rect| outline.overlap(&Rect { x: rect.x + rect.width - 6.0, width: 1.0, ..rect }) > 0.5;
-    board
+    diagram
         .landmarks
         .iter()
         .filter(move |landmark| is_inside(landmark.rect))
         .map(|landmark| (landmark.node, landmark.step))
 }
 
-fn outline_fault(trace: &Trace, board: &Board) -> Option<String> {
+fn outline_fault(trace: &Trace, diagram: &Diagram) -> Option<String> {
     let names = |title: &str, value: &str| {
         title.split(". ").any(|sentence| sentence.starts_with(&format!("{value} is ")))
     };
     let is_raft = trace.setup().key() == "raft";
-    for (title, outline) in &board.outlines {
+    for (title, outline) in &diagram.outlines {
         let is_vote = |(_, step): (NodeId, usize)| {
             trace.votes(step).iter().any(|(_, vote)| names(title, vote.value.as_str()))
         };
         // A Raft server may acknowledge an entry that it has had since an earlier term.
-        if !is_raft && !enclosed(board, *outline).any(is_vote) {
+        if !is_raft && !enclosed(diagram, *outline).any(is_vote) {
             return Some(format!("“{title}” encloses no vote for that"));
         }
     }
@@ -128,14 +129,16 @@ fn outline_fault(trace: &Trace, board: &Board) -> Option<String> {
     };
     let need = end.setup().quorums()?.accept as usize;
     let voters = |value: &str| {
-        let outlines = board.outlines.iter().filter(|(title, _)| names(title, value));
+        let outlines = diagram.outlines.iter().filter(|(title, _)| names(title, value));
         outlines
-            .flat_map(|(_, outline)| enclosed(board, *outline))
+            .flat_map(|(_, outline)| enclosed(diagram, *outline))
             .map(|(node, _)| node)
             .collect::<BTreeSet<_>>()
     };
-    let unchosen =
-        board.outlines.iter().find(|(title, _)| !is_raft && !values.iter().any(|value| names(title, value)));
+    let unchosen = diagram
+        .outlines
+        .iter()
+        .find(|(title, _)| !is_raft && !values.iter().any(|value| names(title, value)));
     let missing = values.iter().find(|value| voters(value).len() < need);
     unchosen
         .map(|(title, _)| format!("“{title}” is false"))
@@ -212,7 +215,7 @@ fn is_remark_true(trace: &Trace, line: &SheetLine, is_broken: bool) -> bool {
 fn faults(trace: &Trace, shown: &Shown, correct: Option<&Rc<Setup>>) -> Vec<String> {
     let faults = [
         status_fault(trace, &shown.status),
-        outline_fault(trace, &shown.board),
+        outline_fault(trace, &shown.diagram),
         line_fault(trace, &shown.lines, correct),
     ];
     faults.into_iter().flatten().collect()
@@ -292,9 +295,9 @@ fn planted_false_views_are_caught() {
     let plants: [fn(&mut Shown); 7] = [
         |shown| shown.status.chosen_words = "nothing chosen yet".to_owned(),
         |shown| shown.status.chosen_words = "bar is chosen".to_owned(),
-        |shown| shown.board.outlines.clear(),
-        |shown| shown.board.outlines[0].0 = "bar is chosen".to_owned(),
-        |shown| shown.board.outlines[0].1.x -= 200.0,
+        |shown| shown.diagram.outlines.clear(),
+        |shown| shown.diagram.outlines[0].0 = "bar is chosen".to_owned(),
+        |shown| shown.diagram.outlines[0].1.x -= 200.0,
         |shown| shown.lines[0].mark = Some(LineMark::Current),
         |shown| shown.lines[0].remark = "Z: 1 ≥ 2, so accept foo".to_owned(),
     ];

@@ -10,7 +10,7 @@ use crate::common::seeds;
 use crate::common::student::at;
 use crate::sim::timed::disturbed_run;
 use paxoscope::protocol::Setup;
-use paxoscope::scene::board::{Board, Form, Story, Window};
+use paxoscope::scene::diagram::{Diagram, Form, Story, Window};
 use paxoscope::scene::what_if::{Change, Past, Topic};
 use paxoscope::scene::{Lanes, Size};
 use paxoscope::sim::{Event, History};
@@ -152,7 +152,7 @@ fn same_outcome_says_what_absorbs_the_change() {
 }
 
 #[test]
-fn board_shows_the_choices_that_the_verdict_names() {
+fn diagram_shows_the_choices_that_the_verdict_names() {
     let run = "run/1fBvC6fygY1vPygZVxRX7qkZLoVm82TyeGYd7JQA";
     for (address, votes) in [
         ("lose=7/lesson/no-help/20".to_owned(), &["(2, m2)"][..]),
@@ -162,9 +162,9 @@ fn board_shows_the_choices_that_the_verdict_names() {
         let changes = past.changed_steps();
         let lanes = Lanes::default();
         let story = Story { changes: &changes, ..Story::new(past.shown(), past.terms, &lanes) };
-        let board = Board::new(&story, Window::new(Size { width: 1366.0, height: 420.0 }, Form::Full));
+        let diagram = Diagram::new(&story, Window::new(Size { width: 1366.0, height: 420.0 }, Form::Full));
         for vote in votes {
-            assert!(board.texts.iter().any(|(text, _)| text == vote), "{address}: {vote}");
+            assert!(diagram.texts.iter().any(|(text, _)| text == vote), "{address}: {vote}");
         }
     }
 }

@@ -6,8 +6,8 @@ use paxoscope::check::VoteTable;
 use paxoscope::check::lab::first_error;
 use paxoscope::lesson::{MathStyle, examine, parse, record, references, run, typeset, warnings};
 use paxoscope::protocol::Setup;
-use paxoscope::protocol::script::{Config, Stage, limits};
-use paxoscope::scene::{View, spoken};
+use paxoscope::protocol::script::{Config, LabStage, limits};
+use paxoscope::scene::{View, description};
 use paxoscope::share::{Run, parse_file, parse_link, parse_own_link, write_file, write_link};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::{Terms, script_error};
@@ -18,7 +18,7 @@ pub fn lesson(source: &str) -> bool {
     let parsed = parse("case", source);
     let (played, errors) = match &parsed {
         Ok(lesson) => examine(lesson),
-        Err(error) => (paxoscope::lesson::Run::default(), vec![error.clone()]),
+        Err(error) => (paxoscope::lesson::LessonRun::default(), vec![error.clone()]),
     };
     for message in errors.iter().chain(&warnings(source)) {
         assert!(
@@ -85,12 +85,12 @@ pub fn formula(tex: &str) -> bool {
 
 /// A student's code runs or fails with an error inside its source, and every step can be shown and shared.
 pub fn code(source: &str) -> bool {
-    let config = Config::new(source, Stage::Whole);
+    let config = Config::new(source, LabStage::Whole);
     let compiles = config.program().error().is_none();
     let mut history = History::new(Setup::Script(config).into());
     while let Some(event) = Schedule::InOrder.next(history.world()).filter(|_| history.position() < 16) {
         history.act(&event).expect("the scheduler takes enabled events");
-        assert!(!spoken(&View::of(&history, Terms::Standard)).contains("[rule-"));
+        assert!(!description(&View::of(&history, Terms::Standard)).contains("[rule-"));
     }
     if let Some((_, error)) = first_error(history.world()) {
         let last_line = source.matches(['\n', '\r']).count() + 1;

@@ -61,7 +61,7 @@ pub fn act(state: &mut AppState, student: Student) {
         }
         None if is_task_open && student == Student::Diligent => {
             let history = &page.session.history;
-            let event = page.course.run.events[history.position()].clone();
+            let event = page.played.run.events[history.position()].clone();
             let (after, _) = history.world().step(&event).expect("the solution's next move");
             match after.time().zip(history.world().time()).filter(|(then, now)| then > now) {
                 Some((then, now)) => ClockAction::Wait(then - now).into(),

@@ -44,8 +44,8 @@ fn lesson_drafts_open_whole() {
     state.author.kept = drafts.as_str().into();
     state.handle(Navigation::Arrive("#/lesson/own/2".to_owned()));
     let Page::Lesson(page) = &state.page else { panic!("{:?}", state.problem) };
-    assert_eq!((page.stop, page.course.run.events.len()), (2, 3));
-    let lesson = &page.course.lesson;
+    assert_eq!((page.stop, page.played.run.events.len()), (2, 3));
+    let lesson = &page.played.lesson;
     assert_eq!(lesson.intro[0].plain(), "An introduction with emphasis, code, n < m, <n,v> and a link.");
     assert_eq!((lesson.parts[0].items.len(), &*lesson.parts[0].notes), (3, "Two minutes.\n"));
     assert_eq!((&*state.author.source, &*state.author.kept), (draft, &*drafts));

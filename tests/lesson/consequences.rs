@@ -1,7 +1,7 @@
 //! Every wrong answer explains what would follow if it were right, with a run that shows this where possible.
 
 use paxoscope::app::Route;
-use paxoscope::lesson::{Inline, Item, Lesson, Question, Run, library, parse, run};
+use paxoscope::lesson::{Inline, Item, Lesson, LessonRun, Question, library, parse, run};
 use paxoscope::scene::invitation;
 
 /// Returns the questions of a lesson, each with its part index and item index.
@@ -15,7 +15,7 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, usize, &Question)>
     })
 }
 
-fn right(played: &Run, part: usize, item: usize, question: &Question) -> Option<usize> {
+fn right(played: &LessonRun, part: usize, item: usize, question: &Question) -> Option<usize> {
     let marked = || question.choices.iter().position(|choice| choice.is_right);
     played.verdict(part, item).map(|verdict| verdict.choice).or_else(marked)
 }
@@ -73,7 +73,7 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
 fn trial_address_opens_its_run() {
     let (cache, mut trials) = (paxoscope::app::LessonCache::full(), 0);
     for lesson in library().iter() {
-        let fetched = &cache.course(&lesson.slug).expect("a built-in lesson").lesson;
+        let fetched = &cache.played(&lesson.slug).expect("a built-in lesson").lesson;
         for (old, new) in questions(lesson).zip(questions(fetched)) {
             for (old, new) in old.2.choices.iter().zip(&new.2.choices) {
                 let address = &new.consequence.address;
@@ -99,7 +99,7 @@ fn trial_address_opens_its_run() {
 }
 
 /// Plays a lesson in which A proposes foo, with `consequence` after the wrong answer.
-fn play_with(consequence: &str) -> Result<Run, String> {
+fn play_with(consequence: &str) -> Result<LessonRun, String> {
     let source = format!(
         "---\ntitle: T\nsummary: S\nproposers: A wants foo; B wants bar\nacceptors: x y z\n---\n## P\n```run\nA prepares\n\
          deliver prepare A -> x, y\ndeliver promise x, y -> A\nA sends accept\ndeliver accept A -> x, y\nB prepares\n\

@@ -52,7 +52,7 @@ fn absent_message_must_be_one_that_could_be_sent() {
 fn stored_lesson_with_a_vacuous_expectation_opens_with_a_warning() {
     let mut state = crate::common::student::at("#/");
     state.handle(paxoscope::app::Transfer::Import(script("A prepares; expect no prepare(1) A -> x").into()));
-    assert_eq!(crate::common::student::page(&state).course.last_stop(), 1);
+    assert_eq!(crate::common::student::page(&state).played.last_stop(), 1);
 }
 
 #[test]

@@ -118,6 +118,6 @@ fn edited_formulas_are_typeset_or_refused() {
 fn edited_lab_code_runs_or_reports_its_line() {
     const TOKENS: &str =
         "\n¦\r¦é¦{¦}¦(¦)¦[¦]¦;¦`¦\"¦() ¦this ¦from ¦loop ¦|| ¦-1 ¦1.5 ¦#{} ¦[] ¦/*¦return; ¦fn ¦this = 1; ";
-    let source = paxoscope::protocol::script::Stage::Whole.solution();
+    let source = paxoscope::protocol::script::LabStage::Whole.solution();
     check(600, &edited(Just(source), TOKENS), parsers::code);
 }

@@ -7,7 +7,7 @@ use crate::common::stage::last;
 use crate::common::{ALL, Run, cluster, two};
 use paxoscope::lesson::{self, Lesson, library};
 use paxoscope::picture::{FONTS, Form, Motif, Palette, STAGE_SIZE, Subject, Theme, Wanted, export, svg};
-use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::{Drawing, Lanes, Medium, Shape, StageLayout, StepGroup, Stretch, View};
 use paxoscope::sim::History;
 use paxoscope::text::Terms;
@@ -66,7 +66,7 @@ fn whole(history: &History) -> Motif {
 }
 
 fn figure(history: &History, terms: Terms, stretch: Stretch) -> Drawing {
-    Board::figure(&Story::new(history, terms, &Lanes::default()), stretch).drawing
+    Diagram::figure(&Story::new(history, terms, &Lanes::default()), stretch).drawing
 }
 
 /// Returns the text in a drawing, in order.

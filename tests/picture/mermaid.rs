@@ -2,7 +2,7 @@
 
 use crate::common::{ALL, Run, two};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
-use paxoscope::scene::board::{Board, Story};
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
@@ -163,9 +163,11 @@ fn lanes_can_be_reordered_and_all_but_one_hidden() {
 fn crash_in_the_diagram_lists_kept_and_lost_state() {
     let crashes = |run: &Run| {
         let history = history(run);
-        let board =
-            Board::figure(&Story::new(&history, Terms::Standard, &Lanes::default()), Stretch::all(&history));
-        board
+        let diagram = Diagram::figure(
+            &Story::new(&history, Terms::Standard, &Lanes::default()),
+            Stretch::all(&history),
+        );
+        diagram
             .handles
             .into_iter()
             .map(|handle| handle.name)

@@ -3,7 +3,7 @@
 use paxoscope::app::Route;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::{NodeId, Setup, Value};
-use paxoscope::scene::{Knowledge, Lanes, Stretch, View, safety, spoken};
+use paxoscope::scene::{Knowledge, Lanes, Stretch, View, description, safety};
 use paxoscope::share::{
     Run, parse_cluster, parse_file, parse_itf, parse_link, write_events, write_file, write_itf, write_link,
     write_shiviz,
@@ -86,7 +86,7 @@ fn every_step_has_complete_narration() {
                 history.seek(position);
                 for (_, terms) in Terms::ALL {
                     let view = View::of(&history, terms);
-                    let narration = [spoken(&view), format!("{:?}", safety(&view))].join(" ");
+                    let narration = [description(&view), format!("{:?}", safety(&view))].join(" ");
                     assert!(!narration.contains("{ $") && !narration.contains("[rule"), "{narration}");
                 }
             }

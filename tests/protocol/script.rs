@@ -3,16 +3,16 @@
 use crate::common::lab::{cluster, edited};
 use crate::common::parsers;
 use paxoscope::check::lab::first_error;
-use paxoscope::protocol::script::{Stage, limits};
+use paxoscope::protocol::script::{LabStage, limits};
 use paxoscope::protocol::{Act, NodeId};
-use paxoscope::scene::{View, lab::lines_run, spoken};
+use paxoscope::scene::{View, description, lab::lines_run};
 use paxoscope::sim::{Event, History, Schedule, World};
 use paxoscope::text::{Terms, misspelling, script_error, script_warnings};
 
 const A1: NodeId = NodeId(2);
 
 /// Delivers messages in order, up to the first error.
-fn play(source: &str, stage: Stage, steps: usize) -> History {
+fn play(source: &str, stage: LabStage, steps: usize) -> History {
     let mut history = History::new(cluster(source, stage).into());
     while history.position() < steps && first_error(history.world()).is_none() {
         let Some(event) = Schedule::InOrder.next(history.world()) else { break };
@@ -21,7 +21,7 @@ fn play(source: &str, stage: Stage, steps: usize) -> History {
     history
 }
 
-fn error_of(source: &str, stage: Stage) -> String {
+fn error_of(source: &str, stage: LabStage) -> String {
     first_error(play(source, stage, 30).world()).map(|(_, error)| script_error(error)).unwrap_or_default()
 }
 
@@ -40,9 +40,9 @@ fn every_stage_solution_behaves_as_the_reference() {
         let steps = history.line().iter().filter_map(|&id| history.moment(id).step.clone());
         steps.map(|step| step.sent.clone()).collect::<Vec<_>>()
     };
-    let reference = play(&Stage::Whole.solution(), Stage::Whole, 26);
+    let reference = play(&LabStage::Whole.solution(), LabStage::Whole, 26);
     assert_eq!(variables(reference.world(), A1), "disk.promised=2 disk.voted=2 disk.value=\"x\"");
-    for stage in Stage::all() {
+    for stage in LabStage::all() {
         let run = play(&stage.solution(), stage, 26);
         assert_eq!(sent(&run), sent(&reference), "{stage:?}");
         assert!(
@@ -53,7 +53,8 @@ fn every_stage_solution_behaves_as_the_reference() {
         );
     }
     assert!(
-        !Stage::Promise.solution().contains("on_accept") && !Stage::Choose.solution().contains("on_accepted")
+        !LabStage::Promise.solution().contains("on_accept")
+            && !LabStage::Choose.solution().contains("on_accepted")
     );
 }
 
@@ -63,7 +64,7 @@ fn only_the_disk_survives_a_crash() {
         ("#{ disk: #{ promised: 0", "#{ seen: 0, disk: #{ promised: 0"),
         ("this.disk.promised = ballot;", "this.disk.promised = ballot; this.seen += 1; this.extra = 1;"),
     ]);
-    let mut world = World::clone(play(&source, Stage::Whole, 2).world());
+    let mut world = World::clone(play(&source, LabStage::Whole, 2).world());
     assert_eq!(variables(&world, A1), "seen=1 disk.promised=1 disk.voted=0 disk.value=() extra=1");
     world.apply(&Event::Crash(A1)).unwrap();
     assert_eq!(variables(&world, A1), "seen=0 disk.promised=1 disk.voted=0 disk.value=()");
@@ -72,7 +73,7 @@ fn only_the_disk_survives_a_crash() {
 #[test]
 fn ballots_stay_unique_across_a_crash() {
     let (p1, p2) = (NodeId(0), NodeId(1));
-    let mut world = World::clone(play(&Stage::Whole.solution(), Stage::Whole, 1).world());
+    let mut world = World::clone(play(&LabStage::Whole.solution(), LabStage::Whole, 1).world());
     for event in [Event::Crash(p1), Event::Restart(p1)] {
         world.apply(&event).unwrap();
     }
@@ -87,11 +88,15 @@ fn ballots_stay_unique_across_a_crash() {
 
 #[test]
 fn step_reports_its_lines_and_what_it_printed() {
-    let history = play(&in_line_8("print(`from ${from}`);"), Stage::Whole, 2);
+    let history = play(&in_line_8("print(`from ${from}`);"), LabStage::Whole, 2);
     let view = View::of(&history, Terms::Standard);
     assert_eq!(lines_run(view.before.unwrap(), view.step.unwrap()), [6, 7, 8, 9]);
-    assert!(spoken(&view).contains("A₁ prints “from 1”. A₁ promises ballot 1"), "{}", spoken(&view));
-    let supplied = play(&Stage::Promise.solution(), Stage::Promise, 1);
+    assert!(
+        description(&view).contains("A₁ prints “from 1”. A₁ promises ballot 1"),
+        "{}",
+        description(&view)
+    );
+    let supplied = play(&LabStage::Promise.solution(), LabStage::Promise, 1);
     let view = View::of(&supplied, Terms::Standard);
     assert_eq!(lines_run(view.before.unwrap(), view.step.unwrap()), [0; 0]);
 }
@@ -160,7 +165,7 @@ fn mistakes_are_explained_with_their_line() {
         ("let\u{a0}n = 1 / 0;", "Division by zero"),
         ("throw \"no\";", "no"),
     ] {
-        let error = error_of(&in_line_8(statements), Stage::Whole);
+        let error = error_of(&in_line_8(statements), LabStage::Whole);
         assert!(error.starts_with("Line 8: ") && error.contains(expected), "{statements}: {error}");
     }
 }
@@ -182,19 +187,19 @@ fn structural_mistakes_are_explained() {
         (("nodes.len() >", "this.votes.len() >"), "Line 46: This function has no `this`."),
         (("    #{ disk", "    decide(1); #{ disk"), "Line 3: This function only returns the initial state."),
     ] {
-        let error = error_of(&edited(&[edit]), Stage::Whole);
+        let error = error_of(&edited(&[edit]), LabStage::Whole);
         assert!(error.starts_with(expected), "{edit:?}: {error}");
     }
-    assert!(error_of(&in_line_8("this.f = || 1;"), Stage::Whole).contains("not `Fn`"));
-    let swapped = Stage::Promise
+    assert!(error_of(&in_line_8("this.f = || 1;"), LabStage::Whole).contains("not `Fn`"));
+    let swapped = LabStage::Promise
         .solution()
         .replace("this.disk.voted, this.disk.value", "this.disk.value, this.disk.voted");
     assert!(
-        error_of(&swapped, Stage::Promise).contains("Check the order in `promise(ballot, voted, value)`")
+        error_of(&swapped, LabStage::Promise).contains("Check the order in `promise(ballot, voted, value)`")
     );
-    let renamed = Stage::Promise.solution().replace("promised", "floor");
+    let renamed = LabStage::Promise.solution().replace("promised", "floor");
     assert!(
-        error_of(&renamed, Stage::Promise).starts_with(
+        error_of(&renamed, LabStage::Promise).starts_with(
             "The supplied `on_accept` cannot work with your code. There is no field `promised`."
         )
     );
@@ -203,7 +208,7 @@ fn structural_mistakes_are_explained() {
 #[test]
 fn misspelt_assignment_is_a_warning() {
     let warnings = |source: &str| {
-        cluster(source, Stage::Whole)
+        cluster(source, LabStage::Whole)
             .script()
             .unwrap()
             .program()
@@ -265,16 +270,16 @@ fn runaway_code_is_stopped_at_its_line() {
         &sum,
         &chain,
     ] {
-        let error = error_of(&in_line_8(statements), Stage::Whole);
+        let error = error_of(&in_line_8(statements), LabStage::Whole);
         assert!(error.starts_with("Line 8: "), "{statements:.80}: {error}");
     }
-    assert!(error_of(&" ".repeat(limits::SOURCE + 1), Stage::Whole).contains("longer than 20,000 bytes"));
+    assert!(error_of(&" ".repeat(limits::SOURCE + 1), LabStage::Whole).contains("longer than 20,000 bytes"));
 }
 
 #[test]
 fn padding_works_and_empty_padding_adds_nothing() {
     let padded = r#"let s = "a"; s.pad(5, ""); s.pad(4, "xy"); s.pad(5, '!'); let a = [1]; a.pad(2, 7); a.pad(-1, 0); throw `${s}${a}`;"#;
-    let error = error_of(&in_line_8(padded), Stage::Whole);
+    let error = error_of(&in_line_8(padded), LabStage::Whole);
     assert!(error.contains("axyx![1, 7]"), "{error}");
 }
 
@@ -282,8 +287,8 @@ fn padding_works_and_empty_padding_adds_nothing() {
 fn state_that_grows_from_step_to_step_is_stopped() {
     let source =
         in_line_8("this.list.pad(this.list.len() + 300, 0);").replace("#{ disk", "#{ list: [], disk");
-    assert!(first_error(play(&source, Stage::Whole, 13).world()).is_none());
-    assert!(error_of(&source, Stage::Whole).starts_with("Line 8: A value has grown too large"));
+    assert!(first_error(play(&source, LabStage::Whole, 13).world()).is_none());
+    assert!(error_of(&source, LabStage::Whole).starts_with("Line 8: A value has grown too large"));
 }
 
 #[test]
@@ -297,7 +302,7 @@ fn scripts_have_no_clock_modules_or_eval() {
         "rand();",
         "exit();",
     ] {
-        assert!(error_of(&in_line_8(statements), Stage::Whole).starts_with("Line 8: "), "{statements}");
+        assert!(error_of(&in_line_8(statements), LabStage::Whole).starts_with("Line 8: "), "{statements}");
     }
 }
 
@@ -321,7 +326,7 @@ fn python_advice_is_valid_rhai() {
     let statements = "let m = #{ \"9\": 1 }; let a = [1]; let n = 0; n.set_bit(2, true); \
         if 2 !in a && n.get_bit(2) && (m.get(\"k\") ?? 0) == 0 && parse_int(m.keys()[0]) == 9 && 'a' < \"b\" \
         && a.reduce(|x, y| max(x, y), 0) == 1 && a.extract(0..1) == a.filter(|x| x > 0) { throw \"works\"; }";
-    assert!(error_of(&in_line_8(statements), Stage::Whole).contains("works"));
+    assert!(error_of(&in_line_8(statements), LabStage::Whole).contains("works"));
 }
 
 #[test]
@@ -340,7 +345,7 @@ fn change_to_a_copy_is_a_warning_unless_it_is_stored() {
         ("let a = []; a.push(1);", "", false),
         ("this.add(\"a\");", "fn add(key) { this.lists[key].push(1); this.maps[key].n = 1; }", false),
     ] {
-        let setup = cluster(&(in_line_8(statements) + helper), Stage::Whole);
+        let setup = cluster(&(in_line_8(statements) + helper), LabStage::Whole);
         let program = setup.script().unwrap().program();
         assert_eq!(program.error(), None, "{statements}");
         assert_eq!(
@@ -354,13 +359,16 @@ fn change_to_a_copy_is_a_warning_unless_it_is_stored() {
 #[test]
 fn rejection_reaches_the_optional_handler() {
     let source = edited(&[("if ballot > this.disk.promised {", "send(from, reject(ballot, 7)); if false {")]);
-    assert_eq!(error_of(&source, Stage::Whole), "");
+    assert_eq!(error_of(&source, LabStage::Whole), "");
     let handled =
         source.clone() + "fn on_reject(from, ballot, promised) { throw `${from} ${ballot} ${promised}`; }";
-    assert!(error_of(&handled, Stage::Whole).contains("1 1 7"));
+    assert!(error_of(&handled, LabStage::Whole).contains("1 1 7"));
     assert!(
-        error_of(&(source + "fn on_reject(n) {}"), Stage::Whole)
+        error_of(&(source + "fn on_reject(n) {}"), LabStage::Whole)
             .contains("on_reject(from, ballot, promised)")
     );
-    assert_eq!(error_of(&(Stage::Whole.solution() + "fn on_reject(n) {} fn reject() {}"), Stage::Whole), "");
+    assert_eq!(
+        error_of(&(LabStage::Whole.solution() + "fn on_reject(n) {} fn reject() {}"), LabStage::Whole),
+        ""
+    );
 }

@@ -1,6 +1,6 @@
-//! The causes of a step stay on the board, and *Why?* says what they are.
+//! The causes of a step stay on the diagram, and *Why?* says what they are.
 
-use super::board::{drawn, fault, places, window};
+use super::diagram::{drawn, fault, places, window};
 use crate::common::lessons::played;
 use crate::common::runs::scheduled_events;
 use crate::common::seeds;
@@ -9,8 +9,8 @@ use crate::common::student::at;
 use paxoscope::check::{Outcome, Preset};
 use paxoscope::protocol::{NodeId, Observation, Setup};
 use paxoscope::scene::Lanes;
-use paxoscope::scene::board::{Board, Form, Story, Window};
 use paxoscope::scene::causes::{Causes, Explanation, Why};
+use paxoscope::scene::diagram::{Diagram, Form, Story, Window};
 use paxoscope::share::{parse_cluster, write_cluster};
 use paxoscope::sim::{History, RandomSchedule, Schedule, Step};
 use paxoscope::text::{Terms, node_label};
@@ -58,8 +58,8 @@ fn for_each_step(setup: &Setup, seed: u64, mut visit: impl FnMut(&History)) {
     }
 }
 
-/// Names a cause that the board lacks.
-fn undrawn(board: &Board, history: &History, causes: &Causes) -> Option<String> {
+/// Names a cause that the diagram lacks.
+fn undrawn(diagram: &Diagram, history: &History, causes: &Causes) -> Option<String> {
     let is_on_lane = |step: usize| {
         let step = history.moment(history.line()[step]).step.as_ref();
         step.is_some_and(|step| step.place().is_some() && (step.consumed.is_some() || !step.sent.is_empty()))
@@ -67,10 +67,10 @@ fn undrawn(board: &Board, history: &History, causes: &Causes) -> Option<String> 
     let step = causes
         .steps
         .iter()
-        .find(|&&step| is_on_lane(step) && board.landmarks.iter().all(|mark| mark.step != step));
-    let message = causes.messages.iter().find(|&&id| board.trails.iter().all(|trail| trail.message != id));
+        .find(|&&step| is_on_lane(step) && diagram.landmarks.iter().all(|mark| mark.step != step));
+    let message = causes.messages.iter().find(|&&id| diagram.trails.iter().all(|trail| trail.message != id));
     let missing = step.map(|step| format!("step {step}")).or(message.map(|id| format!("{id:?}")))?;
-    Some(format!("{missing} of {:?}, in type of {} px", causes.steps, board.font_size()))
+    Some(format!("{missing} of {:?}, in type of {} px", causes.steps, diagram.font_size()))
 }
 
 fn last_causes(history: &History) -> Causes {
@@ -94,9 +94,9 @@ fn causes_of_the_last_step_are_drawn_on_random_runs() {
         for seed in seeds::of(0..20) {
             let mut first = None;
             for_each_step(setup, seed, |history| {
-                let board = drawn(history, PROJECTOR);
+                let diagram = drawn(history, PROJECTOR);
                 let missing =
-                    undrawn(&board, history, &last_causes(history)).or_else(|| fault(&board, history));
+                    undrawn(&diagram, history, &last_causes(history)).or_else(|| fault(&diagram, history));
                 first = first.take().or(missing.map(|missing| (history.position(), missing)));
             });
             faults.extend(first.map(|fault| format!("{} ({index}), seed {seed}: {fault:?}", setup.key())));
@@ -122,7 +122,7 @@ fn causes_of_the_last_step_are_drawn_beside_a_time_axis() {
 }
 
 #[test]
-fn board_that_folds_by_age_is_noticed() {
+fn diagram_that_folds_by_age_is_noticed() {
     let idle = ["crash X; restart X"; 20].join("; ");
     let history = played(DUEL, &format!("{FIRST_VOTE}; {idle}; {ADOPTION}"));
     let causes = last_causes(&history);
@@ -137,11 +137,11 @@ fn adopted_vote_stays_in_view_however_old() {
         let idle = "crash X; restart X; ".repeat(idle_rounds);
         let history = played(DUEL, &format!("{FIRST_VOTE}; {idle}{ADOPTION}"));
         for window in [PROJECTOR, HALF_SLIDE] {
-            let board = drawn(&history, window);
-            assert_eq!(undrawn(&board, &history, &last_causes(&history)), None);
+            let diagram = drawn(&history, window);
+            assert_eq!(undrawn(&diagram, &history, &last_causes(&history)), None);
             let counts =
-                ["(1, foo)", "had (1, foo)", "had none"].map(|text| places(&board, text).len().min(1));
-            assert_eq!(counts, [1, 1, 1], "{idle_rounds}: {:?}", board.texts);
+                ["(1, foo)", "had (1, foo)", "had none"].map(|text| places(&diagram, text).len().min(1));
+            assert_eq!(counts, [1, 1, 1], "{idle_rounds}: {:?}", diagram.texts);
         }
     }
 }
@@ -172,17 +172,17 @@ fn wrongly_adopted_report_is_a_cause() {
         text.ends_with("yet it proposes foo. Y voted for foo in ballot 1, and says so in its promise."),
         "{text}"
     );
-    let board = drawn(&history, PROJECTOR);
-    assert_eq!(["had (1, foo)", "had (2, bar)"].map(|text| places(&board, text).len()), [1, 1]);
+    let diagram = drawn(&history, PROJECTOR);
+    assert_eq!(["had (1, foo)", "had (2, bar)"].map(|text| places(&diagram, text).len()), [1, 1]);
 }
 
 #[test]
 fn decision_after_a_timeout_shows_the_timer() {
     let script = "C sends can-commit; deliver every can-commit; fire timeout P2";
     let history = played("protocol: three-phase-commit", script);
-    let board = drawn(&history, PROJECTOR);
-    let marks = board.landmarks.iter().filter(|mark| mark.step == history.position());
-    assert_eq!(marks.count(), 2, "{:?}", board.texts);
+    let diagram = drawn(&history, PROJECTOR);
+    let marks = diagram.landmarks.iter().filter(|mark| mark.step == history.position());
+    assert_eq!(marks.count(), 2, "{:?}", diagram.texts);
 }
 
 #[test]
@@ -201,9 +201,9 @@ fn violation_names_the_lost_disk() {
     let history = played(DUEL, &script);
     let explanation = Explanation::new(&history, Terms::Standard, Why::Violation).expect("a violation");
     assert!(explanation.text.contains("Y and Z reported no vote"), "{}", explanation.text);
-    let board = drawn(&history, PROJECTOR);
-    let labels = board.texts.iter().filter(|(text, _)| text.ends_with("chosen: 2 of 3"));
-    assert_eq!([places(&board, "disk lost").len(), labels.count()], [1, 2], "{:?}", board.texts);
+    let diagram = drawn(&history, PROJECTOR);
+    let labels = diagram.texts.iter().filter(|(text, _)| text.ends_with("chosen: 2 of 3"));
+    assert_eq!([places(&diagram, "disk lost").len(), labels.count()], [1, 2], "{:?}", diagram.texts);
 }
 
 #[test]
@@ -218,10 +218,11 @@ fn open_question_hides_every_explanation() {
     let history = played(DUEL, &format!("{FIRST_VOTE}; {ADOPTION}"));
     let lanes = Lanes::default();
     let story = Story { why: Why::at_cursor(&history), ..Story::new(&history, Terms::Standard, &lanes) };
-    let offers_answers =
-        |board: Board| board.explanation.is_some() || board.handles.iter().any(|handle| handle.why.is_some());
-    assert!(offers_answers(Board::new(&story, PROJECTOR)));
-    assert!(!offers_answers(Board::new(&Story { is_secret: true, ..story }, PROJECTOR)));
+    let offers_answers = |diagram: Diagram| {
+        diagram.explanation.is_some() || diagram.handles.iter().any(|handle| handle.why.is_some())
+    };
+    assert!(offers_answers(Diagram::new(&story, PROJECTOR)));
+    assert!(!offers_answers(Diagram::new(&Story { is_secret: true, ..story }, PROJECTOR)));
 }
 
 /// Checks a sentence such as "A₂ voted for x in ballot 1" against the handlers' reports.

@@ -8,7 +8,7 @@ use paxoscope::check::{Property, judge};
 use paxoscope::scene::{Lemma, LineMark, ProofStep, StepGroup, View, algorithm, proof};
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::History;
-use paxoscope::text::{Terms, speak};
+use paxoscope::text::{Terms, set_language};
 
 fn ballot(proposer: &str, number: u32, acceptors: &str) -> String {
     format!(
@@ -124,7 +124,7 @@ fn on_random_runs_the_proof_holds_for_paxos_and_fails_whenever_agreement_does() 
     let mut violations = 0;
     for query in SAFE.iter().chain(&UNSAFE) {
         for seed in seeds::of(0..100) {
-            speak(if seed % 2 == 0 { "en" } else { "de" });
+            set_language(if seed % 2 == 0 { "en" } else { "de" });
             for_each_step(&parse_cluster(query).expect(query), seed, 120, |history, view| {
                 let steps = proof(history, view);
                 let last = steps.last().expect("a step");

@@ -29,11 +29,15 @@ fn is_inside(figure: &Illustration, shape: &Shape) -> bool {
 
 fn check(figure: &Illustration) {
     for part in &figure.drawing.parts {
-        assert!(is_inside(figure, &part.shape), "{:?} of {}", part.shape, figure.spoken);
+        assert!(is_inside(figure, &part.shape), "{:?} of {}", part.shape, figure.description);
     }
-    assert!(figure.spoken.ends_with('.') && !figure.spoken.contains(['{', '[']), "{}", figure.spoken);
+    assert!(
+        figure.description.ends_with('.') && !figure.description.contains(['{', '[']),
+        "{}",
+        figure.description
+    );
     for theme in [Theme::Light, Theme::Dark] {
-        let text = svg(&figure.drawing, Palette::new(theme), &figure.spoken);
+        let text = svg(&figure.drawing, Palette::new(theme), &figure.description);
         Document::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
     }
 }
@@ -47,8 +51,9 @@ fn two_majorities_intersect_in_one_node() {
         assert_eq!(circles(Ink::Card(None)), nodes as usize);
         assert_eq!(circles(Ink::Approval), 1, "the intersection is highlighted");
     }
-    let spoken = "5 nodes in a row. The first 3 are a majority, and so are the last 3. Both contain node 3.";
-    assert_eq!(majorities(5).spoken, spoken);
+    let description =
+        "5 nodes in a row. The first 3 are a majority, and so are the last 3. Both contain node 3.";
+    assert_eq!(majorities(5).description, description);
 }
 
 #[test]
@@ -59,9 +64,9 @@ fn failures_figure_crosses_out_a_minority() {
         assert_eq!(count(&figure, |ink, _| ink == Ink::Lost), 2 * failed, "a cross is two strokes");
         assert_eq!(count(&figure, |ink, _| ink == Ink::Value(0)), failed + 1);
     }
-    let spoken = "3 nodes in a row. The first 2, a majority, have accepted v. One of them has failed. The 2 that are left \
+    let description = "3 nodes in a row. The first 2, a majority, have accepted v. One of them has failed. The 2 that are left \
                   are a majority, and node 2 remembers v.";
-    assert_eq!(failures(3).spoken, spoken);
+    assert_eq!(failures(3).description, description);
 }
 
 #[test]
@@ -74,10 +79,10 @@ fn roles_figure_uses_the_lessons_nodes_and_terms() {
     let lesson =
         library().iter().find(|lesson| lesson.slug == "quorums").cloned().expect("a built-in lesson");
     let figure = roles(&Notation { setup: &lesson.setup, terms: lesson.terms });
-    let spoken = "The proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which reply with PROMISE. \
+    let description = "The proposers, A, B, send PREPARE to the acceptors, V, W, X, Y, Z, which reply with PROMISE. \
                   The proposers then send ACCEPT, and the acceptors reply with ACCEPTED. \
                   A proposer sends SUCCESS to the learners, L.";
-    assert_eq!(figure.spoken, spoken);
+    assert_eq!(figure.description, description);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use paxoscope::scene::{
 };
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::History;
-use paxoscope::text::{Terms, speak};
+use paxoscope::text::{Terms, set_language};
 
 const CLUSTER: &str = "protocol: textbook-multi-paxos\nclients: 0";
 
@@ -100,7 +100,7 @@ fn proof_fails_in_no_slot_of_a_correct_run() {
     for settings in CLUSTERS {
         let cluster = parse_cluster(&format!("protocol=textbook-multi-paxos&{settings}")).expect(settings);
         for seed in seeds::of(0..40) {
-            speak(if seed % 2 == 0 { "en" } else { "de" });
+            set_language(if seed % 2 == 0 { "en" } else { "de" });
             for_each_step(&cluster, seed, 200, |history, view| {
                 let prove = |slot| proof_of_slot(history, view, Some(slot));
                 let proofs: Vec<_> = chosen_slots(history).into_iter().map(prove).collect();

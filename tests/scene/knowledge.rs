@@ -136,15 +136,16 @@ fn slot_choice_is_known_only_after_a_quorum_or_a_decision() {
 #[test]
 fn sender_does_not_know_message_outcomes() {
     use paxoscope::scene::Ink;
-    use paxoscope::scene::board::{Board, BoardInk, Story};
+    use paxoscope::scene::diagram::{Diagram, DiagramInk, Story};
     let mut run = Run::new(two());
     run.play(&["A prepares 1", "A>top prepare", "drop A>mid prepare"]);
     let history = history(&run);
     let (knowledge, lanes) = (Knowledge::of(&history, run.node("A"), Terms::Standard), Lanes::default());
     let story = Story { knowledge: Some(&knowledge), ..Story::new(&history, Terms::Standard, &lanes) };
-    let parts = Board::figure(&story, Stretch::all(&history)).drawing.parts;
-    let is_outcome =
-        |ink| matches!(ink, Ink::Board(BoardInk::Promise(_) | BoardInk::Lost(_) | BoardInk::InFlight(_)));
+    let parts = Diagram::figure(&story, Stretch::all(&history)).drawing.parts;
+    let is_outcome = |ink| {
+        matches!(ink, Ink::Diagram(DiagramInk::Promise(_) | DiagramInk::Lost(_) | DiagramInk::InFlight(_)))
+    };
     let outcomes: Vec<_> = parts.iter().filter(|part| is_outcome(part.ink)).collect();
     assert!(outcomes.len() >= 3 && outcomes.iter().all(|part| part.is_unknown), "{outcomes:?}");
 }

@@ -1,13 +1,13 @@
-//! The board's marks, and the colours of values and owners.
+//! The diagram's marks, and the colours of values and owners.
 
-use super::board::{drawn, places, whole};
 use super::causes::PROJECTOR;
+use super::diagram::{drawn, places, whole};
 use crate::common::lessons::played;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use paxoscope::check::Property;
 use paxoscope::protocol::Role;
-use paxoscope::scene::{View, node_slot, spoken};
+use paxoscope::scene::{View, description, node_slot};
 use paxoscope::share::{
     Run, parse_cluster, parse_file, parse_itf, parse_link, parse_packed, write_file, write_itf, write_link,
     write_packed,
@@ -26,7 +26,7 @@ fn losses(history: &History) -> usize {
 fn copies_that_a_script_leaves_out_are_not_losses() {
     let history = played(DUEL, "A prepares 1 to X, Y; drop prepare A -> Y; B prepares 2 to Z");
     assert_eq!((history.position(), losses(&history)), (6, 1));
-    assert_eq!(spoken(&View::of(&history, Terms::Standard)), "B does not send prepare 2 to Y.");
+    assert_eq!(description(&View::of(&history, Terms::Standard)), "B does not send prepare 2 to Y.");
     let run = Run::of(&history, Terms::Standard, None);
     let from_link = parse_link(&write_link(&run).expect("a link")).expect("a run");
     let from_trace = parse_itf(&write_itf(&run)).expect("a trace");
@@ -49,28 +49,34 @@ fn link_to_a_later_branch_keeps_its_own_marks() {
 
 #[test]
 fn refused_accept_is_labelled_with_its_reason() {
-    let board = drawn(
+    let diagram = drawn(
         &played(DUEL, &format!("{BALLOT}; B prepares 2; deliver prepare B -> Y; deliver accept A -> Y")),
         PROJECTOR,
     );
-    assert_eq!(places(&board, "refused: 1 < 2").len(), 1, "{:?}", board.texts);
-    assert!(board.texts.iter().all(|(text, _)| !text.contains('×')));
+    assert_eq!(places(&diagram, "refused: 1 < 2").len(), 1, "{:?}", diagram.texts);
+    assert!(diagram.texts.iter().all(|(text, _)| !text.contains('×')));
 }
 
 #[test]
 fn later_choice_of_the_same_value_is_outlined_too() {
     let rival =
         "B prepares 2; deliver every prepare; deliver every promise; B sends accept; deliver every accept";
-    let board = whole(&played(DUEL, &format!("{BALLOT}; deliver every accept; {rival}")));
-    assert_eq!(board.outlines.len(), 2);
-    assert_eq!(board.texts.iter().filter(|(text, _)| text.starts_with("chosen")).count(), 2);
+    let diagram = whole(&played(DUEL, &format!("{BALLOT}; deliver every accept; {rival}")));
+    assert_eq!(diagram.outlines.len(), 2);
+    assert_eq!(diagram.texts.iter().filter(|(text, _)| text.starts_with("chosen")).count(), 2);
 }
 
 #[test]
 fn server_counts_its_own_promise() {
     let settings = "protocol: multi-paxos\nservers: 3\nclients: 1\nbegins: nobody";
-    let board = whole(&played(settings, "fire detector S1; deliver prepare S1 -> S2; deliver every promise"));
-    assert_eq!(["2 promises", "leader"].map(|text| places(&board, text).len()), [1, 1], "{:?}", board.texts);
+    let diagram =
+        whole(&played(settings, "fire detector S1; deliver prepare S1 -> S2; deliver every promise"));
+    assert_eq!(
+        ["2 promises", "leader"].map(|text| places(&diagram, text).len()),
+        [1, 1],
+        "{:?}",
+        diagram.texts
+    );
 }
 
 #[test]
@@ -81,11 +87,11 @@ fn stale_read_starts_after_the_write_has_ended() {
     while !is_stale(&history) {
         history.seek(history.position() + 1);
     }
-    let board = drawn(&history, PROJECTOR);
-    let bar = |text: &str| board.bars.iter().find(|(other, _)| other == text).expect(text).1;
+    let diagram = drawn(&history, PROJECTOR);
+    let bar = |text: &str| diagram.bars.iter().find(|(other, _)| other == text).expect(text).1;
     let [write, read] = ["C: write k = y → ok", "F: read k → x"].map(bar);
     assert!(write.x + write.width < read.x);
-    assert_eq!(places(&board, "F: read k → x").len(), 1, "{:?}", board.texts);
+    assert_eq!(places(&diagram, "F: read k → x").len(), 1, "{:?}", diagram.texts);
 }
 
 #[test]
@@ -96,10 +102,10 @@ fn bars_overlap_only_if_their_operations_do() {
         let mut last = None;
         super::unscripted::for_each_step(&setup, seed, 200, |history, _| last = Some(history.clone()));
         let history = last.expect("a step");
-        let board = whole(&history);
+        let diagram = whole(&history);
         let calls = &history.world().ledger().calls;
         let bar = |name: &str| {
-            board.bars.iter().find(|(text, _)| text.starts_with(&format!("{name}:"))).map(|(_, rect)| *rect)
+            diagram.bars.iter().find(|(text, _)| text.starts_with(&format!("{name}:"))).map(|(_, rect)| *rect)
         };
         for (first, second) in calls.iter().flat_map(|first| calls.iter().map(move |second| (first, second)))
         {
@@ -123,7 +129,7 @@ fn every_server_has_its_own_colour() {
 }
 
 #[test]
-fn text_grows_on_a_board_with_room_to_spare() {
+fn text_grows_on_a_diagram_with_room_to_spare() {
     let short = drawn(&played(DUEL, "A prepares 1"), PROJECTOR);
     let rounds =
         [1, 3, 5, 7, 9, 11].map(|ballot| format!("A prepares {ballot}; deliver every prepare")).join("; ");

@@ -3,7 +3,7 @@
 mod cards;
 mod causes;
 mod marks;
-pub mod board;
+pub mod diagram;
 mod exhibits;
 mod figures;
 mod knowledge;

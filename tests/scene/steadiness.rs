@@ -7,7 +7,7 @@ use crate::common::stage::{DUEL, LAPTOP, after, last};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::{Medium, Point, Rect, Size, StageLayout, StepGroup, Target, View, rounds};
 use paxoscope::sim::History;
-use paxoscope::text::speak;
+use paxoscope::text::set_language;
 use std::collections::BTreeMap;
 
 const MENU: Size = Size { width: 150.0, height: 100.0 };
@@ -69,7 +69,7 @@ fn cards_and_buttons_keep_their_places_and_menus_touch_their_subjects() {
         for seed in seeds::of(0..20) {
             let turn = usize::try_from(index + seed).expect("a small number");
             let (width, height, medium) = STAGES[turn % STAGES.len()];
-            speak(["en", "de"][turn % 2]);
+            set_language(["en", "de"][turn % 2]);
             let mut places = Places::default();
             let mut fault = None;
             for_each_step(&setup, seed, 30, |history, view| {

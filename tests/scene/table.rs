@@ -24,7 +24,12 @@ fn table_uses_the_lessons_terms() {
         |line: &paxoscope::scene::MessageLine| line.offers.iter().map(|offer| offer.verb).collect::<Vec<_>>();
     assert!(!table.messages.is_empty());
     for line in &table.messages {
-        assert_eq!(verbs(line), [Verb::Deliver, Verb::Drop, Verb::Duplicate, Verb::Hold], "{}", line.spoken);
+        assert_eq!(
+            verbs(line),
+            [Verb::Deliver, Verb::Drop, Verb::Duplicate, Verb::Hold],
+            "{}",
+            line.description
+        );
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::common::lessons::{for_every_step, played};
 use crate::common::stage::{DUEL, LAPTOP, after};
-use paxoscope::scene::{Medium, Point, Rect, Size, StageLayout, StepGroup, TokenState, View, spoken};
+use paxoscope::scene::{Medium, Point, Rect, Size, StageLayout, StepGroup, TokenState, View, description};
 use paxoscope::text::Terms;
 
 const VOTED: &str = "A prepares 1; deliver prepare A -> X, Y; deliver promise X, Y -> A; A sends accept; deliver accept A -> X";
@@ -47,7 +47,7 @@ fn log_messages_name_their_ballot_and_slot() {
     for label in ["accept m1 ballot 1 · slot 1", "accepted m1 ballot 1 · slot 1"] {
         assert!(labels.iter().any(|it| it == label), "{label} is not in {labels:?}");
     }
-    let sentence = spoken(&View::of(&history, Terms::Standard));
+    let sentence = description(&View::of(&history, Terms::Standard));
     assert!(sentence.starts_with("S₂ receives accept m1 (ballot 1, slot 1) from S₁."), "{sentence}");
     assert!(sentence.ends_with("m1 is chosen in slot 1 by S₁, S₂."), "{sentence}");
     assert_eq!(

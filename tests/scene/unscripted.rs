@@ -3,10 +3,10 @@
 use crate::common::runs::scheduled_events;
 use crate::common::seeds;
 use paxoscope::protocol::Setup;
-use paxoscope::scene::{Medium, Point, Rect, Size, StageLayout, StepGroup, View, node_panel, spoken};
+use paxoscope::scene::{Medium, Point, Rect, Size, StageLayout, StepGroup, View, description, node_panel};
 use paxoscope::share::{Run, parse_cluster, parse_file, write_file};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
-use paxoscope::text::{Terms, speak};
+use paxoscope::text::{Terms, set_language};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -79,7 +79,7 @@ fn text_fault(stage: &StageLayout) -> Option<String> {
     }
     for token in stage.tokens.iter().filter(|token| !token.is_dot && token.state.is_in_flight()) {
         if stage.nodes.iter().any(|node| node.rect.overlap(&token.rect(stage.unit)) > 1.0) {
-            return Some(format!("{} covers a card's border", token.spoken));
+            return Some(format!("{} covers a card's border", token.description));
         }
     }
     let has_legend = stage.is_flat && stage.is_narrow;
@@ -101,7 +101,7 @@ fn motion_fault(before: &StageLayout, after: &StageLayout) -> Option<String> {
         let has_gained_label = earlier.is_some_and(|earlier| earlier.is_dot) && !token.is_dot;
         token.route.via.is_none() && progress < -0.5 && !has_gained_label
     });
-    backwards.map(|token| format!("{} moves backwards", token.spoken))
+    backwards.map(|token| format!("{} moves backwards", token.description))
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn text_is_whole_and_uncovered_and_messages_move_forwards_in_ci() {
         for seed in seeds::of(0..20) {
             let turn = usize::try_from(index + seed).expect("a small number");
             let (width, height, medium) = STAGES[turn % STAGES.len()];
-            speak(["en", "de"][turn % 2]);
+            set_language(["en", "de"][turn % 2]);
             let mut last: Option<StageLayout> = None;
             let mut fault = None;
             for_each_step(&setup, seed, 40, |history, view| {
@@ -184,7 +184,7 @@ fn caption_that_comes_a_step_early_is_found() {
     for seed in 0..5 {
         for_each_step(&Setup::usual("synod").expect("a protocol"), seed, 150, |_, view| {
             let earlier = View { world: view.before.expect("a step"), ..*view };
-            found += claims_in(&spoken(view), &earlier).iter().filter(|(_, is_fact)| !is_fact).count();
+            found += claims_in(&description(view), &earlier).iter().filter(|(_, is_fact)| !is_fact).count();
         });
     }
     assert!(found > 0);
@@ -198,7 +198,7 @@ fn caption_calls_a_value_chosen_only_if_the_ledger_does() {
     {
         for seed in seeds::of(0..30) {
             for_each_step(&setup, seed, 150, |_, view| {
-                for (claim, is_fact) in claims_in(&spoken(view), view) {
+                for (claim, is_fact) in claims_in(&description(view), view) {
                     assert!(is_fact, "{}, seed {seed}: {claim}", setup.key());
                     claims += 1;
                 }

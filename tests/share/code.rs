@@ -3,7 +3,7 @@
 use crate::common::cases::case;
 use crate::common::lab::{cluster, edited};
 use crate::common::runs::tree;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use paxoscope::share::{
     LINK_MAX, LinkError, Run, RunError, parse_file, parse_link, parse_packed, write_file, write_itf,
     write_link, write_packed,
@@ -12,7 +12,7 @@ use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
 use paxoscope::tools::read_run;
 
-fn in_order(source: &str, stage: Stage, steps: usize) -> Run {
+fn in_order(source: &str, stage: LabStage, steps: usize) -> Run {
     let mut history = History::new(cluster(source, stage).into());
     for _ in 0..steps {
         history.act(&Schedule::InOrder.next(history.world()).unwrap()).unwrap();
@@ -22,7 +22,7 @@ fn in_order(source: &str, stage: Stage, steps: usize) -> Run {
 
 #[test]
 fn code_and_run_survive_every_format() {
-    for (stage, seed) in Stage::all().zip(1..) {
+    for (stage, seed) in LabStage::all().zip(1..) {
         let source = format!("// 100% „ü“ & <b> \\ \" =\n{}\n\n", stage.solution());
         let history = tree(&cluster(&source, stage).into(), seed, 60);
         let (all, line) =
@@ -43,7 +43,7 @@ fn code_and_run_survive_every_format() {
 fn link_with_much_code_may_exceed_the_usual_length() {
     let comments: Vec<String> =
         (0..500_u64).map(|line| format!("// {}\n", line.pow(7) % 1_000_000_007)).collect();
-    let run = in_order(&(comments.concat() + &Stage::Whole.solution()), Stage::Whole, 13);
+    let run = in_order(&(comments.concat() + &LabStage::Whole.solution()), LabStage::Whole, 13);
     let link = write_link(&run).unwrap();
     assert!(link.len() > LINK_MAX);
     assert_eq!(parse_link(&link), Ok(run));
@@ -58,7 +58,7 @@ fn link_whose_code_works_hard_in_every_step_is_refused() {
             ("if ballot > this.disk.promised {", &format!("{work} this.disk.voted += 1; if true {{")),
             ("if ballot != this.ballot || from in this.promises", "send(from, prepare(ballot)); if true"),
         ]);
-        let link = write_link(&in_order(&source, Stage::Whole, steps)).unwrap();
+        let link = write_link(&in_order(&source, LabStage::Whole, steps)).unwrap();
         assert!(matches!(parse_link(&link), Err(LinkError::Run(RunError::TooLarge(_)))), "{work}");
     }
 }
@@ -68,6 +68,6 @@ fn link_whose_code_works_hard_in_every_step_is_refused() {
 fn stored_link_keeps_its_meaning() {
     let history = parse_link(case("lab/two-chosen.link").trim()).unwrap().history().unwrap();
     let end = &history.moment(*history.line().last().unwrap()).world;
-    assert_eq!(end.setup().script().unwrap().program().stage(), Stage::Accept);
+    assert_eq!(end.setup().script().unwrap().program().stage(), LabStage::Accept);
     assert_eq!(end.ledger().chosen_values().len(), 2);
 }

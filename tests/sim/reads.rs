@@ -6,8 +6,8 @@ use crate::common::source::files;
 use paxoscope::check::{Property, judge};
 use paxoscope::lesson::{parse, run, warnings};
 use paxoscope::protocol::{ConfigError, Setup};
-use paxoscope::scene::board::{Board, Story};
 use paxoscope::scene::causes::Why;
+use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{Run, parse_file, parse_link, write_file, write_link};
 use paxoscope::sim::{History, RandomSchedule, Schedule, World};
@@ -125,11 +125,12 @@ fn stale_read_is_blamed_on_the_grant_that_ended_early() {
         for event in run(&lesson).unwrap().events {
             history.act(&event).unwrap();
         }
-        let window = paxoscope::scene::board::Window::new(
+        let window = paxoscope::scene::diagram::Window::new(
             paxoscope::scene::Size { width: 1200.0, height: 500.0 },
-            paxoscope::scene::board::Form::Full,
+            paxoscope::scene::diagram::Form::Full,
         );
-        let answer = story_of(&history, Some(Why::Violation), |story| Board::new(story, window).explanation);
+        let answer =
+            story_of(&history, Some(Why::Violation), |story| Diagram::new(story, window).explanation);
         let blame = format!("The grant of {server} ended before the lease of S₁");
         assert!(answer.as_ref().is_some_and(|answer| answer.contains(&blame)), "{name}: {answer:?}");
     }
@@ -139,8 +140,9 @@ fn stale_read_is_blamed_on_the_grant_that_ended_early() {
 fn diagram_names_the_lease_and_its_grants() {
     let script = "fire heartbeat S1\nwait 40 ms";
     let history = played(&format!("reads: lease\n{PATIENT}"), script);
-    let board = story_of(&history, None, |story| Board::figure(story, Stretch { from: 0, to: usize::MAX }));
-    let count = |name: &str| board.texts.iter().filter(|(text, _)| text == name).count();
+    let diagram =
+        story_of(&history, None, |story| Diagram::figure(story, Stretch { from: 0, to: usize::MAX }));
+    let count = |name: &str| diagram.texts.iter().filter(|(text, _)| text == name).count();
     assert_eq!(count("grant"), 2);
     assert!(count("lease") >= 1);
 }

@@ -11,10 +11,10 @@ use paxoscope::lesson::{
     Catalogue, Choice, Entry, Item, Lesson, TRANSLATIONS, library, parse, run, start_library,
 };
 use paxoscope::text::{
-    ENGLISH, Language, Met, Piece as Words, Term, code_lines, grouped, languages, mentions, phrase, say,
-    speak, spoken, tenths, terms,
+    ENGLISH, Language, Met, Piece as Words, Term, code_lines, current_language, grouped, languages, mentions,
+    phrase, say, set_language, tenths, terms,
 };
-use paxoscope::tools::{Reply, Task, begin, parse_reply, write_locale};
+use paxoscope::tools::{Reply, WorkerRequest, begin, parse_reply, write_locale};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
@@ -88,7 +88,7 @@ fn every_lesson_and_scenario_has_a_title_in_every_language() {
     for Language { tag, .. } in languages().skip(1) {
         let english: Vec<Entry> =
             Catalogue::default().lessons().chain(Catalogue::default().scenarios()).collect();
-        assert!(speak(tag));
+        assert!(set_language(tag));
         for (entry, old) in
             Catalogue::default().lessons().chain(Catalogue::default().scenarios()).zip(english)
         {
@@ -102,7 +102,7 @@ fn every_lesson_and_scenario_has_a_title_in_every_language() {
                 old.chapter
             );
         }
-        speak(ENGLISH);
+        set_language(ENGLISH);
     }
 }
 
@@ -112,14 +112,14 @@ fn every_line_of_pseudo_code_is_translated() {
     let lines: Vec<&str> = listings().filter(|line| !line.is_empty() && !line.starts_with('[')).collect();
     assert!(lines.len() > 400);
     for Language { tag, .. } in languages().skip(1) {
-        assert!(speak(tag));
+        assert!(set_language(tag));
         for line in &lines {
             let text = line.split('@').next().unwrap_or_default().trim_end();
             let indent = text.len() - text.trim_start().len();
             let own = phrase(text).unwrap_or_else(|| panic!("code.txt of {tag} lacks \"{}\"", text.trim()));
             assert_eq!(own.len() - own.trim_start().len(), indent, "{own}");
         }
-        speak(ENGLISH);
+        set_language(ENGLISH);
     }
 }
 
@@ -136,11 +136,11 @@ fn specification_comments_are_translated() {
     }
     assert!(comments.len() > 20);
     for Language { tag, .. } in languages().skip(1) {
-        assert!(speak(tag));
+        assert!(set_language(tag));
         for line in &comments {
             assert!(phrase(line).is_some(), "code.txt of {tag} lacks \"{line}\"");
         }
-        speak(ENGLISH);
+        set_language(ENGLISH);
     }
 }
 
@@ -190,7 +190,7 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
 
 #[test]
 fn german_is_complete() {
-    speak("de");
+    set_language("de");
     let missing: Vec<&str> = Catalogue::default()
         .lessons()
         .chain(Catalogue::default().scenarios())
@@ -267,7 +267,7 @@ fn switching_language_keeps_the_position_in_a_lesson() {
     let (at, title_before) = (state.session().expect("a run").history.cursor(), title(&state));
     let before = PresenterReport::of(&state).expect("a lesson is open");
     choose(&mut state, "de");
-    assert_eq!(spoken(), "de");
+    assert_eq!(current_language(), "de");
     let report = PresenterReport::of(&state).expect("a lesson is open");
     assert_ne!(report.step, before.step, "the step is described in German immediately");
     assert_ne!(title(&state), title_before);
@@ -297,9 +297,9 @@ fn switching_language_translates_the_open_question_and_clears_the_problem() {
 fn address_has_the_language_only_if_it_was_chosen_explicitly() {
     let mut state = AppState::new(Progress::default());
     state.handle(PreferenceChange::Language("de-AT".to_owned(), LocaleSource::Browser));
-    assert_eq!((spoken(), state.address()), ("de", "#/".to_owned()));
+    assert_eq!((current_language(), state.address()), ("de", "#/".to_owned()));
     state.handle(PreferenceChange::Language("tlh".to_owned(), LocaleSource::Link));
-    assert_eq!(spoken(), "de", "an unsupported language is ignored");
+    assert_eq!(current_language(), "de", "an unsupported language is ignored");
     state.handle(PreferenceChange::Language("de".to_owned(), LocaleSource::Link));
     assert_eq!(state.address(), "#/?lang=de");
     choose(&mut state, ENGLISH);
@@ -308,7 +308,7 @@ fn address_has_the_language_only_if_it_was_chosen_explicitly() {
 
 #[test]
 fn worker_replies_in_the_pages_language() {
-    let refusal = || match begin(&Task::Open("?").write(1)) {
+    let refusal = || match begin(&WorkerRequest::Open("?").write(1)) {
         paxoscope::tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
             Some(Reply::Failed(1, error)) => error.to_owned(),
             other => panic!("{other:?}"),
@@ -316,12 +316,12 @@ fn worker_replies_in_the_pages_language() {
         _ => panic!("expected an immediate reply"),
     };
     let english = refusal();
-    speak("de");
+    set_language("de");
     let locale = write_locale();
-    speak(ENGLISH);
+    set_language(ENGLISH);
     begin(&locale);
     let german = refusal();
-    assert_eq!((spoken(), english == german), ("de", false));
+    assert_eq!((current_language(), english == german), ("de", false));
 }
 
 #[test]
@@ -330,7 +330,7 @@ fn numbers_are_formatted_for_the_language() {
         [grouped(999), grouped(1_234_567), tenths(34), tenths(123_456)],
         ["999", "1,234,567", "3.4", "12,345.6"]
     );
-    speak("de");
+    set_language("de");
     assert_eq!(
         [grouped(999), grouped(1_234_567), tenths(34), tenths(123_456)],
         ["999", "1.234.567", "3,4", "12.345,6"]
@@ -355,14 +355,14 @@ fn glossary_follows_language_changes() {
     assert_eq!(in_english, [("chosen", "chosen"), ("acceptors", "acceptor")]);
     let chosen = Term::find("chosen").expect("a term");
     for _ in 0..2 {
-        speak("de");
+        set_language("de");
         assert_eq!(keys(), english, "keys appear in addresses, so they are not translated");
         assert_eq!(marked(text), [("Acceptoren", "acceptor"), ("chosen", "chosen")]);
         assert_eq!(
             (chosen.name().as_str(), chosen.word_of("helwer").as_deref()),
             ("gewählt", Some("chosen"))
         );
-        speak(ENGLISH);
+        set_language(ENGLISH);
         assert_eq!((keys(), marked(text)), (english.clone(), in_english.clone()));
         assert_eq!(chosen.name(), "chosen");
     }
@@ -371,7 +371,7 @@ fn glossary_follows_language_changes() {
 #[test]
 fn no_word_form_belongs_to_two_terms() {
     for tag in languages().map(|language| language.tag) {
-        speak(tag);
+        set_language(tag);
         let mut seen = BTreeMap::new();
         for term in terms() {
             for form in say(&format!("forms-{}", term.key), &[]).split(", ").filter(|form| *form != "–") {

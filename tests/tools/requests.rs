@@ -13,11 +13,11 @@ use paxoscope::share::{
 };
 use paxoscope::sim::{History, MomentId, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::{Picture, Reply, Task, Writing, answer, parse_reply, write_reply};
+use paxoscope::tools::{Picture, Reply, WorkerRequest, Writing, answer, parse_reply, write_reply};
 use std::rc::Rc;
 
 /// Handles `request` and returns the reply's text or its error message.
-fn ask(request: &Task<'_>) -> Result<String, String> {
+fn ask(request: &WorkerRequest<'_>) -> Result<String, String> {
     let reply = answer(&request.write(7)).expect("an answer");
     match parse_reply(&reply) {
         Some(Reply::Done(7, text)) => Ok(text.to_owned()),
@@ -35,21 +35,27 @@ fn stormy_tree(seed: u64) -> Run {
 #[test]
 fn requests_and_replies_round_trip() {
     let wanted = |motif, form, theme| Wanted { motif, form, theme };
-    let mut requests = vec![Task::Code("a\nb"), Task::Open("{\n}"), Task::Open("")];
+    let mut requests =
+        vec![WorkerRequest::Code("a\nb"), WorkerRequest::Open("{\n}"), WorkerRequest::Open("")];
     let writings = [Writing::File, Writing::Itf, Writing::ShiViz, Writing::Events];
     for writing in writings.into_iter().chain(TlcFile::ALL.map(Writing::Tlc)) {
-        requests.push(Task::Write(writing, "run"));
+        requests.push(WorkerRequest::Write(writing, "run"));
     }
     for form in [Form::Svg, Form::Tikz, Form::TikzDocument, Form::Mermaid] {
         for motif in [Motif::Stage(3), Motif::Diagram(Stretch { from: 2, to: 11 })] {
             for theme in [Theme::Light, Theme::Dark] {
                 let wanted = wanted(motif, form, theme);
-                requests.push(Task::Draw(Picture { wanted, lanes: "1,-0,2", title: "a title", run: "run" }));
+                requests.push(WorkerRequest::Draw(Picture {
+                    wanted,
+                    lanes: "1,-0,2",
+                    title: "a title",
+                    run: "run",
+                }));
             }
         }
     }
     for request in requests {
-        assert_eq!(Task::parse(&request.write(41)), Some((41, Some(request))));
+        assert_eq!(WorkerRequest::parse(&request.write(41)), Some((41, Some(request))));
     }
     for reply in [Reply::Ready("0a1b"), Reply::Done(0, ""), Reply::Done(9, "a\nb"), Reply::Failed(1, "No.")] {
         assert_eq!(parse_reply(&write_reply(reply)), Some(reply));
@@ -61,7 +67,7 @@ fn malformed_requests_and_replies_are_refused() {
     for request in ["", "7", "x code\ny", "code\ny", "-1 code\ny"] {
         assert_eq!(answer(request), None, "{request:?}");
     }
-    let request = Task::Code("é").write(7);
+    let request = WorkerRequest::Code("é").write(7);
     for (end, _) in request.char_indices() {
         assert_eq!(answer(&request[..end]), None);
     }
@@ -71,7 +77,7 @@ fn malformed_requests_and_replies_are_refused() {
         assert_eq!(parse_reply(reply), None, "{reply:?}");
     }
     for run in ["", "1", "1AAAA", "{}"] {
-        let error = ask(&Task::Write(Writing::File, run)).expect_err("no run");
+        let error = ask(&WorkerRequest::Write(Writing::File, run)).expect_err("no run");
         assert!(error.ends_with('.') && !error.contains("[problem"), "{error}");
     }
 }
@@ -137,7 +143,7 @@ fn exported_files_match_the_library_byte_for_byte() {
     for seed in 0..6 {
         let run = stormy_tree(seed);
         let packed = write_packed(&run);
-        assert_eq!(ask(&Task::Write(Writing::File, &packed)), Ok(write_file(&run)));
+        assert_eq!(ask(&WorkerRequest::Write(Writing::File, &packed)), Ok(write_file(&run)));
         let history = run.history().expect("the run replays");
         let line = Run::of_line(&history, run.terms, run.schedule.clone());
         let packed = write_packed(&line);
@@ -146,7 +152,7 @@ fn exported_files_match_the_library_byte_for_byte() {
             (Writing::ShiViz, write_shiviz_file),
             (Writing::Events, write_events),
         ] {
-            assert_eq!(ask(&Task::Write(writing, &packed)), Ok(write(&line)), "{writing:?}");
+            assert_eq!(ask(&WorkerRequest::Write(writing, &packed)), Ok(write(&line)), "{writing:?}");
         }
     }
 }
@@ -177,7 +183,11 @@ fn exported_pictures_match_the_library_byte_for_byte() {
                         Subject { history: &history, terms: Terms::Marshall, lanes, title: "A & B" };
                     let encoded = lanes.write(&setup);
                     let picture = Picture { wanted, lanes: &encoded, title: "A & B", run: &line };
-                    assert_eq!(ask(&Task::Draw(picture)), Ok(export(subject, wanted)), "{seed} {wanted:?}");
+                    assert_eq!(
+                        ask(&WorkerRequest::Draw(picture)),
+                        Ok(export(subject, wanted)),
+                        "{seed} {wanted:?}"
+                    );
                 }
             }
         }
@@ -191,7 +201,7 @@ fn tlc_files_match_the_runs_cluster() {
     let run = write_packed(&Run::of(&History::new(Rc::new(setup)), Terms::Standard, None));
     let constants = Constants { acceptors: 5, values: 3, ballots: 3 };
     for file in TlcFile::ALL {
-        let text = ask(&Task::Write(Writing::Tlc(file), &run)).expect("a text");
+        let text = ask(&WorkerRequest::Write(Writing::Tlc(file), &run)).expect("a text");
         assert_eq!(text, file.text(&constants, false));
     }
     assert!(TlcFile::Model.text(&constants, false).contains("MCBallot == 0..2"));
@@ -200,10 +210,10 @@ fn tlc_files_match_the_runs_cluster() {
 #[test]
 fn qr_code_matches_its_text_and_is_empty_if_the_text_is_too_long() {
     let text = "https://paxoscope.example/#/run/1Hmee6YOAAA";
-    let code = ask(&Task::Code(text)).expect("a code");
+    let code = ask(&WorkerRequest::Code(text)).expect("a code");
     assert!(Qr::of(text).is_some());
     assert_eq!(Qr::parse(&code), Qr::of(text));
-    assert_eq!(ask(&Task::Code(&"x".repeat(3000))), Ok(String::new()));
+    assert_eq!(ask(&WorkerRequest::Code(&"x".repeat(3000))), Ok(String::new()));
     assert_eq!(Qr::parse(""), None);
 }
 
@@ -213,7 +223,7 @@ fn files_traces_and_links_open_as_runs() {
     let run = linear_run(config, Terms::Standard, &line(&Schedule::InOrder, 14));
     let link = write_link(&run).expect("the run fits in a link");
     for text in [write_file(&run), write_itf(&run), link.clone(), format!("  https://x.example/y{link}\n")] {
-        let packed = ask(&Task::Open(&text)).expect("a run");
+        let packed = ask(&WorkerRequest::Open(&text)).expect("a run");
         assert_eq!(parse_packed(&packed).as_ref(), Ok(&run));
     }
     for (text, expected) in [
@@ -223,7 +233,7 @@ fn files_traces_and_links_open_as_runs() {
         ("#/run/1AAAAAAAA", "incomplete or corrupted"),
         ("{\"states\": [{}]}", "cluster"),
     ] {
-        let found = ask(&Task::Open(text)).expect_err("no run");
+        let found = ask(&WorkerRequest::Open(text)).expect_err("no run");
         assert!(found.contains(expected), "{text}: {found}");
     }
 }

@@ -101,6 +101,6 @@ fn variable(inner: &str, file: &LessonFile, generator: &Generator) -> Option<Str
         _ if value.starts_with(['\'', '"']) => {
             Some(format!("/{}", value.trim_matches(['\'', '"']).trim_start_matches('/').replace(' ', "%20")))
         }
-        _ => file.manuscript.metadata.get(&value.strip_prefix("page.")?.replace('_', "-")).cloned(),
+        _ => file.source_info.metadata.get(&value.strip_prefix("page.")?.replace('_', "-")).cloned(),
     }
 }

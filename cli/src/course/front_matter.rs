@@ -1,7 +1,7 @@
 //! A note's front matter as other tools read it. The lesson parser reads it too, but more leniently and only as text.
 
 use super::generator::config::{self, is_false, is_true};
-use paxoscope::lesson::{LessonError, Manuscript, parse};
+use paxoscope::lesson::{LessonError, SourceInfo, parse};
 use regex_lite::Regex;
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -25,12 +25,12 @@ impl FrontMatter {
     }
 
     /// The entry that keeps the file private in any reading.
-    pub fn privacy_flag(&self, source: &str, manuscript: &Manuscript) -> Option<String> {
+    pub fn privacy_flag(&self, source: &str, source_info: &SourceInfo) -> Option<String> {
         let unparsed = if self.values.is_null() { source } else { &source[self.end..] };
-        self.parsed_flag(manuscript).or_else(|| stray_flag(unparsed))
+        self.parsed_flag(source_info).or_else(|| stray_flag(unparsed))
     }
 
-    fn parsed_flag(&self, manuscript: &Manuscript) -> Option<String> {
+    fn parsed_flag(&self, source_info: &SourceInfo) -> Option<String> {
         ["publish", "published", "draft", "private"].into_iter().find_map(|key| {
             let is_private = |value: &Value| {
                 if key.starts_with("publish") {
@@ -39,7 +39,7 @@ impl FrontMatter {
                     is_true(value) || value == "1"
                 }
             };
-            let lenient = manuscript.metadata.get(key).map(|text| Value::from(&**text));
+            let lenient = source_info.metadata.get(key).map(|text| Value::from(&**text));
             let strict = self.values.get(key).filter(|value| !value.is_null()).cloned();
             let value = [lenient, strict].into_iter().flatten().find(is_private)?;
             Some(format!("{key}: {}", config::text(&value)?))
@@ -54,11 +54,11 @@ impl FrontMatter {
         let entries = self.values.as_object()?;
         let (written, body) = source.split_at(self.end);
         let describes_cluster = ["proposers", "acceptors"].iter().any(|key| entries.contains_key(*key));
-        if describes_cluster || !Manuscript::read(&format!("---\n---\n{body}")).is_note {
+        if describes_cluster || !SourceInfo::read(&format!("---\n---\n{body}")).is_note {
             return None;
         }
         let error = parse("", written).err();
-        let (_, rest) = Manuscript::split(written);
+        let (_, rest) = SourceInfo::split(written);
         let is_recognized = rest.is_empty();
         if error.is_none() && is_recognized {
             return None;

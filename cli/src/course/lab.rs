@@ -3,7 +3,7 @@
 use super::diagnostic::{Diagnostic, Severity};
 use super::paths::with_slashes;
 use super::privacy::Privacy;
-use paxoscope::protocol::script::{Config, Stage, limits};
+use paxoscope::protocol::script::{Config, LabStage, limits};
 use paxoscope::text::script_error;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,11 @@ use std::path::{Path, PathBuf};
 pub const FOLDER: &str = "lab";
 
 /// Returns the code by stage. No other file is published, so a solution in the folder stays private.
-pub fn read(folder: &Path, privacy: &Privacy, diagnostics: &mut Vec<Diagnostic>) -> BTreeMap<Stage, String> {
+pub fn read(
+    folder: &Path,
+    privacy: &Privacy,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> BTreeMap<LabStage, String> {
     let mut code = BTreeMap::new();
     let own_folder = folder.join(FOLDER);
     for path in [folder, &own_folder].into_iter().flat_map(scripts) {
@@ -29,7 +33,7 @@ pub fn read(folder: &Path, privacy: &Privacy, diagnostics: &mut Vec<Diagnostic>)
         };
         let name = path.file_stem().unwrap_or_default().to_string_lossy().to_lowercase();
         let Some(stage) = name.parse().ok().filter(|_| path.parent() == Some(&own_folder)) else {
-            let stages = Stage::all().map(Stage::key).collect::<Vec<_>>().join(", ");
+            let stages = LabStage::all().map(LabStage::key).collect::<Vec<_>>().join(", ");
             let message = format!(
                 "This file is not published. Starting code belongs in {FOLDER}/STAGE.rhai, where STAGE is one of {stages}. To keep the file private without this warning, start its name with _."
             );

@@ -6,7 +6,7 @@ use super::selection::Selection;
 use super::signs::{self, Sign};
 use super::{dialects, directives, hidden};
 use alphanumeric_sort::compare_str;
-use paxoscope::lesson::{CourseFile, LENGTH_MAX, Manuscript, parse};
+use paxoscope::lesson::{CourseFile, LENGTH_MAX, SourceInfo, parse};
 use paxoscope::share::OWN;
 use std::cmp::Ordering;
 
@@ -19,7 +19,7 @@ pub struct LessonFile {
     /// The name in URLs.
     pub slug: String,
     pub source: String,
-    pub manuscript: Manuscript,
+    pub source_info: SourceInfo,
     pub listing: CourseFile,
     /// The pictures that a lecture's file contains. `source` has their names instead.
     pub pictures: paxoscope::lesson::pictures::Pictures,
@@ -30,12 +30,12 @@ pub struct LessonFile {
 
 impl LessonFile {
     pub fn set_source(&mut self, source: String) {
-        (self.manuscript, self.source) = (Manuscript::read(&source), source);
+        (self.source_info, self.source) = (SourceInfo::read(&source), source);
     }
 
     /// The file's address on the site.
     pub fn address(&self) -> String {
-        format!("#/{}/{}", if self.manuscript.is_lecture { "lecture" } else { "lesson" }, self.slug)
+        format!("#/{}/{}", if self.source_info.is_lecture { "lecture" } else { "lesson" }, self.slug)
     }
 
     /// Orders files by folder. A folder's front page comes first, and `week2.md` before `week10.md`.
@@ -43,8 +43,8 @@ impl LessonFile {
         let rank = |file: &Self| {
             let number = ["nav-order", "weight", "order"]
                 .iter()
-                .find_map(|key| file.manuscript.metadata.get(*key)?.parse().ok());
-            let is_movable = file.manuscript.is_note || file.path.contains('/');
+                .find_map(|key| file.source_info.metadata.get(*key)?.parse().ok());
+            let is_movable = file.source_info.is_note || file.path.contains('/');
             (!(is_movable && is_index(&file.path)), number.filter(|_| is_movable).unwrap_or(i64::MAX))
         };
         let [a, b] = [self, other].map(|file| file.path.to_ascii_lowercase());
@@ -79,11 +79,11 @@ fn prepared(
     selection: &Selection<'_>,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Result<LessonFile, Diagnostic> {
-    let is_note = file.manuscript.is_note;
+    let is_note = file.source_info.is_note;
     let generator = selection.generator;
     // One unreadable note does not stop the others.
     let ensure_opens =
-        |file: &LessonFile| match (is_note && !file.manuscript.is_lecture)
+        |file: &LessonFile| match (is_note && !file.source_info.is_lecture)
             .then(|| parse(&file.slug, &file.source))
         {
             Some(Err(error)) => Err(Diagnostic::left_out(Severity::Warning, &file.name, &error.message)
@@ -94,7 +94,7 @@ fn prepared(
         // The parser refuses it, so no time is spent on it.
         return ensure_opens(&file).map(|()| file);
     }
-    let (front_matter, body) = Manuscript::split(&file.source);
+    let (front_matter, body) = SourceInfo::split(&file.source);
     file.source = front_matter + &body;
     file.signs.extend(signs::conditional_comments(&file.source));
     // The comments of a slide show that it is one, but a note within a comment is no sign.
@@ -107,7 +107,7 @@ fn prepared(
     file.signs.sort();
     file.signs.dedup_by_key(|sign| sign.line);
     if is_note {
-        let (front_matter, body) = Manuscript::split(&file.source);
+        let (front_matter, body) = SourceInfo::split(&file.source);
         file.set_source(front_matter + &dialects::rewrite(&body));
     }
     ensure_opens(&file).map(|()| file)
@@ -115,7 +115,7 @@ fn prepared(
 
 /// Lessons at the top level keep their addresses. Any other file whose address is taken gets a number.
 fn with_unique_slugs(mut files: Vec<LessonFile>, diagnostics: &mut Vec<Diagnostic>) -> Vec<LessonFile> {
-    files.sort_by_key(|file| (file.path.contains('/'), file.manuscript.is_note));
+    files.sort_by_key(|file| (file.path.contains('/'), file.source_info.is_note));
     let mut kept: Vec<LessonFile> = Vec::new();
     for mut file in files {
         let slug = file.slug.clone();
@@ -132,7 +132,7 @@ fn with_unique_slugs(mut files: Vec<LessonFile>, diagnostics: &mut Vec<Diagnosti
                 continue;
             }
         };
-        if file.manuscript.is_note || file.path.contains('/') {
+        if file.source_info.is_note || file.path.contains('/') {
             file.slug = (2..=u32::MAX)
                 .map(|number| format!("{slug}-{number}"))
                 .find(|numbered| owner(numbered).is_none())

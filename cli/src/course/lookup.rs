@@ -21,9 +21,9 @@ impl<'a> Lookup<'a> {
         let mut names: Vec<(String, &str)> = pages().map(|path| (folded(stem(path)), &**path)).collect();
         names
             .extend(paths.iter().filter(|path| !is_markdown(path)).map(|path| (folded(stem(path)), &**path)));
-        for LessonFile { path, manuscript, .. } in lessons {
+        for LessonFile { path, source_info, .. } in lessons {
             let listed =
-                ["permalink", "aliases", "alias"].iter().filter_map(|key| manuscript.metadata.get(*key));
+                ["permalink", "aliases", "alias"].iter().filter_map(|key| source_info.metadata.get(*key));
             let mut others: Vec<String> =
                 listed.flat_map(|list| list.split("; ")).map(str::to_owned).collect();
             // Jekyll serves `_notes/a.md` at `/notes/a`, and `_posts/2024-01-31-a.md` at `/2024/01/31/a`.
@@ -40,7 +40,7 @@ impl<'a> Lookup<'a> {
             notes.map(|path| format!("{}/", folder_of(path))).collect();
         unpublished_folders.retain(|folder| !lessons.iter().any(|lesson| lesson.path.starts_with(folder)));
         let served_in = |lesson: &'a LessonFile| {
-            let permalink = lesson.manuscript.metadata.get("permalink")?;
+            let permalink = lesson.source_info.metadata.get("permalink")?;
             Some((lesson.path.as_str(), folder_of(permalink.trim_start_matches('/'))))
         };
         Lookup {

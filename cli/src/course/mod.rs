@@ -39,7 +39,7 @@ use lesson_files::LessonFile;
 use lookup::Lookup;
 use paxoscope::app::lecture::LectureChecker;
 use paxoscope::lesson::public::{SpeakerNotes, has_speaker_notes};
-use paxoscope::lesson::{self, CourseFile, Manuscript, Syllabus};
+use paxoscope::lesson::{self, CourseFile, SourceInfo, Syllabus};
 use paxoscope::share::public_source;
 use paxoscope_site::Site;
 use privacy::Privacy;
@@ -145,7 +145,7 @@ impl CourseFolder {
     pub fn play(&mut self) -> Vec<String> {
         let mut failed = Vec::new();
         for LessonFile { name, slug, source, .. } in
-            self.files.iter().filter(|file| !file.manuscript.is_lecture)
+            self.files.iter().filter(|file| !file.source_info.is_lecture)
         {
             let errors = lesson::parse(slug, source).map_or_else(
                 |error| vec![error],
@@ -167,7 +167,7 @@ impl CourseFolder {
     pub fn check_lectures(&mut self) -> Vec<String> {
         let mut checker = None;
         let mut lines = Vec::new();
-        for file in self.files.iter().filter(|file| file.manuscript.is_lecture) {
+        for file in self.files.iter().filter(|file| file.source_info.is_lecture) {
             let checker = checker.get_or_insert_with(|| LectureChecker::new(Some(self.syllabus())));
             let result = checker.check(&file.source);
             lines.extend(result.iter().map(|length| format!("{}: {length}\n", file.name)));
@@ -197,7 +197,7 @@ impl CourseFolder {
             file.listing.lacks_notes = notes == SpeakerNotes::Omitted && has_speaker_notes(&file.source);
             // The other front matter stays known, because links may use a file's aliases.
             file.source = pictures::without_embedded_metadata(&public_source(&file.source, notes));
-            file.manuscript.references = Manuscript::read(&file.source).references;
+            file.source_info.references = SourceInfo::read(&file.source).references;
         }
         edition.resolve_references(folder);
         edition.diagnostics.clone_from(&self.diagnostics);
@@ -213,7 +213,7 @@ impl CourseFolder {
         let mut syllabus = self.syllabus.clone();
         syllabus.sources = self.files.iter().map(|file| (file.slug.clone(), file.source.clone())).collect();
         let is_lecture = |slug: &mut String| {
-            self.files.iter().any(|file| file.slug == *slug && file.manuscript.is_lecture)
+            self.files.iter().any(|file| file.slug == *slug && file.source_info.is_lecture)
         };
         let lectures = syllabus.order.extract_if(.., is_lecture);
         syllabus.lectures = lectures.filter_map(|slug| syllabus.sources.remove_entry(&slug)).collect();

@@ -54,7 +54,7 @@ impl<'a> Resolver<'a> {
         let resolve = |reference: &'a Reference| {
             Some((reference.to.clone(), self.destination(Link { file, reference })?))
         };
-        file.manuscript.references.iter().filter_map(resolve).collect()
+        file.source_info.references.iter().filter_map(resolve).collect()
     }
 
     fn report(&mut self, Link { file, reference }: Link<'_>, severity: Severity, message: String) {
@@ -134,7 +134,7 @@ impl<'a> Resolver<'a> {
     /// Resolves a link to something that is neither a lesson nor a picture.
     fn unpublished(&mut self, link: Link<'a>, path: &str, found: Option<&str>) -> Option<Destination> {
         let is_wiki = link.reference.syntax == ReferenceSyntax::Wiki;
-        let is_note = link.file.manuscript.is_note;
+        let is_note = link.file.source_info.is_note;
         let candidates = self.lookup.candidates(&link.file.path, path);
         // The rest of the host is not ours to check.
         if !is_note && !is_markdown(path) && (path.starts_with('/') || path.starts_with("../")) {
@@ -179,7 +179,7 @@ impl<'a> Resolver<'a> {
 
     /// Links to a lesson, at the heading that an anchor names.
     fn lesson(&mut self, link: Link<'_>, target: &'a LessonFile, anchor: &str) -> Destination {
-        if target.manuscript.is_lecture {
+        if target.source_info.is_lecture {
             return Destination::Link(target.address());
         }
         let route = |stop| Route::Lesson { slug: target.slug.clone(), stop }.to_string();
@@ -267,7 +267,7 @@ impl<'a> Resolver<'a> {
                 // Notes that were written for another tool are published as far as possible.
                 let Reference { is_picture, syntax, .. } = *link.reference;
                 let is_strict =
-                    is_picture && syntax == ReferenceSyntax::Markdown && !link.file.manuscript.is_note;
+                    is_picture && syntax == ReferenceSyntax::Markdown && !link.file.source_info.is_note;
                 self.report(link, if is_strict { Severity::Error } else { Severity::Warning }, message);
                 is_picture.then_some(Destination::Missing)
             }
@@ -277,7 +277,7 @@ impl<'a> Resolver<'a> {
 
 /// The letters of the heading that an anchor names, directly or by an id.
 fn wanted_heading(file: &LessonFile, anchor: &str) -> String {
-    letters(file.manuscript.heading_ids.get(anchor).map_or(anchor, String::as_str))
+    letters(file.source_info.heading_ids.get(anchor).map_or(anchor, String::as_str))
 }
 
 /// Reduces a heading or an anchor to what all tools agree on.

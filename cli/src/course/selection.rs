@@ -15,7 +15,7 @@ use super::summary::{self, SummaryEntry};
 use anyhow::{Context, Result};
 use paxoscope::lesson::is_lecture;
 use paxoscope::lesson::pictures::{Pictures, unbundle};
-use paxoscope::lesson::{CourseFile, Manuscript};
+use paxoscope::lesson::{CourseFile, SourceInfo};
 use paxoscope::share::{decode_text, peek_text};
 use std::io::ErrorKind;
 use std::path::Path;
@@ -51,7 +51,7 @@ impl<'a> Selection<'a> {
         let summary_path = [&generator.source, summary::FILE].concat();
         let text = paths.contains(&summary_path).then(|| crate::files::read(&folder.join(&summary_path)));
         let text = text.transpose().context("the table of contents says which notes are published")?;
-        let text = text.filter(|text| Manuscript::read(text).is_note).unwrap_or_default();
+        let text = text.filter(|text| SourceInfo::read(text).is_note).unwrap_or_default();
         let summary = summary::parse(&text, &generator.source);
         let selection = Selection { folder, settings, generator, privacy, summary_path, summary };
         let is_missing = |entry: &&SummaryEntry| paths.iter().all(|path| folded(path) != folded(&entry.path));
@@ -112,12 +112,12 @@ impl<'a> Selection<'a> {
         };
         file.set_source(source);
         let salvaged = front_matter.salvage(&file.source);
-        file.manuscript.is_note |= salvaged.is_some();
+        file.source_info.is_note |= salvaged.is_some();
         self.check_front_matter(&file, &front_matter).map_err(left_out)?;
         self.check_listed(&file).map_err(left_out)?;
         diagnostics.extend(self.check_link_target(&file, &front_matter).map_err(left_out)?);
         match decoded {
-            Err(error) if file.manuscript.is_note => {
+            Err(error) if file.source_info.is_note => {
                 return Err(left_out(Reason::Doubtful(error.to_string())));
             }
             Err(error) => {
@@ -157,12 +157,12 @@ impl<'a> Selection<'a> {
     }
 
     fn check_front_matter(&self, file: &LessonFile, front_matter: &FrontMatter) -> Result<(), Reason> {
-        if file.manuscript.metadata.contains_key("excalidraw-plugin") {
+        if file.source_info.metadata.contains_key("excalidraw-plugin") {
             return Err(Reason::Intended(
                 "it is a drawing. Export it as SVG, and show that in a note".to_owned(),
             ));
         }
-        let flag = front_matter.privacy_flag(&file.source, &file.manuscript);
+        let flag = front_matter.privacy_flag(&file.source, &file.source_info);
         let flagged = flag.map(|flag| format!("its front matter says {flag}"));
         let why = flagged.or_else(|| self.generator.withholds(file, front_matter));
         why.map_or(Ok(()), |why| Err(Reason::Intended(why)))
@@ -188,20 +188,21 @@ impl<'a> Selection<'a> {
 
     /// Checks the files that are published only if a list names them.
     fn check_listed(&self, file: &LessonFile) -> Result<(), Reason> {
-        let LessonFile { path, manuscript, .. } = file;
+        let LessonFile { path, source_info, .. } = file;
         if self.entry(path).is_some() || self.settings.lists(file) {
             return Ok(());
         }
         let remedy = format!("To publish it, add it to order in {}", settings::FILE);
-        if manuscript.is_note && stem(path).eq_ignore_ascii_case("readme") && manuscript.metadata.is_empty() {
+        if source_info.is_note && stem(path).eq_ignore_ascii_case("readme") && source_info.metadata.is_empty()
+        {
             return Err(Reason::Intended(format!("a README describes the folder. {remedy}")));
         }
-        if !self.summary.is_empty() && (manuscript.is_note || path.contains('/')) {
+        if !self.summary.is_empty() && (source_info.is_note || path.contains('/')) {
             let why = format!("{} does not list it. Add it there, or start its name with _", summary::FILE);
             return Err(Reason::Doubtful(why));
         }
         match self.generator.omits(file) {
-            Some(why) if manuscript.is_note && !self.settings.lists_folder_of(file) => {
+            Some(why) if source_info.is_note && !self.settings.lists_folder_of(file) => {
                 Err(Reason::Doubtful(format!("{why}. {remedy}")))
             }
             _ => Ok(()),

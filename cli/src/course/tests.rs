@@ -189,7 +189,7 @@ fn preview_keeps_the_last_working_version_of_a_file() {
 
 #[test]
 fn only_starting_code_of_the_lab_is_published() {
-    use paxoscope::protocol::script::Stage;
+    use paxoscope::protocol::script::LabStage;
     let files = [
         ("lab/whole.rhai", "// ours\r\n"),
         ("lab/accept.rhai", "fn ("),
@@ -199,7 +199,7 @@ fn only_starting_code_of_the_lab_is_published() {
     let lab = CourseFolder::read(folder(&files).path()).unwrap().syllabus.lab;
     assert_eq!(
         lab.into_iter().collect::<Vec<_>>(),
-        [(Stage::Accept, "fn (".to_owned()), (Stage::Whole, "// ours\n".to_owned())]
+        [(LabStage::Accept, "fn (".to_owned()), (LabStage::Whole, "// ours\n".to_owned())]
     );
     let [syntax, stray] = &diagnostics(&files)[..] else { panic!("expected two warnings") };
     assert!(syntax.contains("accept.rhai") && syntax.contains("Line 1"), "{syntax}");

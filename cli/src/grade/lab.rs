@@ -5,7 +5,7 @@ use crate::sandbox::Stop;
 use anyhow::{Context, Result};
 use indicatif::{ProgressBar, ProgressStyle};
 use paxoscope::check::lab::Grade;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,7 +17,7 @@ use tempfile::TempDir;
 /// Identifies a distinct program.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ProgramId {
-    pub stage: Stage,
+    pub stage: LabStage,
     hash: u64,
 }
 
@@ -54,7 +54,7 @@ impl Programs {
         Ok(Programs { folder, hasher: RandomState::new(), files: BTreeMap::new() })
     }
 
-    pub fn add(&mut self, stage: Stage, code: &str) -> Result<ProgramId> {
+    pub fn add(&mut self, stage: LabStage, code: &str) -> Result<ProgramId> {
         let id = ProgramId { stage, hash: self.hasher.hash_one(code) };
         if !self.files.contains_key(&id) {
             let file = self.folder.path().join(format!("{}.rhai", self.files.len()));

@@ -5,7 +5,7 @@ use super::roster::Row;
 use super::uploader::Uploader;
 use super::work::{columns, count};
 use anyhow::Result;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use paxoscope::share::write_csv;
 use std::io::Write;
 use tabwriter::TabWriter;
@@ -75,7 +75,7 @@ impl Results {
         let mut head = vec!["Name".to_owned(), "Number".to_owned()];
         head.extend(columns(&self.key).map(|column| out_of(column.name, column.most)));
         head.extend(["Problem", "Notes", "File", "Created"].map(str::to_owned));
-        head.extend(Stage::all().map(|stage| format!("Lab: {}", stage.key())));
+        head.extend(LabStage::all().map(|stage| format!("Lab: {}", stage.key())));
         head.extend(self.key.lessons().iter().map(|lesson| out_of(lesson.slug, lesson.items.len())));
         let details_end = head.len();
         head.extend(["Uploader", "Counts"].map(str::to_owned));
@@ -91,7 +91,7 @@ impl Results {
                 cells.push(work.created.clone());
                 let verdict =
                     |stage| work.verdict(stage, &self.verdicts).map_or("", |found| found.key()).to_owned();
-                cells.extend(Stage::all().map(verdict));
+                cells.extend(LabStage::all().map(verdict));
                 cells.extend(
                     work.marks.lessons.iter().map(|marks| count(marks, |mark| mark.latest).to_string()),
                 );

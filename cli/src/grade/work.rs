@@ -4,7 +4,7 @@ use super::lab::{ProgramId, Programs, Verdict, Verdicts};
 use crate::course::Weights;
 use anyhow::Result;
 use paxoscope::app::homework::{AnswerKey, Caveat, HandIn, ItemMark, Marks};
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 
 /// Long lists of answers are cut off after this many.
 const LISTED_MAX: usize = 5;
@@ -20,7 +20,7 @@ pub struct Work {
     /// The same for copies of one download, whatever their names and numbers.
     pub hash: u64,
     programs: Vec<ProgramId>,
-    solutions_shown: Vec<Stage>,
+    solutions_shown: Vec<LabStage>,
     /// Describes the answers that could not be marked.
     unmatched: Option<String>,
 }
@@ -38,7 +38,7 @@ pub fn columns(key: &AnswerKey) -> [Column; 4] {
         ("Lessons", items),
         ("First try", items),
         ("Test", AnswerKey::test_lessons().len()),
-        ("Lab", Stage::all().count()),
+        ("Lab", LabStage::all().count()),
     ]
     .map(|(name, most)| Column { name, most })
 }
@@ -63,7 +63,7 @@ impl Work {
             .map(|answer| format!("{} #{}", shortened(&answer.lesson), u64::from(answer.position) + 1));
         let listed = places.take(LISTED_MAX).collect::<Vec<_>>().join(", ");
         let more = if unmatched.len() > LISTED_MAX { ", …" } else { "" };
-        let stages = || Stage::all().filter_map(|stage| Some((stage, file.code(stage)?)));
+        let stages = || LabStage::all().filter_map(|stage| Some((stage, file.code(stage)?)));
         Ok(Work {
             marks,
             created: shortened(&file.created),
@@ -83,7 +83,7 @@ impl Work {
         })
     }
 
-    pub fn verdict<'a>(&self, stage: Stage, verdicts: &'a Verdicts) -> Option<&'a Verdict> {
+    pub fn verdict<'a>(&self, stage: LabStage, verdicts: &'a Verdicts) -> Option<&'a Verdict> {
         verdicts.get(self.programs.iter().find(|program| program.stage == stage)?)
     }
 
@@ -101,7 +101,7 @@ impl Work {
         self.marks.lessons[lesson].iter().any(Option::is_some)
     }
 
-    fn earns_point(&self, stage: Stage, verdicts: &Verdicts) -> bool {
+    fn earns_point(&self, stage: LabStage, verdicts: &Verdicts) -> bool {
         self.verdict(stage, verdicts).is_some_and(Verdict::is_pass) && !self.solutions_shown.contains(&stage)
     }
 
@@ -111,7 +111,7 @@ impl Work {
         let mut items = self.marks.lessons.iter().flatten().zip(other.marks.lessons.iter().flatten());
         let mut scores = self.scores(verdicts).into_iter().zip(other.scores(verdicts));
         items.any(|(own, theirs)| is_right(own) && !is_right(theirs))
-            || Stage::all()
+            || LabStage::all()
                 .any(|stage| self.earns_point(stage, verdicts) && !other.earns_point(stage, verdicts))
             || scores.any(|(own, theirs)| own.unwrap_or(0) > theirs.unwrap_or(0))
     }
@@ -122,7 +122,8 @@ impl Work {
             Some(count(self.marks.lessons.iter().flatten(), |mark| mark.latest)),
             Some(count(self.marks.lessons.iter().flatten(), |mark| mark.first)),
             self.marks.test.as_ref().map(|test| test.iter().filter(|mark| **mark == Some(true)).count()),
-            self.has_code().then(|| Stage::all().filter(|&stage| self.earns_point(stage, verdicts)).count()),
+            self.has_code()
+                .then(|| LabStage::all().filter(|&stage| self.earns_point(stage, verdicts)).count()),
         ]
     }
 
@@ -139,7 +140,7 @@ impl Work {
         let failed = list("a run does not solve its task in", &self.lessons_with(key, Caveat::FailedReplay));
         let guessed = self.lessons_with(key, Caveat::MatchedByPlace);
         let guessed = list("has a point for a question that was rewritten or replaced in", &guessed);
-        let stopped = Stage::all().filter_map(|stage| {
+        let stopped = LabStage::all().filter_map(|stage| {
             Some(format!("lab {}: {}", stage.key(), self.verdict(stage, verdicts)?.stop()?))
         });
         let other_test = (self.marks.test.is_none() && self.marks.tests_taken > 0)

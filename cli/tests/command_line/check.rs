@@ -1,7 +1,7 @@
 //! `paxoscope check`: its exit codes and its JSON.
 
 use crate::paxoscope;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use serde_json::Value;
 
 /// Checks files with these contents. Returns the exit code and the JSON.
@@ -28,7 +28,7 @@ fn verdicts(json: &Value) -> Vec<&str> {
 #[test]
 fn correct_code_exits_0_with_its_coverage() {
     let (code, json) = check(
-        &[&format!("\u{feff}{}", Stage::Accept.solution().replace('\n', "\r\n"))],
+        &[&format!("\u{feff}{}", LabStage::Accept.solution().replace('\n', "\r\n"))],
         &["--stage", "accept"],
     );
     assert_eq!((code, verdicts(&json)), (0, vec!["safe"]));
@@ -37,7 +37,7 @@ fn correct_code_exits_0_with_its_coverage() {
 
 #[test]
 fn violation_exits_3_with_a_link_that_can_be_checked_again() {
-    let source = Stage::Whole.solution().replace("this.value = value;", "");
+    let source = LabStage::Whole.solution().replace("this.value = value;", "");
     let (code, json) = check(&[&source], &["--site", "https://example.org/paxos/"]);
     let agreement = &json[0]["checks"][1];
     assert_eq!((code, &agreement["name"], &agreement["status"]), (3, &"agreement".into(), &"failed".into()));
@@ -51,8 +51,8 @@ fn violation_exits_3_with_a_link_that_can_be_checked_again() {
 #[test]
 fn stall_and_runtime_error_exit_3() {
     let [stuck, endless] =
-        ["", "loop {}"].map(|body| Stage::Whole.solution().replace("broadcast(prepare(ballot));", body));
-    for (source, verdict) in [(stuck, "stuck"), (endless, "error"), (Stage::Accept.solution(), "error")] {
+        ["", "loop {}"].map(|body| LabStage::Whole.solution().replace("broadcast(prepare(ballot));", body));
+    for (source, verdict) in [(stuck, "stuck"), (endless, "error"), (LabStage::Accept.solution(), "error")] {
         let (code, json) = check(&[&source], &[]);
         assert_eq!((code, verdicts(&json)), (3, vec![verdict]));
     }

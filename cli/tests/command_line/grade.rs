@@ -1,7 +1,7 @@
 //! `paxoscope grade`: archives, problem files and the spreadsheet.
 
 use crate::paxoscope;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use serde_json::{Value, json};
 use std::io::{Cursor, Write};
 use std::path::Path;
@@ -52,7 +52,7 @@ pub fn row<'a>(text: &'a str, part: &str) -> &'a str {
 #[test]
 fn moodle_and_canvas_archives_give_a_row_per_student() {
     let mut coder = file("=1+1\u{1b}[2J", "2", 2);
-    coder["lab"] = json!({"promise": {"code": Stage::Promise.starting_code()}, "whole": {"code": "fn ("}, "later": {"code": ""}});
+    coder["lab"] = json!({"promise": {"code": LabStage::Promise.starting_code()}, "whole": {"code": "fn ("}, "later": {"code": ""}});
     let moodle = archive(&[
         ("Zoë Ng_11_assignsubmission_file/paxoscope-1.json", bytes(&file("Zoë Ng", "1", 1))),
         ("__MACOSX/._paxoscope-1.json", vec![0, 5]),
@@ -177,7 +177,7 @@ fn answers_that_fit_no_question_are_a_problem() {
 #[test]
 fn program_that_takes_too_long_is_stopped_and_the_others_are_graded() {
     let mut slow = file("Bob", "2", 1);
-    slow["lab"] = json!({"whole": {"code": Stage::Whole.solution()}});
+    slow["lab"] = json!({"whole": {"code": LabStage::Whole.solution()}});
     let files = [("ada.json", bytes(&file("Ada", "1", 1))), ("bob.json", bytes(&slow))];
     let (code, table, _) = grade(&files, &["--time-limit", "1"]);
     assert!(

@@ -2,7 +2,7 @@
 
 use crate::grade::file;
 use crate::gradebook::{CANVAS, COURSE, Outcome, canvas_import, grade_files};
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use serde_json::{Value, json};
 
 const LESSON: &str = "# Week\n\n```ask\nHow many?\n+ Two\n- One\n- All\n= So.\n```\n";
@@ -117,7 +117,7 @@ fn test_or_lab_needs_weights() {
 fn lab_stage_earns_no_point_after_its_solution_was_shown_in_ci() {
     for (was_shown, total) in [(false, "1.67"), (true, "0")] {
         let mut file = answers(&[]);
-        file["lab"] = json!({"promise": {"code": Stage::Promise.solution(), "solution-shown": was_shown}});
+        file["lab"] = json!({"promise": {"code": LabStage::Promise.solution(), "solution-shown": was_shown}});
         assert_ada_has(total, &grade(&[("course.toml", COURSE)], vec![(ADAS, file)], &["--weights=lab=1"]));
     }
 }

@@ -5,7 +5,7 @@ use crate::app::storage::progress::Reached;
 use crate::app::{Progress, Route};
 use crate::lesson::{Catalogue, Deck, Entry, decks};
 use crate::protocol::saturating_u32;
-use crate::text::{say, spoken};
+use crate::text::{current_language, say};
 
 /// The contents of the home page.
 #[derive(Clone, Debug, PartialEq)]
@@ -177,7 +177,7 @@ impl Catalogue {
                 reading: None,
                 fails: Vec::new(),
                 part: None,
-                languages: [spoken(); 2],
+                languages: [current_language(); 2],
             };
             search.is_in(&[&entry.title, &entry.summary]).then_some((CLUSTER_GROUP, entry))
         });

@@ -180,7 +180,6 @@ impl Section {
     }
 
     /// The address without a step. A change of step is no new page.
-    #[cfg(feature = "ui")]
     pub(crate) fn page_address(&self) -> String {
         match self {
             Section::Glossary(_) => "#/glossary".to_owned(),

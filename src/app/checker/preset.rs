@@ -9,7 +9,7 @@ use crate::share::{Run, write_packed};
 use crate::sim::{History, World};
 use crate::text::Label as _;
 use crate::text::{Terms, say};
-use crate::tools::Task;
+use crate::tools::WorkerRequest;
 use std::rc::Rc;
 
 /// Describes a preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
@@ -79,7 +79,7 @@ impl Checker {
         self.begin(&mut session, true, false);
         self.is_preset = true;
         if let Some(search) = &mut self.search {
-            search.request = Task::StandardCheck(&own).write(search.id).into();
+            search.request = WorkerRequest::StandardCheck(&own).write(search.id).into();
         }
         Effect::show_run(Sandbox::imported(session))
     }

@@ -6,7 +6,7 @@ use crate::check::{Finder, Goal, Property, properties};
 use crate::protocol::Setup;
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::{Event, MomentId};
-use crate::tools::{Check, SearchReport, SearchState, Task};
+use crate::tools::{Check, SearchReport, SearchState, WorkerRequest};
 use std::rc::Rc;
 
 impl Checker {
@@ -38,7 +38,7 @@ impl Checker {
         let proves = challenge.filter(|challenge| is_whole && challenge.is_refuted_by(&bounds, &goals));
         let id = self.last + 1;
         let check = Check { at, is_hint, bounds: &bounds.write(), goals: goal, run: &run };
-        let request = Task::Check(check).write(id).into();
+        let request = WorkerRequest::Check(check).write(id).into();
         let is_brief = Finder::is_reduced(root, &bounds, &goals);
         let is_loop = goals.iter().any(|goal| matches!(goal, Goal::Livelock(_)));
         self.last = id;

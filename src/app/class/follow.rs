@@ -174,7 +174,7 @@ impl Classroom {
 fn shown_question(context: Context<'_>) -> Option<Shown> {
     let lesson = context.page.shown_lesson();
     let title = lesson
-        .map_or_else(|| say("nav-sandbox", &[]), |page| page.course.title(context.catalogue).to_owned());
+        .map_or_else(|| say("nav-sandbox", &[]), |page| page.played.title(context.catalogue).to_owned());
     if let Some(guess) = context.guess {
         let options = guess.prediction.answers.iter().map(|answer| answer.words.clone()).collect();
         return Some(Shown {
@@ -193,7 +193,7 @@ fn shown_question(context: Context<'_>) -> Option<Shown> {
     let Item::Ask(question) = page.visible().get(item)? else { return None };
     let options = question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect();
     Some(Shown {
-        origin: Origin::Lesson { slug: page.course.lesson.slug.clone(), part: page.at().part, item },
+        origin: Origin::Lesson { slug: page.played.lesson.slug.clone(), part: page.at().part, item },
         wording: Wording {
             title,
             text: Inline::plain(&question.text),
@@ -213,7 +213,7 @@ fn public_link(slide: &ShownSlide, context: Context<'_>) -> Option<String> {
     let page = context.page.shown_lesson().filter(|page| page.is_on_path());
     let player = slide.player.as_ref();
     let is_public = |page: &LessonPage| {
-        player.map_or(page.course.is_in_catalogue(), |player| player.is_built_in(context.catalogue))
+        player.map_or(page.played.is_in_catalogue(), |player| player.is_built_in(context.catalogue))
     };
     let link = match page {
         Some(page) if is_public(page) => return Some(slide.address.clone()),

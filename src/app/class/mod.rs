@@ -120,7 +120,6 @@ pub(crate) struct Class {
     detour: Option<remote::Detour>,
 }
 
-#[cfg_attr(not(any(feature = "ui", test)), expect(dead_code, reason = "only the page has a relay"))]
 impl Class {
     pub(crate) fn relay_update(&self) -> String {
         let update = serde_json::json!({

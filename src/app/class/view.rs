@@ -1,7 +1,5 @@
 //! What the screen shows of a class. It never includes the key, or the counts of an open vote.
 
-#![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows a class"))]
-
 use super::record::Round;
 use super::remote::NextMove;
 use super::{Class, Connection, Room};

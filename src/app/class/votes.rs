@@ -42,7 +42,6 @@ impl Votes {
     }
 
     /// Writes a row for each option of every round in which somebody voted. `date` formats the start of a lecture.
-    #[cfg_attr(not(any(feature = "ui", test)), expect(dead_code, reason = "only the page has a relay"))]
     pub(crate) fn csv(&self, date: impl Fn(u64) -> String) -> String {
         let head = [
             "class-csv-lesson",

@@ -2,8 +2,10 @@
 
 use crate::check::continuation::{RunOutcome, applies};
 use crate::check::first_violation;
-use crate::lesson::construction::{Beat, BeatKind, Construction, Repair, Script, ScriptedRun, Stage};
-use crate::scene::board::{Glow, Note, Plan, PlannedRun};
+use crate::lesson::construction::{
+    Beat, BeatKind, Construction, ConstructionStage, Repair, Script, ScriptedRun,
+};
+use crate::scene::diagram::{Glow, Note, Plan, PlannedRun};
 use crate::sim::{Event, History, Notice, Step};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -50,7 +52,7 @@ impl PlayedBeat {
         &self.construction.beats[self.index]
     }
 
-    pub fn stage(&self) -> &Stage {
+    pub fn stage(&self) -> &ConstructionStage {
         &self.construction.stages[self.beat().stage]
     }
 

@@ -6,7 +6,7 @@ use crate::app::{Context, Effect, Page, Sandbox, Session};
 use crate::check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
 use crate::lesson::construction::{BeatKind, Construction, Script};
 use crate::protocol::{Message, MessageKind, Set, Setup};
-use crate::scene::board::{Glow, Plan, PlannedRun};
+use crate::scene::diagram::{Glow, Plan, PlannedRun};
 use crate::scene::event_words;
 use crate::scene::stage::refusals::ground;
 use crate::sim::{History, Step, World};

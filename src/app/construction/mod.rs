@@ -1,7 +1,6 @@
 //! Shows a construction as a lecture, with one item for each beat.
 //!
 //! `beat.rs` plays a beat's runs, `view.rs` describes its slide, and `breaking.rs` is *Break it yourself*.
-#![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows a beat"))]
 
 mod beat;
 mod breaking;

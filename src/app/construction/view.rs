@@ -7,7 +7,7 @@ use crate::check::continuation::RunOutcome;
 use crate::lesson::construction::{BeatKind, PlainRule};
 use crate::protocol::Setup;
 use crate::scene::alignment::{Aligned, align};
-use crate::scene::board::Plan;
+use crate::scene::diagram::Plan;
 use crate::text::{Notation, Terms, say};
 use std::rc::Rc;
 

@@ -35,7 +35,7 @@ enum Credit {
 
 impl Attempt {
     fn new(page: &LessonPage, place: Graded) -> Self {
-        let slug = page.course.lesson.slug.clone();
+        let slug = page.played.lesson.slug.clone();
         Attempt { slug, place, hints: 0, own_moves: 0, credit: Credit::Open, is_hopeless: false }
     }
 
@@ -74,7 +74,7 @@ impl Studied<'_> {
             Some(Ending::DeadEnd(index)) => TaskStatus::DeadEnd(index),
             Some(Ending::OutOfReach) => TaskStatus::OutOfReach,
             Some(Ending::ForbiddenMove) => TaskStatus::Forbidden,
-            None if page.session.history.cursor() == page.course.moment(place.start) => TaskStatus::New,
+            None if page.session.history.cursor() == page.played.moment(place.start) => TaskStatus::New,
             None if credit == Credit::Helped && page.is_on_path() => TaskStatus::Showing,
             None if attempt.is_some_and(|attempt| attempt.is_hopeless) => TaskStatus::OutOfReach,
             None => TaskStatus::Begun,
@@ -93,8 +93,8 @@ impl Study {
     fn attempt_at(&self, page: &LessonPage) -> Option<&Attempt> {
         let attempt = self.attempt.as_ref()?;
         // The editor may have changed the lesson.
-        let is_current = attempt.slug == page.course.lesson.slug
-            && page.course.graded().any(|place| place == attempt.place);
+        let is_current = attempt.slug == page.played.lesson.slug
+            && page.played.graded().any(|place| place == attempt.place);
         is_current.then_some(attempt)
     }
 
@@ -106,7 +106,7 @@ impl Study {
     ) {
         let Some(place) = page.task() else { return };
         if action == TaskAction::Hint {
-            let count = page.course.task(place).map_or(0, |task| task.hints.len());
+            let count = page.played.task(place).map_or(0, |task| task.hints.len());
             if let Some(attempt) = &mut self.attempt {
                 attempt.hints = count.min(attempt.hints + 1);
             }
@@ -159,7 +159,7 @@ impl Study {
         origin: Option<MomentId>,
     ) {
         let place = attempt.place;
-        let position = page.course.position(place).filter(|_| scoring.counts(page));
+        let position = page.played.position(place).filter(|_| scoring.counts(page));
         // The student may have made moves in another tab or visit.
         let stored = position.map_or(0, |position| self.scores.own_moves(&attempt.slug, position)) as usize;
         attempt.own_moves = attempt.own_moves.max(stored);
@@ -175,7 +175,7 @@ impl Study {
             self.scores_mut().set_own_moves(&attempt.slug, position, saturating_u32(attempt.own_moves));
         }
         if is_solved {
-            let setup = &page.course.lesson.setup;
+            let setup = &page.played.lesson.setup;
             let events = page
                 .moves(place)
                 .map(|(step, world)| write_event(serde_json::json!({}), setup, world.event_of(step)));

@@ -76,7 +76,7 @@ impl From<Context<'_>> for Scoring {
 impl Scoring {
     /// A presentation's answers are the audience's, so they are not stored.
     fn counts(self, page: &LessonPage) -> bool {
-        self.catalogue.is_scored(&page.course.lesson.slug) && !self.presentation.is_seen()
+        self.catalogue.is_scored(&page.played.lesson.slug) && !self.presentation.is_seen()
     }
 }
 

@@ -120,7 +120,6 @@ impl Catalogue {
     }
 
     /// Returns the lessons of the optional part on Raft, in order.
-    #[cfg(feature = "ui")]
     pub(crate) fn raft_path(self, progress: &Progress) -> Vec<PathLesson> {
         self.path(RAFT_PATH, progress)
     }

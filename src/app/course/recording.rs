@@ -9,15 +9,15 @@ use crate::lesson::Item;
 impl Studied<'_> {
     /// The score, if the lesson belongs to a course and has questions or tasks.
     pub(crate) fn score(self) -> Option<Score> {
-        let course =
-            Some(&self.page.course).filter(|course| self.scoring.catalogue.is_scored(&course.lesson.slug))?;
-        let score = self.study.scores.in_lesson(&course.lesson.slug, course.graded().count());
+        let played =
+            Some(&self.page.played).filter(|played| self.scoring.catalogue.is_scored(&played.lesson.slug))?;
+        let score = self.study.scores.in_lesson(&played.lesson.slug, played.graded().count());
         (score.total > 0).then_some(score)
     }
 
     /// Like [`Self::score`], but counts only the first attempt at each question and task.
     pub(crate) fn first_score(self) -> Option<Score> {
-        Some(self.study.scores.first_in_lesson(&self.page.course.lesson.slug, self.score()?.total))
+        Some(self.study.scores.first_in_lesson(&self.page.played.lesson.slug, self.score()?.total))
     }
 }
 
@@ -31,9 +31,9 @@ impl Study {
         scoring: Scoring,
     ) {
         if scoring.counts(page)
-            && let Some(response) = page.course.response(scoring.catalogue, place, answer)
+            && let Some(response) = page.played.response(scoring.catalogue, place, answer)
         {
-            self.scores_mut().record(&page.course.lesson.slug, response, is_right);
+            self.scores_mut().record(&page.played.lesson.slug, response, is_right);
         }
     }
 
@@ -53,7 +53,7 @@ impl Study {
         let part = page.at().part;
         page.rejoin();
         page.answers.get_or_insert((part, item), choice);
-        if let Some(place) = page.course.graded_in(page.at().part).find(|place| place.item == item) {
+        if let Some(place) = page.played.graded_in(page.at().part).find(|place| place.item == item) {
             let is_right = page.right_answer(item) == Some(choice);
             self.record(place, Answer::Choice(choice), is_right, page, scoring);
         }

@@ -35,11 +35,11 @@ impl OptionOrder {
 
 impl Study {
     pub(super) fn start_review(&mut self, context: Context<'_>, library: &mut Library<'_>) -> Vec<Effect> {
-        let open = context.page.shown_lesson().map(|page| &page.course);
+        let open = context.page.shown_lesson().map(|page| &page.played);
         let due = |slug: &'static str| -> Vec<usize> {
             match open {
                 // A lesson's review includes the items that the student has jumped over.
-                Some(course) => (0..course.graded().count())
+                Some(played) => (0..played.graded().count())
                     .filter(|&index| !self.scores().has_passed(slug, index))
                     .collect(),
                 None => self.scores().missed_in(slug).collect(),
@@ -47,8 +47,8 @@ impl Study {
         };
         let catalogue = context.catalogue;
         let lessons: Vec<_> = match open {
-            Some(course) => catalogue
-                .find(&course.lesson.slug)
+            Some(played) => catalogue
+                .find(&played.lesson.slug)
                 .filter(|listing| catalogue.is_scored(listing.slug))
                 .into_iter()
                 .collect(),
@@ -71,7 +71,7 @@ impl Study {
         library: &mut Library<'_>,
     ) -> Vec<Effect> {
         while let Some(&(slug, index)) = review.queue.first() {
-            if let Some(place) = library.load(slug).and_then(|course| course.graded().nth(index)) {
+            if let Some(place) = library.load(slug).and_then(|played| played.graded().nth(index)) {
                 self.review = Some(review);
                 let route = Route::Lesson { slug: slug.to_owned(), stop: place.start };
                 return vec![
@@ -84,7 +84,7 @@ impl Study {
         }
         self.review = None;
         match context.page {
-            Page::Lesson(page) if review.is_of_lesson => vec![Effect::ShowStop(page.course.last_stop())],
+            Page::Lesson(page) if review.is_of_lesson => vec![Effect::ShowStop(page.played.last_stop())],
             _ => vec![Effect::OpenRoute(Route::Section(context.course_section()))],
         }
     }
@@ -92,7 +92,7 @@ impl Study {
     /// The item under review, if the page is still at it.
     fn reviewed(&self, page: &LessonPage) -> Option<Graded> {
         let &(slug, index) = self.review.as_ref()?.queue.first()?;
-        let place = page.course.graded().nth(index).filter(|_| page.course.lesson.slug == slug)?;
+        let place = page.played.graded().nth(index).filter(|_| page.played.lesson.slug == slug)?;
         (page.at().part == place.part && page.stop >= place.start).then_some(place)
     }
 
@@ -132,7 +132,7 @@ impl Studied<'_> {
     /// Whether the item under review has been answered, solved or shown.
     fn is_reviewed(self) -> bool {
         let page = self.page;
-        self.study.reviewed(page).is_some_and(|place| match page.course.task(place) {
+        self.study.reviewed(page).is_some_and(|place| match page.played.task(place) {
             Some(_) => page.stop >= place.end || self.task().is_some_and(|task| task.status.is_reached()),
             None => page.is_revealed(place.item),
         })

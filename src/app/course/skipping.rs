@@ -26,13 +26,13 @@ impl Studied<'_> {
         let question = page.open_question().map(|(item, _)| item);
         let item =
             question.or_else(|| self.task().filter(|task| task.status.is_open()).map(|task| task.item))?;
-        page.course.graded_in(page.at().part).find(|place| place.item == item && self.is_untried(*place))
+        page.played.graded_in(page.at().part).find(|place| place.item == item && self.is_untried(*place))
     }
 
     pub(super) fn is_untried(self, place: Graded) -> bool {
-        let course = &self.page.course;
-        let has_result = |position| self.study.scores.has_result(&course.lesson.slug, position);
-        self.scoring.counts(self.page) && !course.position(place).is_some_and(has_result)
+        let played = &self.page.played;
+        let has_result = |position| self.study.scores.has_result(&played.lesson.slug, position);
+        self.scoring.counts(self.page) && !played.position(place).is_some_and(has_result)
     }
 
     /// The notice for a step that was held back.

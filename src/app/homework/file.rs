@@ -4,7 +4,7 @@ use super::Student;
 use super::responses::Responses;
 use crate::app::{Backup, LabRecord, Scores};
 use crate::lesson::Catalogue;
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use foldhash::quality::FixedState;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -68,19 +68,22 @@ pub enum HandInError {
 
 impl HandIn {
     pub(super) fn new(catalogue: Catalogue, scores: &Scores, lab: &LabRecord, created: String) -> Self {
-        let code = |stage: Stage| {
+        let code = |stage: LabStage| {
             let code = lab.written(stage)?.to_owned();
             Some((stage.key().to_owned(), LabCode { code, solution_shown: lab.has_shown_solution(stage) }))
         };
-        let sittings = scores.sittings().filter(|(_, sitting)| !sitting.answers.is_empty()).take(TESTS_MAX);
+        let test_attempts = scores
+            .test_attempts()
+            .filter(|(_, test_attempt)| !test_attempt.answers.is_empty())
+            .take(TESTS_MAX);
         HandIn {
             version: VERSION,
             student: scores.student().clone(),
             course: catalogue.syllabus().map(|course| course.title.clone()),
             created,
             lessons: scores.responses().clone(),
-            tests: sittings.map(|(seed, sitting)| (seed, sitting.answers.clone())).collect(),
-            lab: Stage::all().filter_map(code).collect(),
+            tests: test_attempts.map(|(seed, test_attempt)| (seed, test_attempt.answers.clone())).collect(),
+            lab: LabStage::all().filter_map(code).collect(),
         }
     }
 
@@ -121,7 +124,7 @@ impl HandIn {
     }
 
     /// The code for a stage, if the student has written any.
-    pub fn code(&self, stage: Stage) -> Option<&LabCode> {
+    pub fn code(&self, stage: LabStage) -> Option<&LabCode> {
         self.lab.get(stage.key())
     }
 

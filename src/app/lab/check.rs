@@ -8,7 +8,7 @@ use crate::protocol::script::{Config, limits};
 use crate::share::{Run, parse_packed, write_packed};
 use crate::sim::History;
 use crate::text::Terms;
-use crate::tools::{Task, lab::parse_report};
+use crate::tools::{WorkerRequest, lab::parse_report};
 use std::rc::Rc;
 
 /// The state of the latest check.
@@ -106,7 +106,7 @@ impl Lab {
         self.checks.cancel();
         let id = self.checks.id + 1;
         let generation = self.checks.generation;
-        let request = Some(Task::CodeCheck(&run).write(id).into());
+        let request = Some(WorkerRequest::CodeCheck(&run).write(id).into());
         let latest = Some((config, Rc::new(LabReport::pending())));
         self.checks = Checks {
             id,

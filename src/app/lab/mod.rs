@@ -11,7 +11,7 @@ pub(super) mod view;
 use super::{Context, Effect, Page, Problem, Sandbox, Session};
 use crate::lesson::Catalogue;
 use crate::protocol::Setup;
-use crate::protocol::script::{Config, Stage, limits};
+use crate::protocol::script::{Config, LabStage, limits};
 use crate::scene::lab::sample_ballot;
 use crate::share::Run;
 use crate::sim::History;
@@ -93,7 +93,7 @@ struct Editor {
 }
 
 impl Editor {
-    fn stage(&self) -> Stage {
+    fn stage(&self) -> LabStage {
         self.typed.program().stage()
     }
 }
@@ -173,12 +173,12 @@ impl Lab {
     }
 
     /// Some starting code solves an earlier stage. A course without solutions shows it only once that stage has passed.
-    fn stage_to_pass_before(&self, stage: Stage, catalogue: Catalogue) -> Option<Stage> {
+    fn stage_to_pass_before(&self, stage: LabStage, catalogue: Catalogue) -> Option<LabStage> {
         let earlier = match stage {
-            Stage::Accept => Stage::Promise,
-            Stage::Decide => Stage::Choose,
-            Stage::Crash => Stage::Accept,
-            Stage::Promise | Stage::Choose | Stage::Whole => return None,
+            LabStage::Accept => LabStage::Promise,
+            LabStage::Decide => LabStage::Choose,
+            LabStage::Crash => LabStage::Accept,
+            LabStage::Promise | LabStage::Choose | LabStage::Whole => return None,
         };
 
         let record = &self.record;
@@ -187,7 +187,7 @@ impl Lab {
     }
 
     /// Opens the student's own code for a stage, by default the first that has not passed.
-    pub(super) fn open(&mut self, stage: Option<Stage>, context: Context<'_>) -> Vec<Effect> {
+    pub(super) fn open(&mut self, stage: Option<LabStage>, context: Context<'_>) -> Vec<Effect> {
         let stage = stage.unwrap_or_else(|| self.record.next_stage());
         if let Some(earlier) = self.stage_to_pass_before(stage, context.catalogue) {
             let mut effects = self.open(Some(earlier), context);
@@ -296,7 +296,7 @@ impl Lab {
     /// Makes `source` the student's own code for the open stage.
     fn replace_code(
         &mut self,
-        stage: Stage,
+        stage: LabStage,
         source: &str,
         page: &mut Page,
         catalogue: Catalogue,
@@ -342,8 +342,8 @@ impl Lab {
 }
 
 /// Opens a source file. A name such as `accept.rhai` selects the stage, which is otherwise the open one.
-pub(super) fn import_code(name: &str, source: &str, open: Option<Stage>) -> Vec<Effect> {
-    let named = Stage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
+pub(super) fn import_code(name: &str, source: &str, open: Option<LabStage>) -> Vec<Effect> {
+    let named = LabStage::all().find(|stage| name.to_lowercase().starts_with(stage.key()));
     if source.len() > limits::SOURCE {
         return vec![Effect::Fail(Problem::CodeTooLong)];
     }

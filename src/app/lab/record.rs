@@ -1,7 +1,7 @@
 //! The student's saved work in the lab.
 
 use crate::lesson::Catalogue;
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -70,55 +70,55 @@ impl LabRecord {
     }
 
     /// Whether the student's code for a stage has passed, as it is now.
-    pub fn has_passed(&self, stage: Stage) -> bool {
+    pub fn has_passed(&self, stage: LabStage) -> bool {
         self.work(stage).is_some_and(|work| work.passed)
     }
 
     /// Whether showing a stage's solution now would cost its point.
-    pub(crate) fn is_point_at_stake(&self, stage: Stage) -> bool {
+    pub(crate) fn is_point_at_stake(&self, stage: LabStage) -> bool {
         self.work(stage).is_none_or(|work| !work.solution_shown && !work.has_ever_passed())
     }
 
     /// Whether the student saw a stage's solution before passing it.
-    pub(crate) fn has_shown_solution(&self, stage: Stage) -> bool {
+    pub(crate) fn has_shown_solution(&self, stage: LabStage) -> bool {
         self.work(stage).is_some_and(|work| work.solution_shown)
     }
 
     /// The student's code for a stage, if it differs from the starting code.
-    pub(crate) fn written(&self, stage: Stage) -> Option<&str> {
+    pub(crate) fn written(&self, stage: LabStage) -> Option<&str> {
         self.work(stage)?.code.as_deref()
     }
 
     /// The student's code for a stage.
-    pub fn code(&self, catalogue: Catalogue, stage: Stage) -> &str {
+    pub fn code(&self, catalogue: Catalogue, stage: LabStage) -> &str {
         self.written(stage).unwrap_or(catalogue.starting_code(stage))
     }
 
     /// The first stage that has not passed, or else the last.
-    pub(super) fn next_stage(&self) -> Stage {
-        Stage::all().find(|&stage| !self.has_passed(stage)).unwrap_or_default()
+    pub(super) fn next_stage(&self) -> LabStage {
+        LabStage::all().find(|&stage| !self.has_passed(stage)).unwrap_or_default()
     }
 
-    pub(super) fn work(&self, stage: Stage) -> Option<&Work> {
+    pub(super) fn work(&self, stage: LabStage) -> Option<&Work> {
         self.0.get(stage.key())
     }
 
-    pub(super) fn work_mut(&mut self, stage: Stage) -> &mut Work {
+    pub(super) fn work_mut(&mut self, stage: LabStage) -> &mut Work {
         self.0.entry(stage.key().to_owned()).or_default()
     }
 
-    pub(super) fn set_code(&mut self, catalogue: Catalogue, stage: Stage, code: &str) {
+    pub(super) fn set_code(&mut self, catalogue: Catalogue, stage: LabStage, code: &str) {
         self.work_mut(stage).set_code((code != catalogue.starting_code(stage)).then(|| code.to_owned()));
     }
 
     /// Returns the student's code for a stage, unless the page could produce it again.
-    fn written_code(&self, stage: Stage) -> Option<String> {
+    fn written_code(&self, stage: LabStage) -> Option<String> {
         let work = self.work(stage)?;
         work.code.clone().filter(|code| *code != stage.solution() || work.earlier.is_empty())
     }
 
     /// Like [`Self::set_code`], but remembers the student's own code.
-    pub(super) fn replace_code(&mut self, catalogue: Catalogue, stage: Stage, code: &str) {
+    pub(super) fn replace_code(&mut self, catalogue: Catalogue, stage: LabStage, code: &str) {
         let replaced = self.written_code(stage);
         self.set_code(catalogue, stage, code);
         let work = self.work_mut(stage);
@@ -127,7 +127,7 @@ impl LabRecord {
     }
 
     /// Brings back the newest earlier version. The current code goes last, so repeating this shows every version.
-    pub(super) fn restore_code(&mut self, stage: Stage) {
+    pub(super) fn restore_code(&mut self, stage: LabStage) {
         let replaced = self.written_code(stage);
         let work = self.work_mut(stage);
         if !work.earlier.is_empty() {

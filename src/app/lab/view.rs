@@ -3,7 +3,7 @@
 use super::{HINTS, Lab, LabTab};
 use crate::app::{Context, Page};
 use crate::check::lab::{Grade, Requirement, Status, first_error};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::scene::StepGroup;
 use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
 use crate::text::Label as _;
@@ -15,11 +15,11 @@ use std::rc::Rc;
 #[expect(clippy::struct_excessive_bools, reason = "each belongs to a different button")]
 pub struct LabView {
     /// The open stage.
-    pub stage: Stage,
+    pub stage: LabStage,
     /// The stages whose current code has passed.
-    pub passed: Vec<Stage>,
+    pub passed: Vec<LabStage>,
     /// The stages whose solution has been shown.
-    pub solutions_shown: Vec<Stage>,
+    pub solutions_shown: Vec<LabStage>,
     /// Whether showing the solution would cost this stage's point.
     pub(crate) is_point_at_stake: bool,
     /// The text in the editor.
@@ -82,7 +82,7 @@ impl VerdictsView {
 }
 
 /// A stage's title with its number.
-pub fn stage_title(stage: Stage) -> String {
+pub fn stage_title(stage: LabStage) -> String {
     format!("{}. {}", stage.number(), stage.label())
 }
 
@@ -90,7 +90,7 @@ impl Lab {
     /// The lab's name and the stage's title, if the lab is open. A whole program from a link belongs to no stage.
     pub(crate) fn trail(&self, page: &Page) -> Option<Vec<String>> {
         let editor = self.editor(page)?;
-        let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != Stage::Whole);
+        let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != LabStage::Whole);
         Some([say("lab-title", &[])].into_iter().chain(stage.map(stage_title)).collect())
     }
 
@@ -105,8 +105,8 @@ impl Lab {
         let error = program.error().or_else(|| first_error(world).map(|(_, error)| error));
         Some(LabView {
             stage,
-            passed: Stage::all().filter(|&stage| self.record.has_passed(stage)).collect(),
-            solutions_shown: Stage::all().filter(|&stage| self.record.has_shown_solution(stage)).collect(),
+            passed: LabStage::all().filter(|&stage| self.record.has_passed(stage)).collect(),
+            solutions_shown: LabStage::all().filter(|&stage| self.record.has_shown_solution(stage)).collect(),
             is_point_at_stake: self.record.is_point_at_stake(program.stage()),
             source: program.source().into(),
             is_own: editor.is_own,

@@ -10,7 +10,7 @@ impl Lectures {
     pub(crate) fn beat_view(&self, context: Context<'_>) -> Option<BeatView> {
         let player = self.shown(context)?;
         let page = context.page.shown_lesson()?;
-        let is_on_slide = page.session.history.cursor() == page.course.moment(0) && !context.is_in_what_if;
+        let is_on_slide = page.session.history.cursor() == page.played.moment(0) && !context.is_in_what_if;
         let view = BeatView::new(player.item().beat().filter(|_| is_on_slide)?, player.place);
         Some(BeatView { title: player.item().title.clone(), ..view })
     }
@@ -57,7 +57,7 @@ impl Lectures {
 
     /// The stage that lists the open lesson.
     pub(crate) fn stage_link(&self, context: Context<'_>) -> Option<StageLink> {
-        let lesson = &context.page.shown_lesson()?.course.lesson;
+        let lesson = &context.page.shown_lesson()?.played.lesson;
         let is_standalone = context.catalogue.is_in_course(&lesson.slug) || context.presentation.is_framed;
         self.places.way_back(lesson.deck.filter(|_| !is_standalone)?, &lesson.slug)
     }
@@ -65,8 +65,8 @@ impl Lectures {
     /// The stage that the next step returns to, at the end of a lesson that was opened from there.
     pub(in crate::app) fn stage_after_case(&self, context: Context<'_>) -> Option<StageLink> {
         let page = context.page.shown_lesson()?;
-        let is_at_end = page.is_on_path() && page.stop == page.course.last_stop() && !page.is_to_be_told();
-        let is_case = self.case.as_ref() == Some(&page.course.lesson.slug);
+        let is_at_end = page.is_on_path() && page.stop == page.played.last_stop() && !page.is_to_be_told();
+        let is_case = self.case.as_ref() == Some(&page.played.lesson.slug);
         (is_case && is_at_end).then(|| self.stage_link(context))?
     }
 }

@@ -26,10 +26,10 @@ impl Context<'_> {
         let mut clips = Vec::new();
         if let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) {
             // Its lecture can be copied instead.
-            if page.course.is_excerpt() {
+            if page.played.is_excerpt() {
                 return clips;
             }
-            clips.extend((page.course.lesson.parts.len() > 1 && !self.shows_article()).then_some(Clip::Part));
+            clips.extend((page.played.lesson.parts.len() > 1 && !self.shows_article()).then_some(Clip::Part));
             clips.push(Clip::Lesson);
         } else if self.page.session().is_some_and(|session| session.history.line().len() > 1) {
             clips.push(Clip::Run);
@@ -52,9 +52,9 @@ impl Context<'_> {
         match (clip, self.page.shown_lesson(), self.page.session()) {
             (Clip::Part | Clip::Lesson, Some(page), _) => {
                 let mut item =
-                    item(page.course.title(self.catalogue), Subject::Lesson, &lesson_address(page)?);
+                    item(page.played.title(self.catalogue), Subject::Lesson, &lesson_address(page)?);
                 if clip == Clip::Part {
-                    let name = page.course.part_name(page.at().part);
+                    let name = page.played.part_name(page.at().part);
                     item.show.set(Setting::From, Some(&name));
                     item.show.set(Setting::To, Some(&name));
                 }
@@ -75,7 +75,7 @@ impl Context<'_> {
 
     /// Whether the part on the screen continues an item's range.
     fn is_next_part(&self, last: &LectureItem, item: &LectureItem) -> bool {
-        let previous = |page: &LessonPage| Some(page.course.part_name(page.at().part.checked_sub(1)?));
+        let previous = |page: &LessonPage| Some(page.played.part_name(page.at().part.checked_sub(1)?));
         let previous = self.page.shown_lesson().and_then(previous);
         last.show.subject() == item.show.subject()
             && last.questions.is_empty()
@@ -131,8 +131,8 @@ impl Lectures {
 
 /// The lecturer's own lesson goes into the lecture with its notes.
 fn lesson_address(page: &LessonPage) -> Result<String, String> {
-    match page.course.lesson.slug.as_str() {
-        OWN => drafts::link(&page.course.own_source),
+    match page.played.lesson.slug.as_str() {
+        OWN => drafts::link(&page.played.own_source),
         slug => Ok(slug.to_owned()),
     }
 }

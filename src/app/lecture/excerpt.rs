@@ -2,7 +2,7 @@
 
 use super::address::Cue;
 use crate::app::{LessonPage, PlayedLesson, Session};
-use crate::lesson::{Block, Inline, Item, Lesson, Part, Run, Stop, Verdict};
+use crate::lesson::{Block, Inline, Item, Lesson, LessonRun, Part, Stop, Verdict};
 use crate::protocol::Map;
 use crate::sim::History;
 use crate::text::Terms;
@@ -25,7 +25,7 @@ pub enum Pace {
 /// A lesson under construction.
 pub(super) struct Excerpt {
     lesson: Lesson,
-    run: Run,
+    run: LessonRun,
 }
 
 impl Excerpt {
@@ -43,7 +43,7 @@ impl Excerpt {
             intro: Vec::new(),
             parts: Vec::new(),
         };
-        Excerpt { lesson, run: Run::default() }
+        Excerpt { lesson, run: LessonRun::default() }
     }
 
     /// Takes the events of a history, up to its cursor.
@@ -61,7 +61,7 @@ impl Excerpt {
         if first > 0 {
             lesson.intro.clear();
         }
-        let mut run = Run::default();
+        let mut run = LessonRun::default();
         for stop in whole.run.stops.iter().filter(|stop| parts.contains(&stop.part)) {
             run.stops.push(Stop { part: stop.part - first, ..*stop });
         }

@@ -2,7 +2,6 @@
 //!
 //! A lecture has no pages of its own for showing these. `item.rs` turns each into a lesson, a sandbox or a comparison, and
 //! `player.rs` opens one after the other.
-#![cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows an outline"))]
 
 mod address;
 mod beats;
@@ -46,7 +45,7 @@ use crate::lesson::lecture::Lecture;
 use crate::lesson::public::SpeakerNotes;
 use crate::protocol::Map;
 use crate::share::{OWN, public_source};
-use crate::text::{say, spoken};
+use crate::text::{current_language, say};
 use editing::Revision;
 use played::PlayedLecture;
 use player::Player;
@@ -332,7 +331,7 @@ impl Lectures {
         }
         let Some(key) = self.wanted(context) else { return Vec::new() };
         let running = self.player().map(|player| player.lecture.address_of(player.place));
-        let is_translated = self.open(context).is_some_and(|open| open.language == spoken());
+        let is_translated = self.open(context).is_some_and(|open| open.language == current_language());
         // An edit in another tab must not disturb a running lecture.
         if running.is_some() && (is_translated || self.shown(context).is_none() || context.is_in_what_if) {
             return Vec::new();

@@ -9,7 +9,7 @@ use crate::lesson::construction::Construction;
 use crate::lesson::lecture::{Lecture, LectureItem};
 use crate::lesson::{Catalogue, Deck, LessonError, Syllabus};
 use crate::protocol::saturating_u32;
-use crate::text::{say, spoken};
+use crate::text::{current_language, say};
 use crate::tools::drafts;
 use std::rc::Rc;
 
@@ -152,7 +152,8 @@ impl PlayedLecture {
             .iter()
             .position(|item| item.title == wanted.title && shown(item) == shown(wanted))?;
         // An error has a line, which may have moved.
-        Some(&self.items[index + 1]).filter(|item| item.error().is_none() && self.language == spoken())
+        Some(&self.items[index + 1])
+            .filter(|item| item.error().is_none() && self.language == current_language())
     }
 }
 
@@ -176,7 +177,7 @@ fn play_construction(deck: &'static Deck) -> PlayedLecture {
         public_key: None,
         key_with_notes: None,
         source: Rc::default(),
-        language: spoken(),
+        language: current_language(),
         file: Lecture::default(),
         items: (0..construction.beats.len()).map(item).collect(),
         numbers: (0..construction.beats.len()).collect(),
@@ -233,7 +234,7 @@ impl Library<'_> {
             public_key,
             key_with_notes,
             source,
-            language: spoken(),
+            language: current_language(),
             file,
             items,
             numbers,

@@ -153,7 +153,7 @@ impl Lectures {
     /// Like [`Self::player`], but only while the page is the item's own.
     pub(crate) fn shown(&self, context: Context<'_>) -> Option<&Player> {
         self.player().filter(|player| match (&player.item().venue, context.page) {
-            (Venue::Lesson(_) | Venue::Beat(_), Page::Lesson(page)) => page.course.is_excerpt(),
+            (Venue::Lesson(_) | Venue::Beat(_), Page::Lesson(page)) => page.played.is_excerpt(),
             (Venue::Sandbox(_), Page::Sandbox(_)) => !context.is_in_what_if,
             (Venue::Section(_), _) => context.page.section().is_some_and(Section::has_steps),
             _ => false,
@@ -273,10 +273,10 @@ impl Lectures {
         let cues = &player.item().cues;
         match (context.page, direction) {
             (Page::Lesson(page), Direction::Forward) => {
-                page.follows_script() && page.stop == page.course.last_stop() && !page.is_to_be_told()
+                page.follows_script() && page.stop == page.played.last_stop() && !page.is_to_be_told()
             }
             (Page::Lesson(page), Direction::Back) => {
-                page.session.history.cursor() == page.course.moment(0) && page.stop == 0 && !page.is_told
+                page.session.history.cursor() == page.played.moment(0) && page.stop == 0 && !page.is_told
             }
             // In a live sandbox, the arrows take back the lecturer's moves and repeat them, but make no new ones.
             (Page::Sandbox(Sandbox { session: Session { history, .. }, .. }), Direction::Forward) => {
@@ -306,7 +306,7 @@ impl Lectures {
             return ends_detour.then(|| vec![Effect::request(Navigation::Return)]);
         };
         let lesson = context.page.shown_lesson();
-        let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.course.lesson.parts.len());
+        let is_last_part = lesson.is_none_or(|page| page.at().part + 1 == page.played.lesson.parts.len());
         let is_scripted = context.page.section().is_some() || lesson.is_some_and(LessonPage::follows_script);
         let leaves = |direction| match context.page {
             // The page keys leave a live sandbox at once.
@@ -362,6 +362,6 @@ impl Lectures {
 fn awaits_prediction(context: Context<'_>) -> bool {
     let Some((guess, session)) = context.guess.zip(context.page.session()) else { return false };
     let lesson = context.page.shown_lesson();
-    let ends_script = lesson.is_some_and(|page| page.is_on_path() && page.stop == page.course.last_stop());
+    let ends_script = lesson.is_some_and(|page| page.is_on_path() && page.stop == page.played.last_stop());
     !guess.is_told && (!ends_script || guess.event_in(session).is_some())
 }

@@ -32,7 +32,7 @@ impl Player {
 impl Context<'_> {
     /// Tells the speaker window why notes are missing. The text is empty if none are.
     pub(crate) fn why_no_notes(&self, player: Option<&Player>, report: &PresenterReport) -> String {
-        let lesson = self.page.lesson().map(|page| &page.course);
+        let lesson = self.page.lesson().map(|page| &page.played);
         let name =
             player.map(|player| player.lecture.key.to_string()).or(lesson.map(|it| it.lesson.slug.clone()));
         let file = self.catalogue.syllabus().zip(name).and_then(|(course, name)| course.files.get(&name));

@@ -37,7 +37,7 @@ impl Lectures {
         }
         if let Some(page) = context.page.shown_lesson()
             && let [_, next_part] = &mut report.next[..]
-            && page.course.is_own_question(page.at().part + 1)
+            && page.played.is_own_question(page.at().part + 1)
         {
             *next_part = say("lecture-kind-question", &[]);
         }
@@ -51,10 +51,10 @@ impl Lectures {
         if let Some(page) = context
             .page
             .shown_lesson()
-            .filter(|page| page.course.is_excerpt() && page.is_on_path() && !page.waits_for_answer())
+            .filter(|page| page.played.is_excerpt() && page.is_on_path() && !page.waits_for_answer())
             && let Some(stop) =
-                page.course.run.stops.get(page.stop + 1).filter(|stop| stop.part != page.at().part)
-            && page.course.is_own_question(stop.part)
+                page.played.run.stops.get(page.stop + 1).filter(|stop| stop.part != page.at().part)
+            && page.played.is_own_question(stop.part)
         {
             return Some(say("lecture-kind-question", &[]));
         }

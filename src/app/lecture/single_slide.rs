@@ -16,7 +16,7 @@ pub(in crate::app) fn question_link(
 ) -> Option<String> {
     let mut item =
         player.and_then(|player| written_question(page, player)).or_else(|| lesson_question(page))?;
-    item.title.clone_from(&page.course.lesson.title);
+    item.title.clone_from(&page.played.lesson.title);
     let mut step = 0;
     if let Some((show, stops)) = deciding_steps(page) {
         item.show = show;
@@ -34,7 +34,7 @@ pub(in crate::app) fn question_link(
 /// The lecturer's own questions are the last parts of their item.
 fn written_question(page: &LessonPage, player: &Player) -> Option<LectureItem> {
     let written = player.lecture.written(player.place.item)?;
-    let index = (page.at().part + written.questions.len()).checked_sub(page.course.lesson.parts.len())?;
+    let index = (page.at().part + written.questions.len()).checked_sub(page.played.lesson.parts.len())?;
     let question = OwnQuestion { conclusion: String::new(), ..written.questions.get(index)?.clone() };
     let shares_slide_with_text = page.at().part == 0;
     let text = if shares_slide_with_text { written.text.clone() } else { String::new() };
@@ -68,13 +68,13 @@ fn markdown(text: &[Inline]) -> String {
 /// Shows the run from the question to its answer, and no further. Also returns the number of stops that this takes.
 fn deciding_steps(page: &LessonPage) -> Option<(Show, usize)> {
     let asked = page.at().events;
-    let verdict = page.course.run.verdict(page.at().part, page.current_question()?);
+    let verdict = page.played.run.verdict(page.at().part, page.current_question()?);
     let decided = verdict.map_or(asked, |verdict| verdict.events);
-    let mut history = page.course.history.clone();
+    let mut history = page.played.history.clone();
     history.seek(decided);
     let link = write_link(&Run::of_line(&history.until_cursor(), page.session.terms, None)).ok()?;
     let mut show = Show::new(Subject::Run, &link);
     show.set(Setting::From, Some(&asked.to_string()));
     show.set(Setting::Pace, Some("quick"));
-    page.course.lesson.has_cluster().then_some((show, if decided > asked { 2 } else { 1 }))
+    page.played.lesson.has_cluster().then_some((show, if decided > asked { 2 } else { 1 }))
 }

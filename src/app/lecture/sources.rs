@@ -5,7 +5,7 @@ use super::address::{LectureKey, LectureRoute};
 use crate::app::{Context, Section};
 use crate::lesson::Catalogue;
 use crate::lesson::lecture::Located;
-use crate::text::{ENGLISH, say, spoken};
+use crate::text::{ENGLISH, current_language, say};
 use crate::tools::drafts;
 use std::rc::Rc;
 
@@ -62,7 +62,7 @@ impl Lectures {
                 .ok_or(Unavailable::Pending(path))?
                 .ok_or(Unavailable::FetchFailed)
         };
-        match fetched(spoken()) {
+        match fetched(current_language()) {
             // A language need not have every lecture.
             Err(Unavailable::FetchFailed) => fetched(ENGLISH),
             result => result,

@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// The lessons that have been opened.
 #[derive(Clone, Debug, Default)]
 pub struct LessonCache {
-    courses: Vec<Rc<PlayedLesson>>,
+    lessons: Vec<Rc<PlayedLesson>>,
 }
 
 impl LessonCache {
@@ -29,22 +29,22 @@ impl LessonCache {
 
     fn load(&mut self, catalogue: Catalogue, slug: &str) -> Option<&Rc<PlayedLesson>> {
         let entry = catalogue.find(slug)?;
-        if self.course(slug).is_none_or(|course| course.language != entry.text_language) {
-            let (course, _) = PlayedLesson::play(catalogue, slug, entry.source()).ok()?;
-            self.put(Rc::new(PlayedLesson { language: entry.text_language, ..course }));
+        if self.played(slug).is_none_or(|played| played.language != entry.text_language) {
+            let (played, _) = PlayedLesson::play(catalogue, slug, entry.source()).ok()?;
+            self.put(Rc::new(PlayedLesson { language: entry.text_language, ..played }));
         }
-        self.course(slug)
+        self.played(slug)
     }
 
     /// The cached lesson with this slug, if any.
-    pub fn course(&self, slug: &str) -> Option<&Rc<PlayedLesson>> {
-        self.courses.iter().find(|course| course.lesson.slug == slug)
+    pub fn played(&self, slug: &str) -> Option<&Rc<PlayedLesson>> {
+        self.lessons.iter().find(|played| played.lesson.slug == slug)
     }
 
     /// Caches a lesson, replacing any with the same slug.
-    pub(crate) fn put(&mut self, course: Rc<PlayedLesson>) {
-        self.courses.retain(|known| known.lesson.slug != course.lesson.slug);
-        self.courses.push(course);
+    pub(crate) fn put(&mut self, played: Rc<PlayedLesson>) {
+        self.lessons.retain(|known| known.lesson.slug != played.lesson.slug);
+        self.lessons.push(played);
     }
 }
 
@@ -74,30 +74,30 @@ impl<'a> Library<'a> {
 
     /// Opens a scenario with the cursor at its final state.
     pub(crate) fn open_scenario(&self, slug: &str) -> Result<PlayedLesson, Problem> {
-        let course = self.course_of(slug, true).ok_or_else(|| Problem::NoSuchStart(slug.to_owned()))?;
-        let mut course = PlayedLesson::clone(course);
-        course.history.travel(course.moment(course.last_stop()));
-        Ok(course)
+        let played = self.played_of(slug, true).ok_or_else(|| Problem::NoSuchStart(slug.to_owned()))?;
+        let mut played = PlayedLesson::clone(played);
+        played.history.travel(played.moment(played.last_stop()));
+        Ok(played)
     }
 
     /// The cached lesson or scenario with this slug, if any.
-    fn course_of(&self, slug: &str, is_start: bool) -> Option<&Rc<PlayedLesson>> {
+    fn played_of(&self, slug: &str, is_start: bool) -> Option<&Rc<PlayedLesson>> {
         // A scenario cannot open as a lesson: it has nothing to step through.
         let is_other = self.catalogue.find(slug).is_some_and(|entry| entry.is_start != is_start);
-        self.cache.course(slug).filter(|_| !is_other)
+        self.cache.played(slug).filter(|_| !is_other)
     }
 
     /// Opens a lesson at the given stop.
     pub(crate) fn open_lesson(&self, slug: &str, stop: usize) -> Result<LessonPage, Problem> {
-        let course = self.course_of(slug, false).ok_or_else(|| Problem::NoSuchLesson(slug.to_owned()))?;
-        let last = course.last_stop();
+        let played = self.played_of(slug, false).ok_or_else(|| Problem::NoSuchLesson(slug.to_owned()))?;
+        let last = played.last_stop();
         // The lesson may have been shortened since this position was saved, or since its author shared it.
         let is_saved_position = self.latest.is_some_and(|latest| latest.0 == slug && latest.1 == stop);
         if stop > last && !is_saved_position && !self.catalogue.find(slug).is_some_and(|entry| entry.is_own())
         {
             return Err(Problem::NoSuchStop { stop, last });
         }
-        Ok(LessonPage::new(Rc::clone(course), stop))
+        Ok(LessonPage::new(Rc::clone(played), stop))
     }
 
     /// Builds the page for a route.

@@ -127,8 +127,8 @@ impl AppState {
             lines.get(page.stop..page.stop + 2) == Some(&[line; 2]) && self.author.mistake.is_empty();
         let done = lines.iter().take(page.stop + 1).filter(|other| **other == line).count();
         let source = split_line(&self.author.source, line, done).filter(|_| is_within)?;
-        let (course, _) = PlayedLesson::play(self.catalogue, OWN, &source).ok()?;
-        (course.run.events == page.course.run.events).then_some(source)
+        let (played, _) = PlayedLesson::play(self.catalogue, OWN, &source).ok()?;
+        (played.run.events == page.played.run.events).then_some(source)
     }
 
     fn select_line(&mut self, line: usize) {

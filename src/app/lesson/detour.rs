@@ -35,7 +35,7 @@ impl LessonPage {
         }
         let history = &self.session.history;
         let line = &history.line()[..=history.position()];
-        let fork = line.partition_point(|&moment| self.course.is_on_path(moment));
+        let fork = line.partition_point(|&moment| self.played.is_on_path(moment));
         let mut done = fork - 1;
         let mut ahead = Set::default();
         for (count, &moment) in line[fork..].iter().enumerate() {
@@ -48,7 +48,7 @@ impl LessonPage {
             while ahead.remove(&next) {
                 next += 1;
             }
-            let scripted = &self.course.history.moment(moment_after(next)).world;
+            let scripted = &self.played.history.moment(moment_after(next)).world;
             if ahead.is_empty() && !is_equivalent(&history.moment(moment).world, scripted) {
                 return Some(Detour { done, progress: DetourProgress::Astray });
             }
@@ -85,20 +85,20 @@ impl LessonPage {
     }
 
     fn scripted_move(&self, event: usize) -> Option<Move<'_>> {
-        Move::leading_to(&self.course.history, moment_after(event + 1))
+        Move::leading_to(&self.played.history, moment_after(event + 1))
     }
 
     /// Returns the number of events up to the next new text. Moves may be reordered only within that stretch.
     fn horizon(&self, done: usize) -> usize {
-        let stops = &self.course.run.stops;
-        let parts = &self.course.lesson.parts;
+        let stops = &self.played.run.stops;
+        let parts = &self.played.lesson.parts;
         let mut pairs = stops.windows(2).filter(|pair| pair[1].events > done);
         let has_news = |pair: &&[crate::lesson::Stop]| {
             let [before, stop] = [pair[0], pair[1]];
             before.part != stop.part
                 || parts[stop.part].items[before.items..stop.items].iter().any(|item| item.lines().is_empty())
         };
-        pairs.find(has_news).map_or(self.course.run.events.len(), |pair| pair[1].events)
+        pairs.find(has_news).map_or(self.played.run.events.len(), |pair| pair[1].events)
     }
 }
 

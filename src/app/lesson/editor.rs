@@ -83,7 +83,7 @@ impl AppState {
                 // A lesson that the user has only followed keeps its text and questions.
                 let followed = self.page.shown_lesson().filter(|page| page.is_on_path());
                 if let Some(page) = followed
-                    && let Some(entry) = self.catalogue.find(&page.course.lesson.slug)
+                    && let Some(entry) = self.catalogue.find(&page.played.lesson.slug)
                 {
                     return self.resume_draft(entry.source(), Some(page.stop));
                 }
@@ -148,8 +148,8 @@ impl AppState {
 
     /// Plays and shows the current draft. If a `stop` is asked for, a draft with errors opens without its faulty lines.
     pub(crate) fn play_draft(&mut self, stop: Option<usize>) {
-        if let Some(course) = self.load_draft(stop.is_some()) {
-            self.show_custom_lesson(course, stop);
+        if let Some(played) = self.load_draft(stop.is_some()) {
+            self.show_custom_lesson(played, stop);
         } else if !self.is_writing() {
             self.problem = Some(Problem::Refused(self.author.mistake.to_string()));
         }
@@ -160,25 +160,25 @@ impl AppState {
         let source = Rc::clone(&self.author.source);
         self.author.mistake = Rc::default();
         let error = match self.load_custom_lesson(&source) {
-            Ok(course) => return Some(course),
+            Ok(played) => return Some(played),
             Err(error) => error,
         };
-        let course =
+        let played =
             must_play.then(|| self.load_custom_lesson(&drafts::without_errors(&source)).ok()).flatten();
         self.author.mistake = describe(&error, &source).into();
         let editor = &mut self.editor;
         (editor.error_line, editor.warnings) = (Some(error.line), Rc::default());
-        course
+        played
     }
 
     /// Opens a lesson from a file, or from a link at its `stop`. A file with an error becomes a draft, and opens in the editor.
     pub(crate) fn import_lesson(&mut self, source: &str, stop: Option<usize>) {
         match self.load_custom_lesson(source) {
-            Ok(course) => {
+            Ok(played) => {
                 self.author.source = source.into();
                 (self.author.mistake, self.author.link) = (Rc::default(), None);
                 self.editor.begin_file();
-                self.show_custom_lesson(course, stop);
+                self.show_custom_lesson(played, stop);
             }
             // A presentation hides the editor, so the class would see the lesson without its faulty lines.
             Err(error) if self.presentation.is_on => {
@@ -193,17 +193,17 @@ impl AppState {
     /// Returns a shareable route that embeds the open lesson, unless it is built in, has an error or is too long.
     pub(crate) fn custom_lesson_route(&self) -> Option<Route> {
         let Page::Lesson(page) = &self.page else { return None };
-        let has_route = !page.course.code.is_empty() && self.author.mistake.is_empty();
-        has_route.then(|| Route::Own(OwnPlace { code: page.course.code.to_string(), stop: page.stop }))
+        let has_route = !page.played.code.is_empty() && self.author.mistake.is_empty();
+        has_route.then(|| Route::Own(OwnPlace { code: page.played.code.to_string(), stop: page.stop }))
     }
 
     /// Opens the lesson of a route if it is neither built in nor loaded. Otherwise returns the route to follow.
     pub(crate) fn open_custom_lesson(&mut self, route: &Route) -> Option<Route> {
-        let course = self.lesson_cache.course(OWN);
+        let played = self.lesson_cache.played(OWN);
         match route {
             Route::Own(place) => {
                 let here = Route::Lesson { slug: OWN.to_owned(), stop: place.stop };
-                if course.is_some_and(|course| *course.code == *place.code) {
+                if played.is_some_and(|played| *played.code == *place.code) {
                     return Some(here).filter(|here| *here != self.page.route());
                 }
                 // In the author's browser, the link leads to the draft, which has the notes.
@@ -219,11 +219,11 @@ impl AppState {
             // A URL without an embedded lesson refers to this tab's lesson if no link can hold it, and else to the latest draft.
             Route::Lesson { slug, stop } if slug == OWN => {
                 let is_local =
-                    course.is_some_and(|course| course.code.is_empty() || !self.author.mistake.is_empty());
+                    played.is_some_and(|played| played.code.is_empty() || !self.author.mistake.is_empty());
                 let draft = self.author.drafts().next().map(|(_, draft)| draft);
                 let draft =
-                    draft.filter(|draft| !is_local && (course.is_none() || **draft != *self.author.source));
-                let last = course.map_or(*stop, |course| course.last_stop());
+                    draft.filter(|draft| !is_local && (played.is_none() || **draft != *self.author.source));
+                let last = played.map_or(*stop, |played| played.last_stop());
                 let Some(draft) = draft.map(str::to_owned) else {
                     return Some(Route::Lesson { slug: slug.clone(), stop: last.min(*stop) });
                 };
@@ -236,41 +236,41 @@ impl AppState {
 
     /// Whether the editor is showing a lesson's source.
     pub fn is_writing(&self) -> bool {
-        self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.course.lesson.slug == OWN)
+        self.author.is_open && matches!(&self.page, Page::Lesson(page) if page.played.lesson.slug == OWN)
     }
 
     /// Plays a lesson and caches it as the custom one.
     fn load_custom_lesson(&mut self, source: &str) -> Result<Rc<PlayedLesson>, LessonError> {
-        let (course, warning) = PlayedLesson::play(self.catalogue, OWN, source)?;
+        let (played, warning) = PlayedLesson::play(self.catalogue, OWN, source)?;
         let code = drafts::public_code(source).into();
-        let course = Rc::new(PlayedLesson { code, own_source: source.into(), ..course });
+        let played = Rc::new(PlayedLesson { code, own_source: source.into(), ..played });
         let warning = warning.iter().map(|problem| drafts::describe(problem, source));
         let editor = &mut self.editor;
         editor.warnings = warning.chain(warnings(source).iter().map(ToString::to_string)).collect();
-        editor.stop_lines = stop_lines(source, &course.lesson).into();
+        editor.stop_lines = stop_lines(source, &played.lesson).into();
         // The open run is saved while the cache still has its lesson.
         self.save_open_run();
-        self.lesson_cache.put(Rc::clone(&course));
-        Ok(course)
+        self.lesson_cache.put(Rc::clone(&played));
+        Ok(played)
     }
 
     /// Shows a lesson at `stop`, or else at the current stop.
-    fn show_custom_lesson(&mut self, course: Rc<PlayedLesson>, stop: Option<usize>) {
+    fn show_custom_lesson(&mut self, played: Rc<PlayedLesson>, stop: Option<usize>) {
         let warnings = self.editor.warnings.join("\n");
         // While the author types, the editor lists them.
         if !warnings.is_empty() && (stop.is_some() || !self.author.is_open) {
             self.problem = Some(Problem::Warning(warnings));
         }
         let shown = match &self.page {
-            Page::Lesson(page) if page.course.lesson.slug == OWN => Some(page.stop),
+            Page::Lesson(page) if page.played.lesson.slug == OWN => Some(page.stop),
             _ => None,
         };
-        let stop = stop.or(shown).unwrap_or(0).min(course.last_stop());
+        let stop = stop.or(shown).unwrap_or(0).min(played.last_stop());
         // A retained page with this slug belongs to a different lesson.
         drop(self.kept.take(&Route::Lesson { slug: OWN.to_owned(), stop: 0 }));
-        let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(course, stop)));
+        let left = std::mem::replace(&mut self.page, Page::Lesson(LessonPage::new(played, stop)));
         // While the author types, the view changes only with the key `beside`.
-        let beside = |page: &Page| page.lesson()?.course.lesson.beside();
+        let beside = |page: &Page| page.lesson()?.played.lesson.beside();
         if !self.author.is_open || beside(&self.page) != beside(&left) {
             self.open_companion(&left);
         }

@@ -22,7 +22,7 @@ impl LessonPage {
         // A lecture's item numbers its parts afresh, and may reword them.
         let (lesson, original) = match cited {
             Some(Material::Lesson(cited, parts)) => (&cited.whole.lesson, parts.start() + part),
-            _ => (&self.course.lesson, part),
+            _ => (&self.played.lesson, part),
         };
         let is_ours = catalogue.find(&lesson.slug).is_some_and(|entry| !entry.is_own())
             && lesson.parts.get(original).is_some_and(|part| part.title == *title);

@@ -2,7 +2,7 @@
 
 pub(crate) mod cache;
 pub(crate) mod caret;
-pub(crate) mod course;
+pub(crate) mod played;
 mod detour;
 pub(crate) mod editor;
 pub(crate) mod focus;

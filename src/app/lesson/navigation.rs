@@ -8,8 +8,8 @@ impl Context<'_> {
     /// Whether the next step leads from the last lesson of the course to its test.
     pub(crate) fn ends_course(self) -> bool {
         let (Page::Lesson(page), [.., last]) = (self.page, PATH) else { return false };
-        page.course.lesson.slug == last.slug
-            && page.stop == page.course.last_stop()
+        page.played.lesson.slug == last.slug
+            && page.stop == page.played.last_stop()
             && page.is_on_path()
             && !page.is_to_be_told()
             && !self.presentation.is_framed
@@ -23,7 +23,7 @@ impl Context<'_> {
     pub(crate) fn neighbour(self, is_ahead: bool) -> Option<Entry> {
         let Page::Lesson(page) = self.page else { return None };
         let is_at_edge = if is_ahead {
-            page.stop == page.course.last_stop() && !page.is_to_be_told()
+            page.stop == page.played.last_stop() && !page.is_to_be_told()
         } else {
             page.stop == 0 && !page.is_told && self.presentation.is_on
         };
@@ -31,7 +31,7 @@ impl Context<'_> {
         {
             return None;
         }
-        let slug = &page.course.lesson.slug;
+        let slug = &page.played.lesson.slug;
         // The decks, which follow in the catalogue, start again from the basics.
         if is_ahead
             && RAFT_PATH.last().is_some_and(|listing| listing.slug == slug)
@@ -58,7 +58,7 @@ impl Context<'_> {
         let catalogue = self.catalogue;
         let lesson = self.page.shown_lesson();
         let is_own = lesson
-            .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.course.lesson.slug));
+            .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.played.lesson.slug));
         if is_own { Section::Front } else { Section::Learn }
     }
 }

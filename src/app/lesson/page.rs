@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct LessonPage {
     /// The lesson and its precomputed history.
-    pub course: Rc<PlayedLesson>,
+    pub played: Rc<PlayedLesson>,
     /// The current stop, or the stop at which the user left the lesson's path.
     pub stop: usize,
     /// The lesson's run, including the branches that the user added.
@@ -36,23 +36,23 @@ pub(in crate::app) enum WayBack {
 
 impl LessonPage {
     /// Opens a lesson at a stop.
-    pub fn new(course: Rc<PlayedLesson>, stop: usize) -> Self {
-        let session = Session::with_history(course.history.clone(), course.lesson.terms);
+    pub fn new(played: Rc<PlayedLesson>, stop: usize) -> Self {
+        let session = Session::with_history(played.history.clone(), played.lesson.terms);
         let answers = Map::default();
         let hands = Map::default();
-        let mut page = LessonPage { course, stop: 0, session, answers, hands, is_told: false };
+        let mut page = LessonPage { played, stop: 0, session, answers, hands, is_told: false };
         page.go(stop);
         page
     }
 
     /// The current stop.
     pub fn at(&self) -> Stop {
-        self.course.run.stops[self.stop]
+        self.played.run.stops[self.stop]
     }
 
     /// The current part.
     pub fn part(&self) -> &Part {
-        &self.course.lesson.parts[self.at().part]
+        &self.played.lesson.parts[self.at().part]
     }
 
     /// The items of the current part that are visible at this stop.
@@ -71,14 +71,14 @@ impl LessonPage {
 
     /// Whether the cursor is on the lesson's scripted run.
     pub fn is_on_path(&self) -> bool {
-        self.course.is_on_path(self.session.history.cursor())
+        self.played.is_on_path(self.session.history.cursor())
     }
 
     /// Goes to a stop, clamped to the last one. Its question reopens unless the user has answered it.
     pub fn go(&mut self, stop: usize) {
         self.is_told = false;
-        self.stop = stop.min(self.course.last_stop());
-        self.session.history.travel(self.course.moment(self.stop));
+        self.stop = stop.min(self.played.last_stop());
+        self.session.history.travel(self.played.moment(self.stop));
         self.session.drop_stale_selection();
     }
 
@@ -101,7 +101,7 @@ impl LessonPage {
             self.is_told = true;
             return true;
         }
-        let has_next = self.stop < self.course.last_stop();
+        let has_next = self.stop < self.played.last_stop();
         if has_next {
             self.go(self.stop + 1);
         }
@@ -122,7 +122,7 @@ impl LessonPage {
     /// to the question.
     pub fn back(&mut self) {
         if self.is_on_path() {
-            let is_past = self.session.history.cursor() != self.course.moment(self.stop);
+            let is_past = self.session.history.cursor() != self.played.moment(self.stop);
             self.go(if is_past || self.is_told { self.stop } else { self.stop.saturating_sub(1) });
         } else {
             let position = self.session.history.position();
@@ -133,14 +133,14 @@ impl LessonPage {
 
     /// Returns the first stop after exactly this many events, or else the last earlier stop.
     pub fn stop_after(&self, events: usize) -> usize {
-        let stops = &self.course.run.stops;
+        let stops = &self.played.run.stops;
         let exact = stops.iter().position(|stop| stop.events == events);
         exact.or_else(|| stops.iter().rposition(|stop| stop.events < events)).unwrap_or(0)
     }
 
     /// Returns the first stop of a part.
     pub fn first_stop(&self, part: usize) -> usize {
-        self.course.run.stops.iter().position(|stop| stop.part == part).unwrap_or(0)
+        self.played.run.stops.iter().position(|stop| stop.part == part).unwrap_or(0)
     }
 
     /// Applies an event. If it is the lesson's next event, the cursor stays on the lesson's path.
@@ -160,7 +160,7 @@ impl LessonPage {
         let events = self.scripted_events();
         if self.at().events != events {
             // The end of one part and the start of the next share a moment, so choose the nearest stop.
-            let stops = &self.course.run.stops;
+            let stops = &self.played.run.stops;
             let same = (0..stops.len()).filter(|&stop| stops[stop].events == events);
             let nearest = same.min_by_key(|stop| stop.abs_diff(self.stop));
             (self.stop, self.is_told) = (nearest.unwrap_or_else(|| self.stop_after(events)), false);
@@ -198,12 +198,12 @@ impl LessonPage {
         let at = self.at();
         let asks = |stop: &&Stop| {
             let seen = if stop.part == at.part { at.items } else { 0 };
-            let items = &self.course.lesson.parts[stop.part].items;
+            let items = &self.played.lesson.parts[stop.part].items;
             (seen..stop.items).any(|item| {
                 items.get(item).is_some_and(Item::is_graded) && self.answers.get(&(stop.part, item)).is_none()
             })
         };
-        let next = self.course.run.stops[self.stop..].iter().find(asks);
+        let next = self.played.run.stops[self.stop..].iter().find(asks);
         next.filter(|_| self.is_on_path()).map_or(usize::MAX, |stop| stop.events)
     }
 
@@ -215,13 +215,13 @@ impl LessonPage {
 
     /// Whether an item first becomes visible at this stop.
     pub fn is_news(&self, item: usize) -> bool {
-        let before = self.course.run.stops[..self.stop].last();
+        let before = self.played.run.stops[..self.stop].last();
         before.is_none_or(|before| before.part != self.at().part || before.items <= item)
     }
 
     /// Returns the correct answer to a question in the current part.
     pub fn right_answer(&self, item: usize) -> Option<usize> {
-        self.course.right_answer(self.at().part, item)
+        self.played.right_answer(self.at().part, item)
     }
 
     /// Returns the wrong answer whose consequence is explained: the user's answer, or else the one with the most hands.
@@ -252,12 +252,12 @@ impl LessonPage {
     pub fn has_just_decided(&self) -> bool {
         let part = self.at().part;
         let events = self.at().events;
-        let mut verdicts = self.course.run.verdicts.iter();
+        let mut verdicts = self.played.run.verdicts.iter();
         verdicts.any(|verdict| (verdict.part, verdict.events) == (part, events))
     }
 
     fn verdict(&self, item: usize) -> Option<Verdict> {
-        self.course.run.verdict(self.at().part, item)
+        self.played.run.verdict(self.at().part, item)
     }
 
     /// Returns the user's answer to a question in the current part.

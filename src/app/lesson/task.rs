@@ -50,38 +50,38 @@ impl PlayedLesson {
 impl LessonPage {
     /// The task that the current stop belongs to, up to the end of its solution.
     pub(crate) fn task(&self) -> Option<Graded> {
-        let tasks = self.course.graded_in(self.at().part).filter(|place| place.start < place.end);
+        let tasks = self.played.graded_in(self.at().part).filter(|place| place.start < place.end);
         tasks.filter(|task| (task.start..=task.end).contains(&self.stop)).last()
     }
 
     /// The steps from the start of a task to the cursor, each with the state after it.
     pub(crate) fn moves(&self, place: Graded) -> impl Iterator<Item = (&Step, &World)> {
         let history = &self.session.history;
-        let moments = history.line().get(self.course.run.stops[place.start].events + 1..=history.position());
+        let moments = history.line().get(self.played.run.stops[place.start].events + 1..=history.position());
         let moments = moments.unwrap_or_default().iter().map(|&id| history.moment(id));
         moments.filter_map(|moment| Some((moment.step.as_deref()?, &*moment.world)))
     }
 
     /// Returns the index of the first of these events that would end the open task.
     pub(in crate::app) fn first_to_end_task(&self, events: &[Event]) -> Option<usize> {
-        let task = self.course.task(self.task().filter(|place| self.ending(*place).is_none())?)?;
+        let task = self.played.task(self.task().filter(|place| self.ending(*place).is_none())?)?;
         let mut world = World::clone(self.session.history.world());
         events.iter().position(|event| {
             world
                 .apply(event)
-                .is_ok_and(|step| task.ending(self.course.lesson.terms, &step, &world).is_some())
+                .is_ok_and(|step| task.ending(self.played.lesson.terms, &step, &world).is_some())
         })
     }
 
     /// The number of events in the lesson's solution of a task.
     pub(in crate::app) fn solution_length(&self, place: Graded) -> usize {
-        let stops = &self.course.run.stops;
+        let stops = &self.played.run.stops;
         stops[place.end].events - stops[place.start].events
     }
 
     /// The number of the solution's events that have happened at the cursor, in any order.
     pub(in crate::app) fn solution_progress(&self, place: Graded) -> usize {
-        let before = self.course.run.stops[place.start].events;
+        let before = self.played.run.stops[place.start].events;
         self.scripted_events().saturating_sub(before).min(self.solution_length(place))
     }
 
@@ -89,25 +89,25 @@ impl LessonPage {
     /// messages have other ids.
     pub(in crate::app) fn begin_task_on_path(&mut self) {
         let Some(place) = self.task().filter(|task| self.stop < task.end) else { return };
-        let start = self.course.moment(place.start);
+        let start = self.played.moment(place.start);
         if self.session.history.line().get(start.index()) != Some(&start) {
             self.go(place.start);
         }
     }
 
     pub(in crate::app) fn is_hopeless(&self, place: Graded) -> bool {
-        let Some((task, restrictions)) = self.course.task(place).zip(self.course.restrictions(place)) else {
+        let Some((task, restrictions)) = self.played.task(place).zip(self.played.restrictions(place)) else {
             return false;
         };
         !self.is_on_path()
             && self.ending(place).is_none()
-            && task.is_hopeless(&restrictions, self.course.lesson.terms, self.session.history.world())
+            && task.is_hopeless(&restrictions, self.played.lesson.terms, self.session.history.world())
     }
 
     /// Judges the moves from the start of a task to the cursor. Returns `None` while the task is open.
     pub(crate) fn ending(&self, place: Graded) -> Option<Ending> {
-        let task = self.course.task(place)?;
-        self.moves(place).find_map(|(step, world)| task.ending(self.course.lesson.terms, step, world))
+        let task = self.played.task(place)?;
+        self.moves(place).find_map(|(step, world)| task.ending(self.played.lesson.terms, step, world))
     }
 
     /// The moves that the open task forbids.
@@ -115,7 +115,7 @@ impl LessonPage {
         let place = self
             .task()
             .filter(|&current| self.stop < current.end && self.ending(current) != Some(Ending::Solved))?;
-        self.course.restrictions(place)
+        self.played.restrictions(place)
     }
 }
 

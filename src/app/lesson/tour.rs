@@ -52,7 +52,7 @@ impl TourStop {
 
 impl Page {
     pub(in crate::app) fn toured_lesson(&self) -> Option<&LessonPage> {
-        self.shown_lesson().filter(|page| page.course.lesson.slug == FIRST_LESSON)
+        self.shown_lesson().filter(|page| page.played.lesson.slug == FIRST_LESSON)
     }
 }
 

@@ -83,10 +83,10 @@ impl AppState {
     pub fn step_group(&self) -> Option<StepGroup<'_>> {
         let history = &self.session()?.history;
         let scripted = || match &self.page {
-            Page::Lesson(page) if history.cursor() == page.course.moment(page.stop) => {
+            Page::Lesson(page) if history.cursor() == page.played.moment(page.stop) => {
                 let is_slide =
                     |&stop: &usize| self.player().is_none_or(|player| player.item().has_slide_at(stop));
-                let earlier = (0..page.stop).filter(is_slide).map(|stop| page.course.run.stops[stop].events);
+                let earlier = (0..page.stop).filter(is_slide).map(|stop| page.played.run.stops[stop].events);
                 earlier.rev().find(|&events| events < history.position())
             }
             _ => None,

@@ -21,7 +21,7 @@ impl Page {
             RunsAction::Delete(head) => {
                 match self.session().and_then(|session| session.history.own_part(*head)) {
                     None => return vec![Effect::Fail(Problem::FirstBranch)],
-                    Some(own) if self.shown_lesson().is_some_and(|page| page.course.is_on_path(own)) => {
+                    Some(own) if self.shown_lesson().is_some_and(|page| page.played.is_on_path(own)) => {
                         return vec![Effect::Fail(Problem::LessonBranch)];
                     }
                     Some(own) => self.move_cursor(|session| _ = session.history.delete(own)),

@@ -1,7 +1,7 @@
 //! Applies several events in one gesture: a round, the routine steps after an action, or a whole command. They are groups of
 //! ordinary events, so links and step numbers do not depend on them.
 
-use crate::app::{AppState, Fate, KeyHint, LessonPage, Page};
+use crate::app::{AppState, KeyHint, LessonPage, MessageAction, Page};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::scene::{Target, Verb, offers, round_with};
@@ -9,7 +9,7 @@ use crate::sim::{Event, MsgId, completion, routine_steps};
 use crate::text::say;
 
 impl AppState {
-    pub(crate) fn apply_fate(&mut self, fate: Fate, messages: &[MsgId]) {
+    pub(crate) fn apply_fate(&mut self, fate: MessageAction, messages: &[MsgId]) {
         if messages.is_empty() {
             return self.show_key_hint(KeyHint::NothingInFlight);
         }
@@ -163,7 +163,7 @@ impl LessonPage {
         let is_news = |(at, item): (usize, &Item)| self.is_news(at) && !matches!(item, Item::Run(_));
         let has_news = self.visible().iter().enumerate().any(is_news);
         let ends_part =
-            self.course.run.stops.get(self.stop + 1).is_none_or(|next| next.part != self.at().part);
+            self.played.run.stops.get(self.stop + 1).is_none_or(|next| next.part != self.at().part);
         let ends_task = self.task().is_some_and(|task| task.end == self.stop);
         has_news || ends_part || ends_task || !self.has_stepped() || self.has_just_decided()
     }

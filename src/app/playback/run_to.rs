@@ -86,7 +86,7 @@ impl Page {
 
     fn can_step(&self) -> bool {
         match self {
-            Page::Lesson(page) if page.is_on_path() => page.stop < page.course.last_stop(),
+            Page::Lesson(page) if page.is_on_path() => page.stop < page.played.last_stop(),
             _ => self.session().is_some_and(|session| session.next_event().is_some()),
         }
     }

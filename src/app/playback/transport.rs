@@ -67,7 +67,7 @@ impl AppState {
             (Page::Lesson(page), Jump::Part(part)) => page.go(page.first_stop(part)),
             (Page::Lesson(page), Jump::NextPart) => {
                 let part = page.at().part + 1;
-                if part < page.course.lesson.parts.len() {
+                if part < page.played.lesson.parts.len() {
                     page.go(page.first_stop(part));
                 }
             }

@@ -1,4 +1,4 @@
-//! The heights of questions and tasks on a slide, in em. They match `hall.css`.
+//! The heights of questions and tasks on a slide, in em. They match `presentation.css`.
 
 use super::pages::{GAP, LINE, text_height};
 use crate::lesson::Inline;

@@ -4,7 +4,7 @@
 //! The stage, a table and the band of text below them compete for room. There are few ways to divide it, so
 //! every height of the band is tried with every place and format of the table, and the best `Score` wins.
 //!
-//! Lengths are in em of the narration's font size, and match `hall.css`.
+//! Lengths are in em of the narration's font size, and match `presentation.css`.
 
 use super::cards;
 use super::pages::{self, GAP, LINE};
@@ -116,7 +116,7 @@ impl PartialEq for Subject {
 pub(in crate::app) struct LayoutCache(Rc<RefCell<Option<(Inputs, SlideLayout)>>>);
 
 impl Slides {
-    /// The font size of the narration in pixels, as `hall.css` sets `--hall`.
+    /// The font size of the narration in pixels, as `presentation.css` sets `--slide-text`.
     fn font_size(&self, presentation: PresentationState) -> f32 {
         let screen = self.screen;
         let side = screen.width.min(screen.height);
@@ -135,7 +135,7 @@ impl Slides {
         let history = &session.history;
         let lesson = page.shown_lesson().filter(|page| page.follows_script());
         let subject = match lesson {
-            Some(page) => Subject::Part(Rc::clone(&page.course), page.at().part),
+            Some(page) => Subject::Part(Rc::clone(&page.played), page.at().part),
             None => Subject::Moment(history.cursor(), Rc::clone(&history.moment(history.cursor()).world)),
         };
         let is_log = GridKind::of(history.world().setup()) == Some(GridKind::Log);
@@ -150,7 +150,7 @@ impl Slides {
                 && matches!(page, Page::Sandbox(_)),
             terms: session.terms,
             hidden: session.lanes.hidden(),
-            language: crate::text::spoken().to_string(),
+            language: crate::text::current_language().to_string(),
         };
         let mut cache = self.layout.0.borrow_mut();
         if cache.as_ref().is_none_or(|(known, _)| *known != inputs) {
@@ -166,14 +166,14 @@ impl Slides {
 
 impl LessonPage {
     pub(crate) fn part_end(&self) -> MomentId {
-        let last = self.course.run.stops.iter().rposition(|stop| stop.part == self.at().part);
-        self.course.moment(last.unwrap_or(self.stop))
+        let last = self.played.run.stops.iter().rposition(|stop| stop.part == self.at().part);
+        self.played.moment(last.unwrap_or(self.stop))
     }
 
     /// The part's last moment with the most slots. That is its end, unless a log is cut short.
     fn fullest_moment(&self) -> MomentId {
-        let start = self.course.moment(self.first_stop(self.at().part));
-        let slots = |&moment: &MomentId| scene::slots_used(&self.course.history.moment(moment).world);
+        let start = self.played.moment(self.first_stop(self.at().part));
+        let slots = |&moment: &MomentId| scene::slots_used(&self.played.history.moment(moment).world);
         (start.0..=self.part_end().0).map(MomentId).max_by_key(slots).unwrap_or(start)
     }
 
@@ -183,23 +183,23 @@ impl LessonPage {
 
     /// The lesson's introduction, if this is the first part.
     fn part_intro(&self) -> &[Block] {
-        if self.at().part == 0 { &self.course.lesson.intro } else { &[] }
+        if self.at().part == 0 { &self.played.lesson.intro } else { &[] }
     }
 
     /// Returns the nodes of the roles that neither the part's steps nor its text involve.
     fn idle_nodes(&self) -> NodeSet {
-        let course = &self.course;
-        let setup = &course.lesson.setup;
+        let played = &self.played;
+        let setup = &played.lesson.setup;
         // A lecture's own question keeps the stage of the steps before it.
-        let is_added = course.is_excerpt() && course.is_own_question(self.at().part);
+        let is_added = played.is_excerpt() && played.is_own_question(self.at().part);
         let first_part = self.at().part.saturating_sub(is_added.into());
-        let start = course.moment(self.first_stop(first_part));
+        let start = played.moment(self.first_stop(first_part));
         let end = self.part_end();
         // Without steps there is nothing to judge by, and a task may need any node.
         if start == end || self.part_has_task() {
             return NodeSet::default();
         }
-        let busy = busy_nodes(&course.history, start, end);
+        let busy = busy_nodes(&played.history, start, end);
         let text = self.part_text();
         let is_idle = |&role: &Role| {
             let is_mentioned = text.to_lowercase().contains(&role.label().to_lowercase());
@@ -240,9 +240,9 @@ fn busy_nodes(history: &History, start: MomentId, end: MomentId) -> NodeSet {
 
 impl Inputs {
     fn part_layout(&self, page: &LessonPage) -> SlideLayout {
-        let mut history = page.course.history.clone();
+        let mut history = page.played.history.clone();
         // All parts aim for the table of the lesson's end, so that it seldom moves between them.
-        history.travel(page.course.moment(page.course.last_stop()));
+        history.travel(page.played.moment(page.played.last_stop()));
         let usual_grid = self.layout(&history, None, None).grid;
         history.travel(page.fullest_moment());
         self.layout(&history, Some(page), usual_grid)
@@ -263,7 +263,7 @@ impl Inputs {
         let view = View { hidden: self.hidden, ..View::of(history, self.terms) };
         let has_round_bar = lesson.is_none_or(LessonPage::part_has_task);
         let has_notice = !unsafe_rules(view.setup()).is_empty();
-        let has_costs = lesson.is_some_and(|page| page.course.lesson.beside() == Some(lesson::Beside::Costs));
+        let has_costs = lesson.is_some_and(|page| page.played.lesson.beside() == Some(lesson::Beside::Costs));
         let stage_share = if self.view == PresentationView::Both { SPLIT_STAGE_SHARE } else { 1.0 };
         let scorer = Scorer {
             stage_view: View { hidden: self.hidden.iter().chain(idle.iter()).collect(), ..view },

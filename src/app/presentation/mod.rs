@@ -3,7 +3,7 @@
 //! A presentation must work with only a remote. For that reason `?present` opens the page in this mode, the mode
 //! survives a reload, and stepping alone reveals answers and opens the next lesson.
 //!
-//! The layout's constants mirror `hall.css`. The browser test `views/slides.rs` finds the slides on which the
+//! The layout's constants mirror `presentation.css`. The browser test `views/slides.rs` finds the slides on which the
 //! two disagree.
 
 mod cards;
@@ -180,10 +180,10 @@ impl LessonPage {
     pub fn story(&self) -> (Vec<&Block>, bool) {
         let part = self.at().part;
         let last = self.readable().iter().rposition(|item| prose(item).is_some());
-        let earlier = self.course.run.stops[..self.stop].iter().rev().take_while(|stop| stop.part == part);
+        let earlier = self.played.run.stops[..self.stop].iter().rev().take_while(|stop| stop.part == part);
         let before = last.and_then(|last| earlier.map(|stop| stop.items).find(|&items| items <= last));
         // The introduction appears together with the beginning of the first part.
-        let intro = if part == 0 && before.is_none() { &self.course.lesson.intro[..] } else { &[] };
+        let intro = if part == 0 && before.is_none() { &self.played.lesson.intro[..] } else { &[] };
         let blocks = self.readable()[before.unwrap_or(0)..].iter().filter_map(prose);
         let is_new = last.map_or(self.stop == 0, |last| self.is_news(last));
         (intro.iter().chain(blocks).collect(), is_new)
@@ -191,7 +191,7 @@ impl LessonPage {
 
     /// Whether any event occurred between the previous stop and this one.
     pub fn has_stepped(&self) -> bool {
-        let before = self.course.run.stops[..self.stop].last();
+        let before = self.played.run.stops[..self.stop].last();
         before.is_some_and(|before| before.events < self.at().events)
     }
 

@@ -62,7 +62,7 @@ impl LessonPage {
     /// The stop at which an item of this part appears.
     pub(super) fn due(&self, item: usize, pacing: Pacing) -> usize {
         let revealed =
-            self.course.run.stops.partition_point(|stop| (stop.part, stop.items) <= (self.at().part, item));
+            self.played.run.stops.partition_point(|stop| (stop.part, stop.items) <= (self.at().part, item));
         revealed + if pacing == Pacing::PictureFirst { self.part().delay(item) } else { 0 }
     }
 

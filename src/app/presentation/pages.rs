@@ -1,6 +1,6 @@
 //! Divides prose into pages. Heights are estimated, so that a key press never waits for the browser's layout.
 //!
-//! Lengths are in em of the text's font size, and match `hall.css`.
+//! Lengths are in em of the text's font size, and match `presentation.css`.
 
 use super::formula;
 use crate::lesson::{Block, Cell, Inline, MathStyle};

@@ -81,12 +81,12 @@ impl PresenterReport {
         let mut notes = Vec::new();
         match &state.page {
             Page::Lesson(page) => {
-                let lesson = &page.course.lesson;
+                let lesson = &page.played.lesson;
                 trail.extend(lesson.deck.map(|deck| deck.title.to_owned()));
-                trail.push(page.course.title(state.catalogue).to_owned());
+                trail.push(page.played.title(state.catalogue).to_owned());
                 trail.extend(state.part_heading().map(str::to_owned));
                 notes.extend(page.part().notes.lines().filter(|line| !line.is_empty()).map(str::to_owned));
-                let task = page.task().and_then(|place| page.course.task(place));
+                let task = page.task().and_then(|place| page.played.task(place));
                 notes.extend(
                     task.into_iter()
                         .flat_map(|current| [&current.text].into_iter().chain(&current.hints))
@@ -156,7 +156,7 @@ impl AppState {
     /// Returns the current and last step: of the lesson while on its path, and otherwise of the current branch.
     pub fn step_and_last(&self) -> Option<(usize, usize)> {
         match &self.page {
-            Page::Lesson(page) if page.follows_script() => Some((page.stop, page.course.last_stop())),
+            Page::Lesson(page) if page.follows_script() => Some((page.stop, page.played.last_stop())),
             _ => {
                 let history = &self.session()?.history;
                 Some((history.position(), history.line().len() - 1))
@@ -195,12 +195,12 @@ impl AppState {
                 if let Some(lesson) = self.context().neighbour(true) {
                     return say("next-lesson", &[("title", lesson.title.into())]);
                 }
-                let Some(stop) = page.course.run.stops.get(page.stop + 1) else { return nothing() };
+                let Some(stop) = page.played.run.stops.get(page.stop + 1) else { return nothing() };
                 let next_slide = self
                     .player()
                     .and_then(|player| player.item().cues.iter().find(|cue| cue.step > page.stop));
                 let events =
-                    if let Some(slide) = next_slide.and_then(|cue| page.course.run.stops.get(cue.step)) {
+                    if let Some(slide) = next_slide.and_then(|cue| page.played.run.stops.get(cue.step)) {
                         slide.events - page.at().events
                     } else if self.presentation.is_on {
                         page.events_in_group()
@@ -208,7 +208,7 @@ impl AppState {
                         stop.events - page.at().events
                     };
                 if events == 0 {
-                    return page.course.lesson.parts[stop.part].title.clone();
+                    return page.played.lesson.parts[stop.part].title.clone();
                 }
                 // A script line about all messages or timers of a kind is one step with several events.
                 if let (2.., Some(event)) = (events, &event) {
@@ -270,7 +270,6 @@ impl AppState {
     }
 
     /// Presents a fresh copy of the open lecture on a 16:9 screen, and visits the state before each press.
-    #[cfg_attr(not(feature = "ui"), expect(dead_code, reason = "only the page prints"))]
     pub(crate) fn rehearse(&self, visit: &mut dyn FnMut(&AppState)) {
         let Some(lecture) = self.lectures.open(self.context()).cloned() else { return };
         let lecture = if self.lectures.prints_short_route { Rc::new(lecture.shortened()) } else { lecture };

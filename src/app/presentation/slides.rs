@@ -214,7 +214,7 @@ impl AppState {
     fn slide_place(&self) -> SlidePlace {
         let lesson = self.page.shown_lesson().map(|page| {
             let is_revealed = self.current_question().is_some_and(|item| page.is_revealed(item));
-            (page.course.lesson.slug.clone(), page.stop, is_revealed)
+            (page.played.lesson.slug.clone(), page.stop, is_revealed)
         });
         SlidePlace(
             self.session().map(|session| session.history.cursor()),
@@ -290,7 +290,7 @@ impl AppState {
         let text = if !is_new && page.has_passed_question() { Vec::new() } else { story };
         // In a lecture, words that come with their steps need no second description of them.
         let is_narrated =
-            is_new && page.course.is_excerpt() && page.is_on_path() && !self.narration().is_empty();
+            is_new && page.played.is_excerpt() && page.is_on_path() && !self.narration().is_empty();
         let step = if is_narrated {
             String::new()
         } else {
@@ -374,7 +374,7 @@ impl AppState {
     fn conclusion_slides(&self, page: &LessonPage, item: usize, layout: &SlideLayout) -> Vec<Slide> {
         let text = page.news_after(item, self.context().pacing());
         let ends_part =
-            page.course.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
+            page.played.run.stops.get(page.stop + 1).is_none_or(|next| next.part != page.at().part);
         let has_picture = page.readable()[item..].iter().any(Item::is_picture);
         let area = layout
             .grid
@@ -403,7 +403,6 @@ fn merged(slides: Vec<Slide>) -> Slide {
 
 impl SlideLayout {
     /// Returns the table's format on a slide. Above a conclusion, it takes the room that the text leaves.
-    #[cfg(feature = "ui")]
     pub(crate) fn grid_format(&self, slide: &Slide) -> Option<scene::GridFormat> {
         let (_, format) = self.grid?;
         Some(match slide.backdrop {
@@ -431,7 +430,7 @@ impl LessonPage {
     fn has_picture(&self) -> bool {
         let is_new = |(index, item): (usize, &Item)| self.is_news(index) && item.is_picture();
         self.readable().iter().enumerate().any(is_new)
-            || self.stop == 0 && self.course.lesson.intro.iter().any(|block| block.is_picture())
+            || self.stop == 0 && self.played.lesson.intro.iter().any(|block| block.is_picture())
     }
 
     fn has_only_text(&self) -> bool {
@@ -446,7 +445,7 @@ impl LessonPage {
     /// Returns the answer to a question that is decided at the very stop at which the question `next` takes its place.
     fn displaced_answer(&self, next: usize) -> Option<Block> {
         let is_decided_here = |item| {
-            self.course
+            self.played
                 .run
                 .verdict(self.at().part, item)
                 .is_some_and(|verdict| verdict.events == self.at().events)
@@ -493,7 +492,7 @@ impl LessonPage {
             if let Some((_, consequence)) = self.consequence(item) {
                 content.extend(consequence.text.clone());
                 if !consequence.address.is_empty() {
-                    let text = vec![Inline::Text(invitation(&self.course.lesson.setup, &consequence.change))];
+                    let text = vec![Inline::Text(invitation(&self.played.lesson.setup, &consequence.change))];
                     content.extend([
                         Inline::Text(" ".to_owned()),
                         Inline::Link { to: consequence.address.clone(), text },
@@ -534,9 +533,9 @@ mod tests {
     fn every_paragraph_of_a_lesson_is_on_a_slide() {
         for slug in Catalogue::default().lessons().map(|entry| entry.slug) {
             let mut state = presented(&format!("#/lesson/{slug}/0"));
-            let course = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").course);
+            let played = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").played);
             let mut shown = String::new();
-            while state.page.lesson().is_some_and(|page| page.course.lesson.slug == slug) {
+            while state.page.lesson().is_some_and(|page| page.played.lesson.slug == slug) {
                 let before = (state.address(), state.slide_and_count(), state.slides());
                 shown += &words(&before.2[before.1.0].text);
                 state.handle(Playback::Step);
@@ -545,8 +544,8 @@ mod tests {
                 }
             }
             let prose =
-                course.lesson.parts.iter().flat_map(|part| &part.items).filter_map(super::super::prose);
-            for block in blocks(course.lesson.intro.iter().chain(prose)) {
+                played.lesson.parts.iter().flat_map(|part| &part.items).filter_map(super::super::prose);
+            for block in blocks(played.lesson.intro.iter().chain(prose)) {
                 let (statement, cue) = split_at_cue(block);
                 assert!(
                     shown.contains(&words([&statement])) && shown.contains(&words(&cue)),
@@ -560,12 +559,12 @@ mod tests {
     fn answer_is_shown_although_the_next_question_follows_at_once() {
         let mut state = presented("#/lesson/bank/0");
         let mut shown = String::new();
-        let course = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").course);
+        let played = std::rc::Rc::clone(&state.page.lesson().expect("a lesson").played);
         while state.address().contains("/bank/") {
             shown += &words(&state.slide().feedback);
             state.handle(Playback::Step);
         }
-        for item in course.lesson.parts.iter().flat_map(|part| &part.items) {
+        for item in played.lesson.parts.iter().flat_map(|part| &part.items) {
             if let Item::Ask(question) = item {
                 assert!(shown.contains(&words([&Block::Paragraph(question.explanation.clone())])));
             }

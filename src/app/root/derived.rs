@@ -114,15 +114,15 @@ impl AppState {
 
     fn record_progress(&mut self) {
         if let Page::Lesson(page) = &self.page
-            && !page.course.is_excerpt()
+            && !page.played.is_excerpt()
         {
             let goal = match self.studied().and_then(Studied::score) {
                 // Full marks finish a lesson, wherever the last point was earned.
                 Some(score) => score.is_complete().then_some(0),
                 None if self.shows_article() => Some(0),
-                None => Some(page.course.last_stop()),
+                None => Some(page.played.last_stop()),
             };
-            self.progress.record(&page.course.lesson.slug, page.stop, goal);
+            self.progress.record(&page.played.lesson.slug, page.stop, goal);
         }
     }
 }

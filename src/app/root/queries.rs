@@ -12,7 +12,7 @@ use crate::app::{
 };
 use crate::check::Experiment;
 use crate::lesson::{Block, Entry};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::scene::RoundRow;
 use crate::sim::{Distribution, Restrictions};
 use std::rc::Rc;
@@ -84,7 +84,7 @@ impl AppState {
     }
 
     /// The stage, if the lab is open.
-    pub fn lab_stage(&self) -> Option<Stage> {
+    pub fn lab_stage(&self) -> Option<LabStage> {
         self.page.script().map(|config| config.program().stage())
     }
 
@@ -165,7 +165,7 @@ impl AppState {
     }
 
     /// Returns the announcements for the current moment: the step and narration, then the question.
-    pub fn aloud(&self) -> Vec<Announcement> {
+    pub fn announcements(&self) -> Vec<Announcement> {
         self.context().announcements(self.describe_step(), self.studied(), self.lab.verdicts(&self.page))
     }
 
@@ -232,7 +232,7 @@ impl AppState {
 
     /// The part's heading, or the lesson's title while that waits.
     pub fn shown_heading(&self) -> Option<&str> {
-        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.course.title(self.catalogue)))
+        self.part_heading().or_else(|| Some(self.page.shown_lesson()?.played.title(self.catalogue)))
     }
 
     /// The stop at which the narration was new, if steps have been taken since. It describes the picture as it was then.
@@ -240,7 +240,7 @@ impl AppState {
         let page = self.page.shown_lesson()?;
         let (_, is_new) = page.story_with(self.context().pacing());
         let origin = page.story_origin();
-        (!is_new && page.course.run.stops[origin].events < page.at().events).then_some(origin)
+        (!is_new && page.played.run.stops[origin].events < page.at().events).then_some(origin)
     }
 
     /// Returns the lesson that a step forward or back would open, if any.

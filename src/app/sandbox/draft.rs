@@ -54,7 +54,6 @@ pub struct WordsDraft {
 }
 
 impl WordsDraft {
-    #[cfg(feature = "ui")]
     pub(crate) fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -103,7 +102,7 @@ impl WordsDraft {
 
     /// Returns a copy with the value that a member proposes changed.
     #[must_use]
-    pub fn with_wish(&self, key: &str, index: usize, value: &str) -> Self {
+    pub fn with_condition(&self, key: &str, index: usize, value: &str) -> Self {
         let mut members = self.members(key);
         if let Some(member) = members.get_mut(index) {
             // A value cannot contain the member separator.
@@ -278,10 +277,10 @@ mod tests {
     #[test]
     fn server_count_and_values_can_be_edited() {
         let Draft::Words(draft) = Draft::usual("attempt-2") else { panic!("expected key–value settings") };
-        let draft = draft.with_members("servers", 5).with_wish("servers", 4, "Withdraw $50");
+        let draft = draft.with_members("servers", 5).with_condition("servers", 4, "Withdraw $50");
         let setup = draft.build().expect("a valid cluster");
         assert_eq!((setup.size(), setup.cluster().values().len()), (5, 3));
         assert!(draft.with_members("servers", 1).build().is_err());
-        assert_eq!(draft.with_wish("servers", 0, "one; two").build().map(|setup| setup.size()), Ok(5));
+        assert_eq!(draft.with_condition("servers", 0, "one; two").build().map(|setup| setup.size()), Ok(5));
     }
 }

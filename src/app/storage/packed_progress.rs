@@ -1,7 +1,7 @@
 //! The packed format of `paxoscope.progress.1`, which the page reads but no longer writes.
 
 use super::progress::{Progress, Reached, Theme};
-use crate::share::{Signs, decode, encode};
+use crate::share::{Alphabet, decode, encode};
 
 /// Settings are stored after the challenges, under keys that no challenge uses, so that older versions ignore them.
 const TOURED: &str = "~tour";
@@ -36,12 +36,12 @@ impl Progress {
                 write_number(&mut bytes, 1);
             }
         }
-        encode(&bytes, Signs::Usual)
+        encode(&bytes, Alphabet::Usual)
     }
 
     /// Parses the output of [`Progress::to_text`]. Returns `None` for invalid input.
     pub fn from_text(text: &str) -> Option<Self> {
-        let bytes = decode(text, Signs::Usual)?;
+        let bytes = decode(text, Alphabet::Usual)?;
         let mut reader = Reader(&bytes);
         let mut progress = Progress::default();
         for _ in 0..reader.number()? {
@@ -59,12 +59,6 @@ impl Progress {
         progress.lacks_letters = progress.solved.remove(NO_LETTERS).is_some();
         Some(progress)
     }
-}
-
-/// Merges three values in the packed format, as [`Progress::merge`] does.
-pub fn merge_progress(here: &str, last: &str, kept: &str) -> String {
-    let [here, last, kept] = [here, last, kept].map(|text| Progress::from_text(text).unwrap_or_default());
-    here.merge(&last, &kept).to_text()
 }
 
 fn write_number(bytes: &mut Vec<u8>, number: usize) {

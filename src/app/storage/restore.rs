@@ -37,8 +37,8 @@ impl Page {
         // Steps supplied by a lesson, scenario, link or file can be recovered from that source.
         let given = match self {
             // An item of a lecture has no route under which a run could be found again.
-            Page::Lesson(page) if page.course.is_excerpt() => return false,
-            Page::Lesson(page) => page.course.run.events.len(),
+            Page::Lesson(page) if page.played.is_excerpt() => return false,
+            Page::Lesson(page) => page.played.run.events.len(),
             Page::Sandbox(sandbox) if sandbox.is_unmodified_import() => return false,
             Page::Sandbox(sandbox) => sandbox.given(),
             _ => 0,
@@ -221,7 +221,7 @@ impl Library<'_> {
             }
             Route::Lesson { slug, stop } => {
                 let mut lesson = self.open_lesson(&slug, stop).ok()?;
-                (run.setup == lesson.course.lesson.setup && begins_with(&run, &lesson.course.run.events))
+                (run.setup == lesson.played.lesson.setup && begins_with(&run, &lesson.played.run.events))
                     .then_some(())?;
                 lesson.session = session;
                 Some(Page::Lesson(lesson))

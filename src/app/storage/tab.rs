@@ -103,8 +103,8 @@ impl AppState {
         }
         let pages = self.kept.pages().iter().chain([&self.page]).filter_map(Page::lesson);
         let lessons = pages.filter(|page| !page.hands.is_empty()).map(|page| LessonHands {
-            slug: page.course.lesson.slug.clone(),
-            code: page.course.code.to_string(),
+            slug: page.played.lesson.slug.clone(),
+            code: page.played.code.to_string(),
             hands: page.hands.iter().map(|(place, count)| (*place, *count)).collect(),
         });
         let open =
@@ -214,7 +214,7 @@ impl AppState {
         let Page::Sandbox(Sandbox { origin: Some(lesson), session, .. }) = &self.page else { return None };
         let cursor = session.history.cursor().0;
         let end = session.history.line().last()?.0;
-        (lesson.course.lesson.slug == OWN).then(|| Exploration {
+        (lesson.played.lesson.slug == OWN).then(|| Exploration {
             address: self.address(),
             stop: lesson.stop,
             cursor,
@@ -262,7 +262,7 @@ impl AppState {
             Ok(Route::Lesson { slug, stop }) if slug == OWN => stop,
             _ => return hash.to_owned(),
         };
-        let Some(course) = self.lesson_cache.course(OWN).filter(|_| self.author.is_open) else {
+        let Some(course) = self.lesson_cache.played(OWN).filter(|_| self.author.is_open) else {
             return hash.to_owned();
         };
         let stop = stop.min(course.last_stop());
@@ -313,7 +313,7 @@ impl AppState {
     }
 
     fn restore_hands(&mut self, LessonHands { slug, code, hands }: LessonHands) {
-        let is_match = |page: &LessonPage| page.course.lesson.slug == slug && *page.course.code == *code;
+        let is_match = |page: &LessonPage| page.played.lesson.slug == slug && *page.played.code == *code;
         let hands = hands.into_iter().collect();
         match &mut self.page {
             Page::Lesson(page) if is_match(page) => page.hands = hands,

@@ -157,7 +157,6 @@ impl AppState {
     }
 
     /// The last text that was reported for a kind. The page reports every kind when it starts.
-    #[cfg(feature = "ui")]
     pub(crate) fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
         &self.storage.seen[&kind]
     }

@@ -96,7 +96,7 @@ impl LessonPage {
         }
         let feedback = self.feedback(item, question);
         let consequence = self.consequence(item).map(|(_, consequence)| Inline::plain(&consequence.text));
-        Some(feedback.spoken(consequence, Some(Inline::plain(&question.explanation))))
+        Some(feedback.description(consequence, Some(Inline::plain(&question.explanation))))
     }
 
     pub(crate) fn feedback(&self, item: usize, question: &Question) -> Feedback {
@@ -135,7 +135,7 @@ impl Guess {
         }
         let missed = self.mistake().map(|choice| prediction.answers[choice].missed.clone());
         let why = Some(prediction.why.clone()).filter(|why| !step.contains(&**why));
-        self.feedback().spoken(missed, why)
+        self.feedback().description(missed, why)
     }
 
     pub(crate) fn feedback(&self) -> Feedback {
@@ -183,7 +183,7 @@ impl Feedback {
         }
     }
 
-    pub fn spoken(self, consequence: Option<String>, explanation: Option<String>) -> String {
+    pub fn description(self, consequence: Option<String>, explanation: Option<String>) -> String {
         let parts = [self.mistake, consequence, Some(self.solution), explanation];
         parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }

@@ -6,7 +6,7 @@ use crate::app::{
 };
 use crate::protocol::NodeId;
 use crate::scene::Target;
-use crate::text::{languages, speak, spoken};
+use crate::text::{current_language, languages, set_language};
 
 impl AppState {
     pub(in crate::app) fn change_view(&mut self, change: ViewChange) {
@@ -89,7 +89,7 @@ impl AppState {
             return;
         };
         self.locale = Locale { wanted: language.tag, by };
-        if language.tag != spoken() && speak(language.tag) {
+        if language.tag != current_language() && set_language(language.tag) {
             self.retranslate();
         }
     }

@@ -9,7 +9,7 @@ const DECKS: [&str; 2] = ["meling", "helwer"];
 
 impl AppState {
     pub(crate) fn leads_with_diagram(&self) -> bool {
-        let Some(lesson) = self.page.shown_lesson().map(|page| &page.course.lesson) else { return false };
+        let Some(lesson) = self.page.shown_lesson().map(|page| &page.played.lesson) else { return false };
         let needs_other_tab = matches!(lesson.beside(), Some(Beside::Log | Beside::Rules | Beside::Spec));
         lesson.deck.is_some_and(|deck| DECKS.contains(&deck.key))
             && lesson.has_cluster()
@@ -25,7 +25,7 @@ impl AppState {
             return Vec::new();
         };
         let history = &page.session.history;
-        let end = &history.moment(page.course.moment(page.course.last_stop())).world;
+        let end = &history.moment(page.played.moment(page.played.last_stop())).world;
         let earlier =
             history.world().in_flight().iter().filter(|packet| packet.sent_at as usize <= latest.start());
         earlier
@@ -54,7 +54,7 @@ impl AppState {
         let next = match self.presentation.view {
             PresentationView::Diagram if is_presented => PresentationView::Stage,
             PresentationView::Stage if is_presented => PresentationView::Both,
-            _ if !is_presented && self.layout().is_board_enlarged => PresentationView::Stage,
+            _ if !is_presented && self.layout().is_diagram_enlarged => PresentationView::Stage,
             _ => PresentationView::Diagram,
         };
         self.layout.preferences.stage_first = next != PresentationView::Diagram;
@@ -68,9 +68,9 @@ impl AppState {
             self.time.is_open = true;
             self.time.tab = TimeTab::Diagram;
         }
-        let wants_table = self.page.lesson().and_then(|page| page.course.lesson.beside());
+        let wants_table = self.page.lesson().and_then(|page| page.played.lesson.beside());
         let layout = &mut self.layout;
-        layout.is_board_enlarged = is_diagram;
+        layout.is_diagram_enlarged = is_diagram;
         layout.wants_grid =
             if is_diagram { Some(false) } else { wants_table.map(|beside| beside != Beside::Diagram) };
         layout.has_first_view = true;

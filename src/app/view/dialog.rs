@@ -5,7 +5,7 @@ use crate::check::spec::TlcFile;
 use crate::picture::{Form, Wanted};
 use crate::protocol::is_letter_or_digit;
 use crate::share::{LinkTooLong, Run, write_link, write_packed};
-use crate::tools::{Picture, Task, Writing};
+use crate::tools::{Picture, WorkerRequest, Writing};
 
 /// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,14 +59,14 @@ impl ExportFormat {
     }
 
     /// Returns the worker request that converts a packed run to this format.
-    pub(crate) fn request<'a>(self, title: &'a str, lanes: &'a str, run: &'a str) -> Task<'a> {
-        let draw = |wanted| Task::Draw(Picture { wanted, lanes, title, run });
+    pub(crate) fn request<'a>(self, title: &'a str, lanes: &'a str, run: &'a str) -> WorkerRequest<'a> {
+        let draw = |wanted| WorkerRequest::Draw(Picture { wanted, lanes, title, run });
         match self {
-            ExportFormat::Run | ExportFormat::Lesson => Task::Write(Writing::File, run),
-            ExportFormat::Itf => Task::Write(Writing::Itf, run),
-            ExportFormat::ShiViz => Task::Write(Writing::ShiViz, run),
-            ExportFormat::Events => Task::Write(Writing::Events, run),
-            ExportFormat::Tlc(file) => Task::Write(Writing::Tlc(file), run),
+            ExportFormat::Run | ExportFormat::Lesson => WorkerRequest::Write(Writing::File, run),
+            ExportFormat::Itf => WorkerRequest::Write(Writing::Itf, run),
+            ExportFormat::ShiViz => WorkerRequest::Write(Writing::ShiViz, run),
+            ExportFormat::Events => WorkerRequest::Write(Writing::Events, run),
+            ExportFormat::Tlc(file) => WorkerRequest::Write(Writing::Tlc(file), run),
             ExportFormat::Picture(wanted) => draw(wanted),
             ExportFormat::Png(wanted) => draw(Wanted { form: Form::Svg, ..wanted }),
         }

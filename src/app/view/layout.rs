@@ -53,7 +53,7 @@ pub struct Layout {
     pub(crate) moved_by_hand: Option<MomentId>,
     pub(crate) is_duel_guided: bool,
     /// Whether the diagram takes the stage's place.
-    pub(crate) is_board_enlarged: bool,
+    pub(crate) is_diagram_enlarged: bool,
     pub(crate) exhibit: Option<Exhibit>,
     /// The slot that is open as an instance of Paxos, in the grid or in the proof.
     pub(crate) open_slot: Option<u32>,
@@ -90,7 +90,7 @@ pub enum LayoutChange {
     /// Shows the grid.
     ShowGrid,
     /// Shows the diagram instead of the stage, or beside it again.
-    ToggleBoard,
+    ToggleDiagram,
     ToggleExhibit(Exhibit),
     /// Opens a slot as an instance of Paxos, or returns to the log. A slide shows the proof for that slot.
     OpenSlot(Option<u32>),
@@ -104,7 +104,7 @@ pub enum LayoutChange {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub enum BoardPlace {
+pub enum DiagramPlace {
     Beside,
     /// A strip under the stage.
     Below,
@@ -130,7 +130,7 @@ impl AppState {
         let layout = self.layout();
         let exhibit = layout.exhibit.filter(|_| self.presentation.is_on || layout.item_view.is_some())?;
         let is_added_question =
-            self.page.shown_lesson().is_some_and(|page| page.course.is_own_question(page.at().part));
+            self.page.shown_lesson().is_some_and(|page| page.played.is_own_question(page.at().part));
         let is_hidden = exhibit == Exhibit::Proof && (self.keeps_secret() || is_added_question);
         (!is_hidden && has_exhibits(self.view()?.setup())).then_some(exhibit)
     }
@@ -142,17 +142,18 @@ impl AppState {
     }
 
     pub(crate) fn show_item_view(&mut self, view: ItemView) {
-        // The stage has room for its buttons beside the algorithm, and the board has not.
+        // The stage has room for its buttons beside the algorithm, and the diagram has not.
         let is_diagram = matches!(view, ItemView::Diagram | ItemView::Why);
-        let has_board = is_diagram || view == ItemView::Algorithm && self.page.lesson().is_some();
-        self.presentation.view = if has_board { PresentationView::Diagram } else { PresentationView::Stage };
+        let has_diagram = is_diagram || view == ItemView::Algorithm && self.page.lesson().is_some();
+        self.presentation.view =
+            if has_diagram { PresentationView::Diagram } else { PresentationView::Stage };
         self.time.is_open = true;
         self.time.tab = TimeTab::Diagram;
         self.time.follows = true;
         let layout = &mut self.layout;
         layout.item_view = Some(view);
         layout.wants_grid = Some(view != ItemView::Stage && !is_diagram);
-        layout.is_board_enlarged = is_diagram;
+        layout.is_diagram_enlarged = is_diagram;
         layout.exhibit = match view {
             ItemView::Algorithm => Some(Exhibit::Algorithm),
             ItemView::Proof => Some(Exhibit::Proof),
@@ -194,20 +195,20 @@ impl AppState {
     }
 
     /// Where the page shows the diagram.
-    pub fn board_place(&self) -> BoardPlace {
+    pub fn diagram_place(&self) -> DiagramPlace {
         let layout = self.layout();
         if self.presentation.is_seen() {
-            return if self.slide_has_stage() { BoardPlace::Beside } else { BoardPlace::Alone };
+            return if self.slide_has_stage() { DiagramPlace::Beside } else { DiagramPlace::Alone };
         }
         let is_shown = self.time.is_open && self.time.tab == TimeTab::Diagram && !self.shows_grid();
         if !is_shown || layout.preferences.details || self.is_writing() || self.lab_stage().is_some() {
-            BoardPlace::Beside
-        } else if layout.is_board_enlarged {
-            BoardPlace::Alone
+            DiagramPlace::Beside
+        } else if layout.is_diagram_enlarged {
+            DiagramPlace::Alone
         } else if self.is_duel_sandbox() && self.shown_time().is_none() && !self.is_clock_open() {
-            BoardPlace::Below
+            DiagramPlace::Below
         } else {
-            BoardPlace::Beside
+            DiagramPlace::Beside
         }
     }
 
@@ -228,7 +229,7 @@ impl AppState {
         let is_beat = self.shown_lecture().is_some_and(|player| player.item().beat().is_some());
         let is_standard = if is_beat { !preferences.deck_notation } else { preferences.standard_terms };
         if let Page::Lesson(page) = &mut self.page {
-            page.session.terms = if is_standard { Terms::Standard } else { page.course.lesson.terms };
+            page.session.terms = if is_standard { Terms::Standard } else { page.played.lesson.terms };
         }
         if self.active_challenge().is_some() {
             self.page.with_session(|session| session.terms = Terms::Standard);
@@ -241,7 +242,7 @@ impl AppState {
             LayoutChange::Explain(Some(why)) => return self.ask_why(why),
             LayoutChange::Explain(None) => return self.end_why(),
             LayoutChange::ToggleWhy(focused) => return self.toggle_why(focused),
-            LayoutChange::ToggleBoard if self.leads_with_diagram() => return self.switch_first_view(),
+            LayoutChange::ToggleDiagram if self.leads_with_diagram() => return self.switch_first_view(),
             LayoutChange::ToggleDetails => layout.preferences.details ^= true,
             LayoutChange::ToggleStepSize => layout.preferences.by_round ^= true,
             LayoutChange::ToggleTerms if matches!(self.page, Page::Sandbox(_)) => {
@@ -256,7 +257,7 @@ impl AppState {
                 layout.preferences.manual_multi_paxos ^= true;
             }
             LayoutChange::ToggleAutomaticSteps => layout.preferences.automatic_steps ^= true,
-            LayoutChange::ToggleBoard => layout.is_board_enlarged ^= true,
+            LayoutChange::ToggleDiagram => layout.is_diagram_enlarged ^= true,
             LayoutChange::ToggleExhibit(exhibit) => {
                 layout.exhibit = (layout.exhibit != Some(exhibit)).then_some(exhibit);
                 layout.open_slot = None;
@@ -287,7 +288,7 @@ impl AppState {
         self.end_why();
         self.layout.moved_by_hand = None;
         self.layout.is_duel_guided = false;
-        self.layout.is_board_enlarged = false;
+        self.layout.is_diagram_enlarged = false;
         self.layout.exhibit = None;
         self.layout.open_slot = None;
         let had_first_view = std::mem::take(&mut self.layout.has_first_view);
@@ -297,7 +298,7 @@ impl AppState {
         }
         // The panel contains the scenario's notes.
         self.layout.is_setup_open = matches!(&self.page, Page::Sandbox(sandbox) if sandbox.start.is_some());
-        let wanted = |page: &Page| page.lesson()?.course.lesson.beside().map(tab_for);
+        let wanted = |page: &Page| page.lesson()?.played.lesson.beside().map(tab_for);
         if let Some(tab) = wanted(&self.page) {
             self.time.is_open = true;
             self.time.tab = tab.unwrap_or_default();

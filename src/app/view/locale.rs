@@ -6,7 +6,7 @@
 use crate::app::lesson::cache::Library;
 use crate::app::{Page, PlayedLesson, Sandbox};
 use crate::share::with_language;
-use crate::text::{ENGLISH, spoken};
+use crate::text::{ENGLISH, current_language};
 use std::rc::Rc;
 
 /// The preferred language and the source of that preference.
@@ -47,10 +47,11 @@ impl Locale {
 impl Page {
     /// Swaps the open lesson for its translation into the current language. The run is the same in every language.
     pub(in crate::app) fn translate(&mut self, library: &mut Library<'_>) {
-        if let Some(course) = lesson_of(self).filter(|course| !["", spoken()].contains(&course.language))
-            && let Some(translation) = library.load(&course.lesson.slug)
+        if let Some(played) =
+            lesson_of(self).filter(|played| !["", current_language()].contains(&played.language))
+            && let Some(translation) = library.load(&played.lesson.slug)
         {
-            *course = translation;
+            *played = translation;
         }
     }
 }
@@ -58,8 +59,8 @@ impl Page {
 /// The lesson or scenario that a page shows or was opened from.
 fn lesson_of(page: &mut Page) -> Option<&mut Rc<PlayedLesson>> {
     match page {
-        Page::Lesson(page) => Some(&mut page.course),
-        Page::Sandbox(Sandbox { origin: Some(lesson), .. }) => Some(&mut Rc::make_mut(lesson).course),
+        Page::Lesson(page) => Some(&mut page.played),
+        Page::Sandbox(Sandbox { origin: Some(lesson), .. }) => Some(&mut Rc::make_mut(lesson).played),
         Page::Sandbox(Sandbox { start: Some(start), .. }) => Some(start),
         _ => None,
     }

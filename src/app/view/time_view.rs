@@ -106,7 +106,6 @@ impl TimeView {
     }
 
     /// The zoom, as a multiple of the initial one.
-    #[cfg(feature = "ui")]
     pub(crate) fn zoom_factor(&self) -> f32 {
         Self::COLUMNS[self.zoom] / Self::COLUMNS[TimeView::default().zoom]
     }
@@ -240,7 +239,7 @@ impl TimeView {
                 let setup = Rc::clone(session.history.world().setup());
                 match change {
                     LaneChange::Up | LaneChange::Down => {
-                        session.lanes = session.lanes.in_board_order(&setup);
+                        session.lanes = session.lanes.in_diagram_order(&setup);
                         session.lanes.shift(&setup, node, change == LaneChange::Up);
                     }
                     LaneChange::Toggle => session.lanes.toggle(&setup, node),
@@ -256,7 +255,7 @@ impl TimeView {
             let length = session.history.line().len() - 1;
             // Without a script, the diagram narrows only every few steps.
             let expected =
-                page.shown_lesson().map_or(length.next_multiple_of(8), |page| page.course.run.events.len());
+                page.shown_lesson().map_or(length.next_multiple_of(8), |page| page.played.run.events.len());
             self.fitted_steps = Some(length.max(expected));
             self.follow(now, length);
         }

@@ -1,7 +1,7 @@
 //! *Why?*: the question whose thread the diagram traces. It lasts until the run moves on.
 
 use crate::app::lecture::ItemView;
-use crate::app::{AppState, BoardPlace, PresentationView, TimeTab};
+use crate::app::{AppState, DiagramPlace, PresentationView, TimeTab};
 use crate::scene::Target;
 use crate::scene::causes::Why;
 use crate::sim::MomentId;
@@ -21,7 +21,7 @@ struct Views {
     tab: TimeTab,
     is_panel_open: bool,
     wants_grid: Option<bool>,
-    is_board_enlarged: bool,
+    is_diagram_enlarged: bool,
 }
 
 impl AppState {
@@ -57,14 +57,14 @@ impl AppState {
         }
         let moment = history.cursor();
         let mut replaced = self.layout().asked.and_then(|asked| asked.replaced);
-        if !self.shows_whole_board() {
+        if !self.shows_whole_diagram() {
             replaced = replaced.or(Some(self.views()));
             self.show(Views {
                 slide: PresentationView::Diagram,
                 tab: TimeTab::Diagram,
                 is_panel_open: true,
                 wants_grid: Some(false),
-                is_board_enlarged: true,
+                is_diagram_enlarged: true,
             });
         }
         self.layout.asked = Some(Asked { why, moment, replaced });
@@ -84,13 +84,13 @@ impl AppState {
         }
     }
 
-    fn shows_whole_board(&self) -> bool {
+    fn shows_whole_diagram(&self) -> bool {
         if self.presentation.is_seen() {
             return self.presentation.has_diagram()
                 && !(self.exhibit().is_some() && self.presentation.has_stage());
         }
         let is_open = self.time.is_open && self.time.tab == TimeTab::Diagram && !self.shows_grid();
-        is_open && self.board_place() != BoardPlace::Below
+        is_open && self.diagram_place() != DiagramPlace::Below
     }
 
     fn views(&self) -> Views {
@@ -100,7 +100,7 @@ impl AppState {
             tab: self.time.tab,
             is_panel_open: self.time.is_open,
             wants_grid: layout.wants_grid,
-            is_board_enlarged: layout.is_board_enlarged,
+            is_diagram_enlarged: layout.is_diagram_enlarged,
         }
     }
 
@@ -110,6 +110,6 @@ impl AppState {
         self.time.is_open = views.is_panel_open;
         let layout = &mut self.layout;
         layout.wants_grid = views.wants_grid;
-        layout.is_board_enlarged = views.is_board_enlarged;
+        layout.is_diagram_enlarged = views.is_diagram_enlarged;
     }
 }

@@ -37,7 +37,7 @@ pub enum WhatIfAction {
     Show(Topic),
     /// Replays the run under one more change.
     Ask(Change),
-    /// Asks about the run on the screen, under a change that was picked on its board.
+    /// Asks about the run on the screen, under a change that was picked on its diagram.
     OpenWith(Change),
     /// Returns to the question before the last edit.
     Undo,

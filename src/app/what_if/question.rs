@@ -36,8 +36,8 @@ impl Subject {
         let session = page.session()?;
         let mut subject = Subject::new(session.history.clone(), session.terms);
         if let Page::Lesson(lesson) = page
-            && subject.run.cursor() == lesson.course.moment(lesson.stop)
-            && lesson.course.is_in_catalogue()
+            && subject.run.cursor() == lesson.played.moment(lesson.stop)
+            && lesson.played.is_in_catalogue()
         {
             subject.route = Some(page.route());
         }

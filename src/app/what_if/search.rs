@@ -7,7 +7,7 @@ use crate::protocol::saturating_u32;
 use crate::scene::what_if::{Past, Side};
 use crate::share::{Run, write_packed};
 use crate::text::{Label as _, grouped, say};
-use crate::tools::Task;
+use crate::tools::WorkerRequest;
 use crate::tools::breaking::{BreakingPlan, parse_conclusion};
 use std::rc::Rc;
 
@@ -87,7 +87,7 @@ impl Search {
         };
         let run = write_packed(&Run::of_line(&replay.history.until_cursor(), question.subject.terms, None));
         self.id += 1;
-        let request = Task::Break(plan, &run).write(self.id).into();
+        let request = WorkerRequest::Break(plan, &run).write(self.id).into();
         self.state = State::Running { request, is_risky: question.is_risky() };
     }
 

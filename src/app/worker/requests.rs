@@ -10,7 +10,7 @@ use crate::picture::{Form, Wanted, mermaid_warning};
 use crate::scene::causes::Why;
 use crate::share::{FILE_MAX, Qr, STATES_MAX};
 use crate::text::say;
-use crate::tools::Task;
+use crate::tools::WorkerRequest;
 use std::rc::Rc;
 
 /// A request for the worker, or an event from it.
@@ -115,7 +115,7 @@ impl RequestQueue {
             .or_else(|| self.import.as_ref().map(Import::status))
     }
 
-    fn add(&mut self, purpose: Purpose, task: &Task<'_>) {
+    fn add(&mut self, purpose: Purpose, task: &WorkerRequest<'_>) {
         if self.is_lost {
             // Drop abandoned requests. Only the QR code is still on screen.
             self.waiting.retain(|waiting| matches!(waiting.purpose, Purpose::Code(_)));
@@ -148,7 +148,7 @@ impl RequestQueue {
         let is_pending = self.waiting.iter().any(|waiting| waiting.purpose == purpose);
         if !is_pending && self.code(text).is_none() {
             self.waiting.retain(|waiting| !matches!(waiting.purpose, Purpose::Code(_)));
-            self.add(purpose, &Task::Code(text));
+            self.add(purpose, &WorkerRequest::Code(text));
         }
     }
 
@@ -165,7 +165,7 @@ impl RequestQueue {
         session: Option<&Session>,
     ) -> Vec<Effect> {
         self.export(format, title, session, |request, at| match request {
-            Task::Draw(picture) => Task::DrawGrid(picture, at),
+            WorkerRequest::Draw(picture) => WorkerRequest::DrawGrid(picture, at),
             other => other,
         })
     }
@@ -179,7 +179,7 @@ impl RequestQueue {
         session: Option<&Session>,
     ) -> Vec<Effect> {
         self.export(format, title, session, |request, at| match request {
-            Task::Draw(picture) => Task::DrawExplanation(picture, at, why),
+            WorkerRequest::Draw(picture) => WorkerRequest::DrawExplanation(picture, at, why),
             other => other,
         })
     }
@@ -190,7 +190,7 @@ impl RequestQueue {
         format: ExportFormat,
         title: &str,
         session: Option<&Session>,
-        task: impl Fn(Task<'_>, usize) -> Task<'_>,
+        task: impl Fn(WorkerRequest<'_>, usize) -> WorkerRequest<'_>,
     ) -> Vec<Effect> {
         let Some(session) = session else { return Vec::new() };
         let run = session.packed(format);
@@ -219,12 +219,12 @@ impl RequestQueue {
 
     /// Imports a run from text, opening it once the worker has parsed it.
     pub(crate) fn open_run(&mut self, text: &str) {
-        self.add(Purpose::Open(text.into()), &Task::Open(text));
+        self.add(Purpose::Open(text.into()), &WorkerRequest::Open(text));
     }
 
     /// Asks the worker to parse a run saved by an earlier version.
     pub(crate) fn restore_legacy_file(&mut self, address: &str, file: &str) {
-        self.add(Purpose::Restore(Rc::from(address)), &Task::Open(file));
+        self.add(Purpose::Restore(Rc::from(address)), &WorkerRequest::Open(file));
     }
 
     fn handle_reply(

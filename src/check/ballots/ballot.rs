@@ -1,6 +1,6 @@
 //! Enumerates the ways in which one ballot can end.
 
-use super::run::Run;
+use super::run::SearchRun;
 use super::summary::Summary;
 use crate::check::interface::driver::{BallotRun, Start, vote};
 use crate::protocol::{MessageKind, NodeId};
@@ -16,13 +16,13 @@ pub(super) struct Ballot<'a> {
     /// The keys of the states from which phase 2 has been explored.
     proposed: BTreeSet<u64>,
     /// The states in which the ballot can stop.
-    pub ends: Vec<Run>,
+    pub ends: Vec<SearchRun>,
     /// For each quorum that was heard, a key of its reports in order and a key of the proposal that they led to.
     pub choices: Vec<(u64, u64)>,
 }
 
 impl<'a> Ballot<'a> {
-    pub fn explore(mut run: Run, start: &'a Start, before: &'a Summary, order: &'a [NodeId]) -> Self {
+    pub fn explore(mut run: SearchRun, start: &'a Start, before: &'a Summary, order: &'a [NodeId]) -> Self {
         let (proposed, ends, choices) = Default::default();
         let mut ballot = Ballot { start, before, order, proposed, ends, choices };
         if run.begin(start).is_some() {
@@ -32,7 +32,7 @@ impl<'a> Ballot<'a> {
     }
 
     /// Lets the proposer hear the remaining acceptors in every order, until it sends its accepts.
-    fn phase_1(&mut self, run: Run, heard: &[NodeId]) {
+    fn phase_1(&mut self, run: SearchRun, heard: &[NodeId]) {
         let accepting = self.recipients(&run, MessageKind::Accept);
         if accepting.is_empty() {
             let mut unheard = self.recipients(&run, MessageKind::Prepare);
@@ -52,12 +52,12 @@ impl<'a> Ballot<'a> {
     }
 
     /// Returns the acceptors for which a message of this kind is waiting.
-    fn recipients(&self, run: &Run, kind: MessageKind) -> Vec<NodeId> {
+    fn recipients(&self, run: &SearchRun, kind: MessageKind) -> Vec<NodeId> {
         self.order.iter().copied().filter(|&acceptor| run.waiting(kind, acceptor).is_some()).collect()
     }
 
     /// Records the proposer's choice, and returns whether phase 2 has yet to be explored from a state like this.
-    fn is_new_proposal(&mut self, run: &Run, heard: &[NodeId]) -> bool {
+    fn is_new_proposal(&mut self, run: &SearchRun, heard: &[NodeId]) -> bool {
         let accept = |node| run.waiting(MessageKind::Accept, node).map(|packet| &packet.message);
         let reports = heard
             .iter()
@@ -71,7 +71,7 @@ impl<'a> Ballot<'a> {
     }
 
     /// Delivers the accepts to every subset of these acceptors. The proposer gets all of the replies, or none.
-    fn phase_2(&mut self, run: &Run, acceptors: &[NodeId], replies: &[MsgId]) {
+    fn phase_2(&mut self, run: &SearchRun, acceptors: &[NodeId], replies: &[MsgId]) {
         for at in self.distinct(acceptors).collect::<Vec<_>>() {
             let (next, more) = self.reach(run, acceptors[at]);
             let replies = [replies, &more].concat();
@@ -91,7 +91,7 @@ impl<'a> Ballot<'a> {
 
     /// Delivers an accept, and returns the replies. If the acceptor refuses a ballot that it has not promised, it gets
     /// the prepare first.
-    fn reach(&self, run: &Run, acceptor: NodeId) -> (Run, Vec<MsgId>) {
+    fn reach(&self, run: &SearchRun, acceptor: NodeId) -> (SearchRun, Vec<MsgId>) {
         let mut next = run.clone();
         let mut replies = next.ask(MessageKind::Accept, acceptor, self.start);
         if vote(&next.world, acceptor) == vote(&run.world, acceptor)

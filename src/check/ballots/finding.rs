@@ -1,7 +1,7 @@
 //! Confirms a finding of the ballot search on the simulator, and shortens its run.
 
 use super::progress::FreshBallot;
-use super::run::Run;
+use super::run::SearchRun;
 use crate::check::interface::driver::BallotRun;
 use crate::check::shrink::{shrink, shrink_while};
 use crate::check::{Counterexample, Goal, Violation};
@@ -9,8 +9,9 @@ use crate::protocol::Act;
 use crate::sim::{Event, SeededRng, World};
 
 /// Returns a short run to the goal, if this run reaches it when it is replayed.
-pub(super) fn violation(root: &World, run: &Run, goal: &Goal) -> Option<Counterexample> {
-    let fails = |events: &[Event]| Run::replay(root, events).is_some_and(|run| goal.is_reached(&run.world));
+pub(super) fn violation(root: &World, run: &SearchRun, goal: &Goal) -> Option<Counterexample> {
+    let fails =
+        |events: &[Event]| SearchRun::replay(root, events).is_some_and(|run| goal.is_reached(&run.world));
     let violation = Violation::Goal(goal.clone());
     let events = shrink(root, &with_low_ballots(root, &run.events(), fails)?, &violation);
     Some(Counterexample { root: root.clone(), events, violation })
@@ -19,11 +20,11 @@ pub(super) fn violation(root: &World, run: &Run, goal: &Goal) -> Option<Countere
 /// Returns a short run after which the fresh ballot stalls, followed by that ballot, if it stalls after these events.
 pub(super) fn stall(root: &World, events: &[Event], ballot: &FreshBallot) -> Option<Counterexample> {
     let stalled = |before: &[Event]| {
-        let mut run = Run::replay(root, before).filter(|run| run.world.down().is_empty())?;
+        let mut run = SearchRun::replay(root, before).filter(|run| run.world.down().is_empty())?;
         while let Some(id) = run.world.in_flight().first().map(|packet| packet.id) {
             run.apply(Event::Drop(id));
         }
-        Run::replay(root, &ballot.play(run)?.events()).filter(|run| ballot.has_stalled(run))
+        SearchRun::replay(root, &ballot.play(run)?.events()).filter(|run| ballot.has_stalled(run))
     };
     let before = with_low_ballots(root, events, |events| stalled(events).is_some())?;
     let before = shrink_while(root, &before, &|events| stalled(events).map(|_| events.len()));
@@ -52,7 +53,7 @@ pub(crate) fn stall_after(
     if end.ledger().promised.values().any(|promised| Some(promised.round) > last) {
         return None;
     }
-    let mut run = Run::new(end);
+    let mut run = SearchRun::new(end);
     let ballot = FreshBallot::random(end, rng)?;
     let restarts: Vec<Event> = end.down().iter().map(Event::Restart).collect();
     restarts.iter().try_for_each(|event| run.apply(event.clone()).map(drop))?;

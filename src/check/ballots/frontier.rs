@@ -3,7 +3,7 @@
 //! The first state of each class is always visited. The others are its *variants*, which differ only in hidden state.
 //! Code that keeps a history has any number of them, so each level visits a sample that costs a fixed amount of work.
 
-use super::run::Run;
+use super::run::SearchRun;
 use super::summary::Summary;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -20,9 +20,9 @@ pub(super) enum Level {
 
 #[derive(Default)]
 struct Queue {
-    classes: VecDeque<(Run, Summary)>,
+    classes: VecDeque<(SearchRun, Summary)>,
     /// The order of their keys is random, which makes any prefix a fair sample.
-    variants: BTreeMap<u64, (Run, Summary)>,
+    variants: BTreeMap<u64, (SearchRun, Summary)>,
 }
 
 #[derive(Default)]
@@ -55,7 +55,7 @@ impl Frontier {
     }
 
     /// Adds a state, unless it is known.
-    pub fn push(&mut self, level: Level, run: Run, summary: Summary) {
+    pub fn push(&mut self, level: Level, run: SearchRun, summary: Summary) {
         let key = summary.exact();
         let queue = match level {
             _ if !self.states.insert(key) => return,
@@ -73,7 +73,7 @@ impl Frontier {
     }
 
     /// Removes the next state to visit. `work` is the total so far.
-    pub fn pop(&mut self, work: u64) -> Option<(Run, Summary)> {
+    pub fn pop(&mut self, work: u64) -> Option<(SearchRun, Summary)> {
         loop {
             if let Some(state) = self.current.classes.pop_front() {
                 return Some(state);

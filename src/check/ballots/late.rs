@@ -5,7 +5,7 @@
 //! in which a value is barely chosen. In one more ballot, it then tries each old reply at each moment.
 
 use super::finding;
-use super::run::{Run, driver};
+use super::run::{SearchRun, driver};
 use crate::check::interface::driver::{BallotRun, Start, vote};
 use crate::check::{Counterexample, Goal};
 use crate::protocol::{MessageKind, NodeId, Value};
@@ -60,11 +60,11 @@ fn acceptors(world: &World) -> Vec<NodeId> {
 }
 
 /// Plays ballots whose values alternate if they can. Only the last gets a majority. All replies stay in flight.
-fn draw_past(root: &World, rng: &mut SeededRng) -> Option<Run> {
+fn draw_past(root: &World, rng: &mut SeededRng) -> Option<SearchRun> {
     let starts = driver(root.setup()).starts();
     let mut order = acceptors(root);
     let majority = order.len() / 2 + 1;
-    let mut run = Run::new(root);
+    let mut run = SearchRun::new(root);
     let mut last_value = None;
     for failures_left in (0..=rng.within(1..=FAILURES_MAX)).rev() {
         // A ballot without votes leaves only promises behind.
@@ -120,14 +120,14 @@ fn narrow_quorums(world: &World, chosen: &Value) -> Vec<Vec<NodeId>> {
 /// A ballot in progress, among the messages of older ones.
 #[derive(Clone)]
 struct Ballot {
-    run: Run,
+    run: SearchRun,
     start: Start,
     /// The number of steps before the ballot.
     begun_at: u32,
 }
 
 impl Ballot {
-    fn begin(mut run: Run, start: Start) -> Option<Self> {
+    fn begin(mut run: SearchRun, start: Start) -> Option<Self> {
         let begun_at = run.world.steps();
         driver(&Rc::clone(run.world.setup())).begin(&mut run, &start)?;
         Some(Ballot { run, start, begun_at })

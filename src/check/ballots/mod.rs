@@ -30,7 +30,7 @@ use crate::sim::{SeededRng, World, fingerprint_of};
 use ballot::Ballot;
 use frontier::{Frontier, Level};
 use progress::FreshBallot;
-use run::{Run, driver};
+use run::{SearchRun, driver};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -157,7 +157,7 @@ impl ClusterSearch {
         let starts = driver(&setup).starts();
         let mut frontier = Frontier::new(BallotSearch::depth(&setup));
         let root = World::new(Rc::new(setup));
-        frontier.push(Level::Current, Run::new(&root), Summary::of(&root, symmetry));
+        frontier.push(Level::Current, SearchRun::new(&root), Summary::of(&root, symmetry));
         let (fresh, stable) = Default::default();
         ClusterSearch {
             root,
@@ -172,7 +172,12 @@ impl ClusterSearch {
     }
 
     /// Returns the state after a node's restart, unless that changes nothing.
-    fn restarted(&mut self, run: &Run, summary: &Summary, node: NodeId) -> Option<(Run, Summary)> {
+    fn restarted(
+        &mut self,
+        run: &SearchRun,
+        summary: &Summary,
+        node: NodeId,
+    ) -> Option<(SearchRun, Summary)> {
         let key = (summary.acceptors.contains(node), summary.signature(node));
         if self.stable.contains(&key) {
             return None;
@@ -187,7 +192,7 @@ impl ClusterSearch {
         Some((run, after))
     }
 
-    fn add_restarts(&mut self, run: &Run, summary: &Summary) {
+    fn add_restarts(&mut self, run: &SearchRun, summary: &Summary) {
         let proposers: Vec<NodeId> = self.starts.iter().map(|start| start.proposer).collect();
         for node in summary.acceptors.iter().chain(proposers) {
             if let Some((run, summary)) = self.restarted(run, summary, node) {
@@ -206,7 +211,7 @@ impl ClusterSearch {
     /// Adds the states after one more ballot, unless one of them reaches a goal.
     fn expand(
         &mut self,
-        run: &Run,
+        run: &SearchRun,
         summary: &Summary,
         choices: &mut Vec<(u64, u64)>,
     ) -> Option<Counterexample> {
@@ -241,7 +246,7 @@ impl ClusterSearch {
         None
     }
 
-    fn find_stall(&mut self, run: &Run, summary: &Summary) -> Option<Counterexample> {
+    fn find_stall(&mut self, run: &SearchRun, summary: &Summary) -> Option<Counterexample> {
         for start in
             self.distinct_starts(summary).iter().filter(|start| !run.deciders.contains(start.proposer))
         {
@@ -259,7 +264,7 @@ impl ClusterSearch {
         None
     }
 
-    fn violation(&self, run: &Run) -> Option<Counterexample> {
+    fn violation(&self, run: &SearchRun) -> Option<Counterexample> {
         finding::violation(&self.root, run, self.goals.iter().find(|goal| goal.is_reached(&run.world))?)
     }
 }

@@ -1,6 +1,6 @@
 //! Checks that a fresh ballot decides while a quorum of the acceptors is up.
 
-use super::run::{Run, driver};
+use super::run::{SearchRun, driver};
 use super::summary::Summary;
 use crate::check::interface::driver::{BallotRun, Start};
 use crate::protocol::{MessageKind, NodeId, NodeSet};
@@ -53,7 +53,7 @@ impl FreshBallot {
     }
 
     /// Plays the ballot until its proposer has decided or nothing is left to deliver. Returns `None` if it cannot start.
-    pub fn play(&self, mut run: Run) -> Option<Run> {
+    pub fn play(&self, mut run: SearchRun) -> Option<SearchRun> {
         let setup = run.world.setup().clone();
         for acceptor in setup.quorums()?.voters.iter().filter(|voter| !self.up.contains(voter)) {
             run.apply(Event::Crash(acceptor));
@@ -74,7 +74,7 @@ impl FreshBallot {
     }
 
     /// Whether the ballot has stalled in this run of [`Self::play`]. A proposer need not decide a second time.
-    pub fn has_stalled(&self, run: &Run) -> bool {
+    pub fn has_stalled(&self, run: &SearchRun) -> bool {
         !run.deciders.contains(self.start.proposer)
     }
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// A run of the ballot search. Clones share their common past.
 #[derive(Clone)]
-pub(crate) struct Run {
+pub(crate) struct SearchRun {
     pub world: World,
     latest_first: List<Event>,
     /// The proposers that have decided at any time.
@@ -20,14 +20,14 @@ pub(super) fn driver(setup: &Setup) -> &dyn BallotDriver {
     checks(setup).ballots.expect("the cluster came from a driver")
 }
 
-impl Run {
+impl SearchRun {
     pub(super) fn new(root: &World) -> Self {
-        Run { world: root.clone(), latest_first: List::new(), deciders: NodeSet::default() }
+        SearchRun { world: root.clone(), latest_first: List::new(), deciders: NodeSet::default() }
     }
 
     /// Replays events on the simulator, with every message still in flight. Returns `None` if one is not enabled.
     pub(super) fn replay(root: &World, events: &[Event]) -> Option<Self> {
-        let mut run = Run::new(root);
+        let mut run = SearchRun::new(root);
         events.iter().try_for_each(|event| run.apply(event.clone()).map(drop)).map(|()| run)
     }
 
@@ -71,7 +71,7 @@ impl Run {
     }
 }
 
-impl BallotRun for Run {
+impl BallotRun for SearchRun {
     fn world(&self) -> &World {
         &self.world
     }

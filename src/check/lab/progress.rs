@@ -72,7 +72,7 @@ impl Scenario {
 
     /// Plays the scenario from the initial state of its cluster.
     pub fn play(&self, root: &World) -> (Ending, Vec<Event>) {
-        let mut run = Run {
+        let mut run = Trial {
             world: root.clone(),
             events: Vec::new(),
             rng: self.seed.map(SeededRng::for_search),
@@ -114,14 +114,14 @@ impl Scenario {
     }
 }
 
-struct Run {
+struct Trial {
     world: World,
     events: Vec<Event>,
     rng: Option<SeededRng>,
     was_rejected: bool,
 }
 
-impl Run {
+impl Trial {
     fn apply(&mut self, event: Event) {
         let step = self.world.apply(&event).expect("a scenario takes enabled events");
         self.was_rejected |= step.consumed.is_some_and(|packet| packet.message.kind() == MessageKind::Reject);

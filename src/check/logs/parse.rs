@@ -46,7 +46,6 @@ impl LogTable {
     }
 
     /// Rewrites one log with a single space between its cells. Text that cannot be split into cells stays as it is.
-    #[cfg(feature = "ui")]
     pub(crate) fn normalized_row(text: &str) -> String {
         let Ok(mut cells) = row_cells(text) else { return text.to_owned() };
         cells.resize(cells.len().max(1), String::new());

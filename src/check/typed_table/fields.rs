@@ -62,7 +62,6 @@ impl<'a> Inspected<'a> {
 }
 
 /// Whether a text is one log as it is copied from the inspector, with an entry on each line.
-#[cfg(feature = "ui")]
 pub(crate) fn is_one_inspected_log(text: &str) -> bool {
     let slot =
         |line: &str| Some(Inspected::at_start(line.trim()).filter(|entry| entry.rest.is_empty())?.slot);

@@ -96,7 +96,6 @@ fn after_label(rest: &str) -> &str {
     rest.strip_prefix(['\t', ';', ',']).unwrap_or(rest)
 }
 
-#[cfg(feature = "ui")]
 pub(crate) fn without_label(row: &str) -> &str {
     split_label(row).map_or(row, |(_, rest)| rest)
 }

@@ -7,7 +7,6 @@ pub(crate) mod fields;
 pub(crate) mod pairs;
 mod syntax;
 
-#[cfg(feature = "ui")]
 pub(crate) use labels::without_label;
 pub(crate) use syntax::{EMPTY, LayoutError, cells, split_at_slashes, written};
 use syntax::{loosest_separator, split, without_outer_bars, words};

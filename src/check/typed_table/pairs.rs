@@ -33,7 +33,6 @@ fn pairs(text: &str) -> Vec<Pair<'_>> {
     text.match_indices('(').filter_map(pair_at).collect()
 }
 
-#[cfg(feature = "ui")]
 pub(crate) fn has_pairs(text: &str) -> bool {
     !pairs(text).is_empty()
 }

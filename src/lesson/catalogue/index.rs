@@ -4,7 +4,7 @@ use super::library::START_GROUPS;
 use super::listing::Listing;
 use super::site::Catalogue;
 use crate::lesson::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS};
-use crate::text::{ENGLISH, phrase, spoken};
+use crate::text::{ENGLISH, current_language, phrase};
 use std::sync::LazyLock;
 
 /// A lesson or scenario in the catalogue.
@@ -114,7 +114,7 @@ impl Entry {
         let entry = Entry::of(listing);
         let chapter = phrase(entry.chapter).unwrap_or(entry.chapter);
         let entry = Entry { chapter, is_own: false, language: ENGLISH, text_language: ENGLISH, ..entry };
-        let language = spoken();
+        let language = current_language();
         if let Some(head) = translation(language, entry.slug).and_then(Listing::head) {
             return Entry {
                 title: &head.title,
@@ -179,12 +179,6 @@ impl Entry {
     /// The id that the author has given the question or task at this position.
     pub(crate) fn graded_id(&self, position: usize) -> Option<&'static str> {
         self.text().outline().graded_ids.get(position)?.as_deref()
-    }
-
-    /// Returns this entry with a different text language.
-    #[must_use]
-    pub fn with_text_in(self, tag: &'static str) -> Self {
-        Entry { text_language: tag, ..self }
     }
 
     /// Returns the path of the text relative to the lessons. A translation is in a folder named after its language.

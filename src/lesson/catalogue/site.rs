@@ -2,7 +2,7 @@
 
 use super::listing::Listing;
 use super::syllabus::{CourseFile, Destination, Syllabus};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 
 /// The lessons and files of a site. The default has only the built-in ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -64,7 +64,7 @@ impl Catalogue {
     }
 
     /// The code that a stage of the lab starts with.
-    pub fn starting_code(self, stage: Stage) -> &'static str {
+    pub fn starting_code(self, stage: LabStage) -> &'static str {
         self.syllabus
             .and_then(|syllabus| syllabus.lab.get(&stage))
             .map_or(stage.starting_code(), String::as_str)

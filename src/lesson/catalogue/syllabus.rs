@@ -1,6 +1,6 @@
 //! A lecturer's course, as the `paxoscope` command passes it to the page.
 
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +25,7 @@ pub struct Syllabus {
     /// The slug and source of each of the course's lectures, in teaching order.
     pub lectures: Vec<(String, String)>,
     /// The course's own starting code for stages of the lab.
-    pub lab: BTreeMap<Stage, String>,
+    pub lab: BTreeMap<LabStage, String>,
     /// Whether each student's final test is seeded by their number.
     pub personal_test: bool,
     /// Whether the final test keeps its answers, and the lab its solutions.

@@ -10,7 +10,7 @@ mod script;
 pub use script::{Remark, Script, ScriptedRun};
 
 use super::{Deck, decks};
-use crate::text::spoken;
+use crate::text::current_language;
 
 /// A deck's key, its English file, and the translations of that with their language tags.
 type Source = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
@@ -34,14 +34,14 @@ pub struct Construction {
     pub deck: &'static Deck,
     pub title: &'static str,
     pub summary: &'static str,
-    pub stages: Vec<Stage>,
+    pub stages: Vec<ConstructionStage>,
     /// The beats of all stages, in order. Their indices are in addresses.
     pub beats: Vec<Beat>,
 }
 
 /// One version of the protocol.
 #[derive(Debug, Default)]
-pub struct Stage {
+pub struct ConstructionStage {
     pub name: &'static str,
     /// The cluster, as a lesson's front matter.
     pub cluster: &'static str,
@@ -112,7 +112,8 @@ impl Construction {
     pub fn of(deck: &'static Deck) -> Self {
         let (_, english, translations) =
             SOURCES.iter().find(|(key, ..)| *key == deck.key).expect("every deck has a construction");
-        let translation = translations.iter().find(|(tag, _)| *tag == spoken()).map(|(_, text)| *text);
+        let translation =
+            translations.iter().find(|(tag, _)| *tag == current_language()).map(|(_, text)| *text);
         Construction::parse(deck, english, translation).expect("the tests read every construction")
     }
 
@@ -147,7 +148,7 @@ impl Construction {
     }
 }
 
-impl Stage {
+impl ConstructionStage {
     pub fn faulty_keys(&self) -> Vec<&'static str> {
         self.rules.iter().filter(|rule| rule.is_faulty).flat_map(|rule| rule.keys.clone()).collect()
     }

@@ -2,7 +2,7 @@
 
 use super::lines::{Fence, Kind, Piece, pieces, translate};
 use super::script::{Action, Script, Slide};
-use super::{Beat, BeatKind, Construction, PlainRule, Repair, Stage};
+use super::{Beat, BeatKind, Construction, ConstructionStage, PlainRule, Repair};
 use crate::lesson::Deck;
 
 /// Among a rule's keys, this word marks the line that causes the stage's problem.
@@ -36,7 +36,7 @@ impl Construction {
         match kind {
             Kind::Title => self.title = text,
             Kind::Caption if self.stages.is_empty() => self.summary = text,
-            Kind::Stage => self.stages.push(Stage { name: text, ..Stage::default() }),
+            Kind::Stage => self.stages.push(ConstructionStage { name: text, ..ConstructionStage::default() }),
             Kind::Role => {}
             Kind::Rule => {
                 let mut keys: Vec<&str> = code.split_whitespace().collect();

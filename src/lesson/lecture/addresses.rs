@@ -1,7 +1,7 @@
 //! The addresses by which a lecture's text refers to picture files, and their replacement.
 
 use super::pictures::media_type;
-use crate::lesson::Manuscript;
+use crate::lesson::SourceInfo;
 use percent_encoding::percent_decode_str;
 use unicode_normalization::UnicodeNormalization;
 
@@ -52,7 +52,7 @@ fn names_backwards(path: &str) -> Vec<String> {
 /// files, if it has one. Of several files with the right name, the one in the right folder wins.
 pub fn matching_files(source: &str, path: &str, files: &[&str]) -> Vec<(String, usize)> {
     let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let references = Manuscript::read(source).references.into_iter();
+    let references = SourceInfo::read(source).references.into_iter();
     let addresses = references.filter(|reference| reference.is_picture).map(|reference| reference.to);
     let with_file = |address: String| {
         let wanted =

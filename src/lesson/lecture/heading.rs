@@ -64,13 +64,11 @@ impl Lecture {
     }
 
     /// The whole time, if every item states its own.
-    #[cfg(feature = "ui")]
     pub fn stated_minutes(&self) -> Option<u32> {
         self.items.iter().map(|item| item.minutes).sum::<Option<u32>>().filter(|&minutes| minutes > 0)
     }
 
     /// The time without the optional items, if there are any and every other item states its time.
-    #[cfg(feature = "ui")]
     pub fn short_minutes(&self) -> Option<u32> {
         let required = self.items.iter().filter(|item| !item.is_optional);
         required.map(|item| item.minutes).sum::<Option<u32>>().filter(|_| self.has_short_route())

@@ -6,7 +6,7 @@ use super::structure::{Fence, fence_id};
 use super::{comments, front, task};
 use crate::lesson::script::line;
 use crate::lesson::source::Span;
-use crate::lesson::{Catalogue, LessonError, Line, Order, Wish};
+use crate::lesson::{Catalogue, Condition, LessonError, Line, Order};
 use crate::text::Notation;
 use std::collections::BTreeMap;
 
@@ -77,8 +77,8 @@ fn verdict(notation: &Notation<'_>, text: Span<'_>) -> Option<(&'static str, boo
         return None;
     }
     match &line::parse(notation, text).ok()?[..] {
-        [Line { order: Order::Expect(expectation), .. }] => match expectation.wish {
-            Wish::Property(property, holds) => Some((property.key(), holds)),
+        [Line { order: Order::Expect(expectation), .. }] => match expectation.condition {
+            Condition::Property(property, holds) => Some((property.key(), holds)),
             _ => None,
         },
         _ => None,

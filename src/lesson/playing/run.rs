@@ -24,7 +24,7 @@ const WEIGHT_MAX: u32 = 16_000_000;
 
 /// The result of playing a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Run {
+pub struct LessonRun {
     /// The stops at which the reader pauses, in order.
     pub stops: Vec<Stop>,
     /// The events, in order.
@@ -39,7 +39,7 @@ pub struct Run {
     pub trials: Vec<Tried>,
 }
 
-impl Run {
+impl LessonRun {
     /// Plays the events of a lesson's run. The cursor is at their end.
     pub fn history(&self, lesson: &Lesson) -> Result<History, NotEnabled> {
         replay(&lesson.setup, &self.events, &self.unsent)
@@ -80,13 +80,13 @@ pub struct Stop {
 }
 
 /// Plays a lesson. The error is the first failure: an event that is not enabled, or an expectation that does not hold.
-pub fn run(lesson: &Lesson) -> Result<Run, LessonError> {
+pub fn run(lesson: &Lesson) -> Result<LessonRun, LessonError> {
     let (run, mut failures) = examine(lesson);
     if failures.is_empty() { Ok(run) } else { Err(failures.swap_remove(0)) }
 }
 
 /// Like [`run()`], but an expectation or request that format version 1 did not check is only a warning, so stored lessons still open.
-pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), LessonError> {
+pub(crate) fn run_stored(lesson: &Lesson) -> Result<(LessonRun, Option<LessonError>), LessonError> {
     let items = lesson.parts.iter().flat_map(|part| &part.items);
     let lines = items.flat_map(Item::lines);
     let was_unchecked =
@@ -103,7 +103,7 @@ pub(crate) fn run_stored(lesson: &Lesson) -> Result<(Run, Option<LessonError>), 
 
 /// Plays a lesson and collects all failures. The run continues after a failed expectation, but ends at an event that is
 /// not enabled.
-pub fn examine(lesson: &Lesson) -> (Run, Vec<LessonError>) {
+pub fn examine(lesson: &Lesson) -> (LessonRun, Vec<LessonError>) {
     let Player { run, failures, futile_requests, .. } = with_search_budget(|| play(lesson));
     (run, [futile_requests, failures].concat())
 }
@@ -118,7 +118,7 @@ fn play(lesson: &Lesson) -> Player<'_> {
         notation: Notation { setup: &lesson.setup, terms: lesson.terms },
         world: World::new(Rc::clone(&lesson.setup)),
         steps: Vec::new(),
-        run: Run::default(),
+        run: LessonRun::default(),
         weight: 0,
         ballots: BallotLog::default(),
         failures: Vec::new(),
@@ -144,7 +144,7 @@ struct Player<'a> {
     world: World,
     /// The steps of the last command.
     steps: Vec<Step>,
-    run: Run,
+    run: LessonRun,
     /// The messages in flight, summed over all steps.
     weight: usize,
     ballots: BallotLog,

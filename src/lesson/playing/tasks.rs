@@ -2,13 +2,13 @@
 
 use crate::lesson::script::expect::Evidence;
 use crate::lesson::task::{Ending, Task, solution};
-use crate::lesson::{Lesson, LessonError, Run};
+use crate::lesson::{Lesson, LessonError, LessonRun};
 use crate::sim::{Event, World};
 use crate::text::Notation;
 use std::rc::Rc;
 
 /// Returns a failure for each task that has no valid solution. The lesson has been played to its end.
-pub(super) fn check(lesson: &Lesson, run: &Run) -> Vec<LessonError> {
+pub(super) fn check(lesson: &Lesson, run: &LessonRun) -> Vec<LessonError> {
     let mut world = World::new(Rc::clone(&lesson.setup));
     let mut failures = Vec::new();
     for (part, content) in lesson.parts.iter().enumerate() {

@@ -5,7 +5,7 @@
 
 use crate::lesson::script::expect::{self, Evidence};
 use crate::lesson::source::{Place, Span};
-use crate::lesson::{Expectation, Item, Lesson, LessonError, Run};
+use crate::lesson::{Expectation, Item, Lesson, LessonError, LessonRun};
 use crate::protocol::Setup;
 use crate::sim::transpose;
 use crate::sim::{Event, History};
@@ -38,7 +38,7 @@ pub struct Tried {
     pub setup: Rc<Setup>,
     /// The events on that cluster, up to the moment at which the facts hold.
     pub events: Vec<Event>,
-    /// See [`Run::unsent`].
+    /// See [`LessonRun::unsent`].
     pub unsent: Vec<usize>,
 }
 
@@ -91,7 +91,7 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
 }
 
 /// Plays the trials of a lesson that has already been played. Returns the successful trials and the failures.
-pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<LessonError>) {
+pub(in crate::lesson) fn play(lesson: &Lesson, run: &LessonRun) -> (Vec<Tried>, Vec<LessonError>) {
     let history = run.history(lesson).expect("the lesson has just been played");
     let mut tried = Vec::new();
     let mut failures = Vec::new();
@@ -109,7 +109,7 @@ pub(in crate::lesson) fn play(lesson: &Lesson, run: &Run) -> (Vec<Tried>, Vec<Le
 }
 
 /// Returns the number of events before a question is asked.
-fn events_before(run: &Run, part: usize, item: usize) -> usize {
+fn events_before(run: &LessonRun, part: usize, item: usize) -> usize {
     run.stop_showing(part, item).map_or(0, |stop| run.stops[stop].events)
 }
 
@@ -120,7 +120,7 @@ impl Tried {
     }
 
     /// The number of the trial's events that precede the question, and therefore the mistake.
-    pub(crate) fn mistake_position(&self, lesson: &Lesson, run: &Run) -> usize {
+    pub(crate) fn mistake_position(&self, lesson: &Lesson, run: &LessonRun) -> usize {
         let mut history = History::new(Rc::clone(&lesson.setup));
         for event in &run.events[..events_before(run, self.part, self.item)] {
             history.act(event).expect("the lesson has been played");

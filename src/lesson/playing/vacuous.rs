@@ -1,11 +1,11 @@
 //! Finds expectations that cannot fail: `no` with a message that is never sent, and `cannot` with an event that does not exist.
 
-use crate::lesson::script::expect::Wish;
+use crate::lesson::script::expect::Condition;
 use crate::lesson::script::line::Order;
 use crate::lesson::script::names::normalized;
 use crate::lesson::script::pattern::Pattern;
 use crate::lesson::source::Place;
-use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Run};
+use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, LessonRun};
 use crate::protocol::{Act, MessageKind, Role, Setup, Value};
 use crate::sim::{Event, NotEnabled, Packet, World};
 use crate::text::{Notation, in_english};
@@ -14,15 +14,15 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Returns a failure for each such expectation.
-pub(super) fn check(lesson: &Lesson, run: &Run) -> Vec<LessonError> {
+pub(super) fn check(lesson: &Lesson, run: &LessonRun) -> Vec<LessonError> {
     let notation = Notation { setup: &lesson.setup, terms: lesson.terms };
     let traffic = LazyCell::new(|| in_english(|| Traffic::of(lesson, run, &notation)));
     let start = LazyCell::new(|| World::new(Rc::clone(&lesson.setup)));
-    let objection = |expectation: &Expectation| match &expectation.wish {
-        Wish::Absent(patterns) => {
+    let objection = |expectation: &Expectation| match &expectation.condition {
+        Condition::Absent(patterns) => {
             patterns.iter().find_map(|pattern| traffic.objection(&notation, pattern, expectation.place))
         }
-        Wish::Refused(commands) if !commands.iter().all(|command| exists(&start, command)) => {
+        Condition::Refused(commands) if !commands.iter().all(|command| exists(&start, command)) => {
             let event = expectation.text.split_once(':').unwrap_or_default().1.trim();
             Some(expectation.place.error(
                 "lesson-never-event",
@@ -59,8 +59,8 @@ fn expectations(item: &Item) -> Vec<&Expectation> {
 
 /// Returns the facts after `possible` or `impossible`, or else the expectation itself.
 fn facts(expectation: &Expectation) -> &[Expectation] {
-    match &expectation.wish {
-        Wish::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
+    match &expectation.condition {
+        Condition::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
         _ => std::slice::from_ref(expectation),
     }
 }
@@ -106,7 +106,7 @@ struct Traffic {
 }
 
 impl Traffic {
-    fn of(lesson: &Lesson, run: &Run, notation: &Notation<'_>) -> Self {
+    fn of(lesson: &Lesson, run: &LessonRun, notation: &Notation<'_>) -> Self {
         let setup = &lesson.setup;
         let mut traffic = Traffic::default();
         traffic.contents.extend(setup.cluster().values().iter().map(|value| normalized(value.as_str())));

@@ -25,13 +25,13 @@ pub enum ClockCommand {
 #[derive(Clone, Debug)]
 pub struct Until {
     pub(super) text: String,
-    pub(super) condition: Rc<dyn Condition>,
+    pub(super) condition: Rc<dyn WaitCondition>,
     /// The times that the condition allows.
     pub(super) times: RangeInclusive<Time>,
 }
 
 /// Expectations implement this. They are built on commands, so a command cannot name their type.
-pub(super) trait Condition: Debug {
+pub(super) trait WaitCondition: Debug {
     fn holds(&self, notation: &Notation<'_>, world: &World, steps: &[Step]) -> bool;
 
     /// Describes what holds instead.

@@ -5,7 +5,7 @@ use super::command::{Appointment, Command};
 use super::expect::claim::facts::expects_to_lead;
 use super::expect::claim::protocols::{Proofs, proofs};
 use super::line::Order;
-use crate::lesson::{Claim, Expectation, Item, Lesson, LessonError, Wish};
+use crate::lesson::{Claim, Condition, Expectation, Item, Lesson, LessonError};
 use crate::sim::{Event, Time, Timing, Waiting, World};
 use crate::text::Notation;
 
@@ -95,7 +95,7 @@ impl Command {
 /// so an earlier reading must not rescue one.
 pub(in crate::lesson) fn is_election_claim(lesson: &Lesson, failure: &LessonError) -> bool {
     let is_it = |fact: &Expectation| {
-        let Wish::Claim(Claim::Possible(facts, _)) = &fact.wish else { return false };
+        let Condition::Claim(Claim::Possible(facts, _)) = &fact.condition else { return false };
         fact.place.line == failure.line && lesson.setup.nodes().any(|node| expects_to_lead(facts, node))
     };
     proofs(&lesson.setup).is_some_and(Proofs::restricts_elections)

@@ -26,14 +26,14 @@ pub struct Expectation {
     /// The position in the source.
     pub place: Place,
     /// The parsed condition.
-    pub wish: Wish,
+    pub condition: Condition,
 }
 
 /// A condition that a lesson can expect.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum Condition {
     /// The node's fields have these values.
-    Fields(NodeId, Vec<FieldWish>),
+    Fields(NodeId, Vec<FieldCondition>),
     /// The node is up (`true`) or down (`false`).
     IsUp(NodeId, bool),
     /// Exactly these values have been chosen so far.
@@ -60,7 +60,7 @@ pub enum Wish {
 
 /// The expected value of one field of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FieldWish {
+pub struct FieldCondition {
     /// The position in the source.
     pub place: Place,
     /// The field to check.
@@ -81,11 +81,11 @@ pub(in crate::lesson) struct Evidence<'a> {
 
 impl Expectation {
     fn applies_to(&self, setup: &Setup) -> bool {
-        match &self.wish {
-            Wish::Property(property, _) => property.applies_to(setup),
-            Wish::Chosen(_) => setup.quorums().is_some(),
-            Wish::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
-            Wish::Leaders(_) => Property::OneLeader.applies_to(setup),
+        match &self.condition {
+            Condition::Property(property, _) => property.applies_to(setup),
+            Condition::Chosen(_) => setup.quorums().is_some(),
+            Condition::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
+            Condition::Leaders(_) => Property::OneLeader.applies_to(setup),
             _ => true,
         }
     }
@@ -95,10 +95,10 @@ impl Expectation {
     pub(in crate::lesson) fn was_unchecked(&self, setup: &Setup) -> bool {
         !self.applies_to(setup)
             // Version 1 ignored a proposer's belief that a value is chosen.
-            || (self.wish == Wish::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
+            || (self.condition == Condition::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
             // Version 1 did not let a proposer without a value prepare, or a server announce a result.
-            || (matches!(self.wish, Wish::Refused(_)) && matches!(setup, Setup::Synod(_)))
-            || (self.wish == Wish::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
+            || (matches!(self.condition, Condition::Refused(_)) && matches!(setup, Setup::Synod(_)))
+            || (self.condition == Condition::Chosen(Set::default()) && !setup.cluster().speaks_of_choices())
     }
 
     /// Whether the expectation holds.
@@ -108,12 +108,12 @@ impl Expectation {
 
     /// Whether the checker can neither confirm nor refute the expectation.
     pub(in crate::lesson) fn is_undecided(&self, evidence: &Evidence<'_>) -> bool {
-        match &self.wish {
-            Wish::Property(property, _) => {
+        match &self.condition {
+            Condition::Property(property, _) => {
                 let verdict = judge(*property, evidence.world);
                 !verdict.holds() && !verdict.is_violated()
             }
-            Wish::Claim(claim) => claim.is_undecided(evidence),
+            Condition::Claim(claim) => claim.is_undecided(evidence),
             _ => false,
         }
     }
@@ -125,16 +125,18 @@ impl Expectation {
             // The text may name one value that is quoted or contains commas.
             !values.iter().any(|listed| listed.trim_matches('"') == value) && !value.contains(',')
         };
-        match &self.wish {
-            Wish::Chosen(values) => world.ledger().all_chosen().any(|proposal| is_unlisted(values, proposal)),
-            Wish::Claim(Claim::ChosenIn(slot, values)) => world
+        match &self.condition {
+            Condition::Chosen(values) => {
+                world.ledger().all_chosen().any(|proposal| is_unlisted(values, proposal))
+            }
+            Condition::Claim(Claim::ChosenIn(slot, values)) => world
                 .ledger()
                 .slots
                 .page(*slot)
                 .is_some_and(|page| page.chosen.iter().any(|proposal| is_unlisted(values, proposal))),
-            Wish::Claim(Claim::Messages(count)) => world.costs().messages > *count,
-            Wish::Claim(Claim::Clock(claim)) => claim.is_past(world),
-            Wish::Property(property, true) => {
+            Condition::Claim(Claim::Messages(count)) => world.costs().messages > *count,
+            Condition::Claim(Claim::Clock(claim)) => claim.is_past(world),
+            Condition::Property(property, true) => {
                 property.is_permanent() && judge(*property, world).is_violated()
             }
             _ => false,
@@ -143,8 +145,8 @@ impl Expectation {
 
     /// Returns a warning if `impossible` names a value that does not occur in the run, as a misspelt one would.
     pub(in crate::lesson) fn unknown_value(&self, world: &World) -> Option<LessonError> {
-        match &self.wish {
-            Wish::Claim(claim) => {
+        match &self.condition {
+            Condition::Claim(claim) => {
                 let value = claim.unknown_value(world)?;
                 Some(self.place.error("lesson-unknown-value", &[("text", value.into())]))
             }
@@ -180,30 +182,30 @@ impl Evidence<'_> {
     fn mismatch(&self, expectation: &Expectation) -> Option<(Place, String)> {
         let world = self.world;
         let in_flight = || list_in_flight(&self.notation, world);
-        let found = match &expectation.wish {
-            Wish::Fields(node, expected) => return self.fields(*node, expected),
-            Wish::IsUp(node, is_up) => (world.is_down(*node) == *is_up).then(|| {
+        let found = match &expectation.condition {
+            Condition::Fields(node, expected) => return self.fields(*node, expected),
+            Condition::IsUp(node, is_up) => (world.is_down(*node) == *is_up).then(|| {
                 let key = if *is_up { "lesson-is-down" } else { "lesson-is-up" };
                 say(key, &[("node", world.setup().name(*node).into())])
             }),
-            Wish::Chosen(values) => self.chosen(values, &expectation.text),
-            Wish::InFlight(count) => (world.in_flight().len() != *count).then(|| {
+            Condition::Chosen(values) => self.chosen(values, &expectation.text),
+            Condition::InFlight(count) => (world.in_flight().len() != *count).then(|| {
                 let count = saturating_u32(world.in_flight().len());
                 say("lesson-count-in-flight", &[("count", count.into()), ("list", in_flight().into())])
             }),
-            Wish::Present(patterns) => {
+            Condition::Present(patterns) => {
                 let are_present =
                     patterns.iter().all(|pattern| pattern.find_in(&self.notation, world).len() == 1);
                 (!are_present).then(in_flight)
             }
-            Wish::Absent(patterns) => {
+            Condition::Absent(patterns) => {
                 let is_present =
                     patterns.iter().any(|pattern| !pattern.find_in(&self.notation, world).is_empty());
                 is_present.then(in_flight)
             }
-            Wish::Leaders(nodes) => self.leaders(*nodes),
-            Wish::Rule(key, node) => self.rule(key, *node),
-            Wish::Property(property, holds) => {
+            Condition::Leaders(nodes) => self.leaders(*nodes),
+            Condition::Rule(key, node) => self.rule(key, *node),
+            Condition::Property(property, holds) => {
                 let key = match judge(*property, world) {
                     verdict if verdict.holds() => (!holds).then_some("lesson-holds"),
                     verdict if verdict.is_violated() => holds.then_some("lesson-is-broken"),
@@ -211,15 +213,15 @@ impl Evidence<'_> {
                 };
                 key.map(|key| say(key, &[("property", property.key().into())]))
             }
-            Wish::Reachable(states, expected) => states.contradiction(*expected),
-            Wish::Refused(commands) => self.allows(commands),
-            Wish::Claim(claim) => claim.contradiction(self),
+            Condition::Reachable(states, expected) => states.contradiction(*expected),
+            Condition::Refused(commands) => self.allows(commands),
+            Condition::Claim(claim) => claim.contradiction(self),
         };
         found.map(|found| (expectation.place, found))
     }
 
     /// Returns the position of the first mismatched field, and the actual values of all mismatched fields.
-    fn fields(&self, node: NodeId, expectations: &[FieldWish]) -> Option<(Place, String)> {
+    fn fields(&self, node: NodeId, expectations: &[FieldCondition]) -> Option<(Place, String)> {
         let fields = self.world.fields(node);
         // Standard terms also allow ballots written round.server, and all terms allow a state written with σ.
         let dotted = (self.notation.terms == Terms::Standard).then_some(Terms::Krishnamurthy);
@@ -246,11 +248,11 @@ impl Evidence<'_> {
                     || (means_none(&found) && means_none(text))
             })
         };
-        let differs = |expected: &&FieldWish| {
+        let differs = |expected: &&FieldCondition| {
             let is_match = |field: &Field| field.key == expected.key && has_value(field, &expected.text);
             !fields.iter().any(is_match)
         };
-        let wrong: Vec<&FieldWish> = expectations.iter().filter(differs).collect();
+        let wrong: Vec<&FieldCondition> = expectations.iter().filter(differs).collect();
         let place = wrong.first()?.place;
         let actual = fields.iter().filter(|field| wrong.iter().any(|expected| expected.key == field.key));
         let found: Vec<String> = actual.map(|field| in_english(|| self.notation.field(field))).collect();
@@ -331,24 +333,28 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
     let is_node = notation.setup.node_named(first.text.trim_end_matches(':')).is_some();
     let keyword = if is_node { first.text.to_owned() } else { first.text.to_lowercase() };
     if let Some(claim) = claim::parse(notation, text).filter(|_| !is_node) {
-        return Ok(Expectation { text: text.text.to_owned(), place: text.place, wish: Wish::Claim(claim?) });
+        return Ok(Expectation {
+            text: text.text.to_owned(),
+            place: text.place,
+            condition: Condition::Claim(claim?),
+        });
     }
-    let wish = match keyword.as_str() {
+    let condition = match keyword.as_str() {
         "reachable:" | "unreachable:" | "reachable" | "unreachable" if !is_node => {
-            Wish::Reachable(given::parse(notation, rest.place, [rest])?, keyword.starts_with('r'))
+            Condition::Reachable(given::parse(notation, rest.place, [rest])?, keyword.starts_with('r'))
         }
         "chosen" => chosen(rest)?,
         "in" => in_flight(notation, rest)?,
-        "no" => Wish::Absent(pattern::parse(notation, rest)?),
+        "no" => Condition::Absent(pattern::parse(notation, rest)?),
         "rule" => rule(notation, rest)?,
         "leaders" => leaders(notation, rest)?,
-        "cannot:" => Wish::Refused(syntax::commands(notation, rest)?),
+        "cannot:" => Condition::Refused(syntax::commands(notation, rest)?),
         name => match Property::named(name) {
             Some(property) => verdict(property, rest)?,
             None => node_state(notation, text)?,
         },
     };
-    Ok(Expectation { text: text.text.to_owned(), place: text.place, wish })
+    Ok(Expectation { text: text.text.to_owned(), place: text.place, condition })
 }
 
 /// Returns the text after `=` or `==`.
@@ -356,36 +362,36 @@ fn after_equals(text: Span<'_>) -> Option<Span<'_>> {
     text.strip_prefix("==").or_else(|| text.strip_prefix("="))
 }
 
-fn chosen(text: Span<'_>) -> Result<Wish, LessonError> {
+fn chosen(text: Span<'_>) -> Result<Condition, LessonError> {
     let values = after_equals(text)
         .filter(|values| !values.text.is_empty())
         .ok_or_else(|| text.quoting_error("lesson-bad-chosen"))?;
     if values.text == "none" {
-        return Ok(Wish::Chosen(Set::default()));
+        return Ok(Condition::Chosen(Set::default()));
     }
     let values = values.split(',').into_iter().map(|value| normalized(value.text));
-    Ok(Wish::Chosen(values.collect()))
+    Ok(Condition::Chosen(values.collect()))
 }
 
-fn leaders(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+fn leaders(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, LessonError> {
     let nodes = after_equals(text)
         .filter(|nodes| !nodes.text.is_empty())
         .ok_or_else(|| text.quoting_error("lesson-bad-leaders"))?;
     if nodes.text == "none" || (means_none(nodes.text) && notation.setup.node_named(nodes.text).is_none()) {
-        return Ok(Wish::Leaders(NodeSet::default()));
+        return Ok(Condition::Leaders(NodeSet::default()));
     }
-    Ok(Wish::Leaders(pattern::nodes(notation, nodes)?.into_iter().collect()))
+    Ok(Condition::Leaders(pattern::nodes(notation, nodes)?.into_iter().collect()))
 }
 
-fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, LessonError> {
     let what = text.strip_prefix("flight:").ok_or_else(|| text.quoting_error("lesson-bad-in-flight"))?;
     if let Ok(count) = what.text.parse() {
-        return Ok(Wish::InFlight(count));
+        return Ok(Condition::InFlight(count));
     }
-    Ok(Wish::Present(pattern::parse(notation, what)?))
+    Ok(Condition::Present(pattern::parse(notation, what)?))
 }
 
-fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, LessonError> {
     let (key, place) = text.word();
     let rule = key.text.to_lowercase();
     if !crate::text::has(&format!("rule-{rule}")) {
@@ -395,31 +401,31 @@ fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
     if !at.is("at") {
         return Err(at.quoting_error("lesson-bad-rule"));
     }
-    Ok(Wish::Rule(rule, pattern::node(notation, name)?))
+    Ok(Condition::Rule(rule, pattern::node(notation, name)?))
 }
 
-fn verdict(property: Property, text: Span<'_>) -> Result<Wish, LessonError> {
+fn verdict(property: Property, text: Span<'_>) -> Result<Condition, LessonError> {
     match synonyms::keyword(text).as_str() {
-        "holds" => Ok(Wish::Property(property, true)),
-        "broken" => Ok(Wish::Property(property, false)),
+        "holds" => Ok(Condition::Property(property, true)),
+        "broken" => Ok(Condition::Property(property, false)),
         _ => Err(text.quoting_error("lesson-bad-verdict")),
     }
 }
 
-fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Wish, LessonError> {
+fn node_state(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, LessonError> {
     let (name, state) =
         text.split_once(":").ok_or_else(|| text.quoting_error("lesson-unknown-expectation"))?;
     let node = pattern::node(notation, name)?;
     match state.text.to_lowercase().as_str() {
-        "up" => return Ok(Wish::IsUp(node, true)),
-        "down" | "crashed" => return Ok(Wish::IsUp(node, false)),
+        "up" => return Ok(Condition::IsUp(node, true)),
+        "down" | "crashed" => return Ok(Condition::IsUp(node, false)),
         _ => {}
     }
     // With a single field, a comma belongs to the value.
     let is_single = state.text.replace("==", "=").matches('=').count() == 1;
     let fields = if is_single { vec![state] } else { state.split(',') }.into_iter();
     let fields = fields.map(|field| field_expectation(notation, node, field));
-    Ok(Wish::Fields(node, fields.collect::<Result<_, _>>()?))
+    Ok(Condition::Fields(node, fields.collect::<Result<_, _>>()?))
 }
 
 /// Whether a text lists a collection as the inspector does, with commas or spaces for its line breaks.
@@ -432,9 +438,9 @@ fn field_expectation(
     notation: &Notation<'_>,
     node: NodeId,
     text: Span<'_>,
-) -> Result<FieldWish, LessonError> {
+) -> Result<FieldCondition, LessonError> {
     let (name, value) = text.split_once("=").ok_or_else(|| text.quoting_error("lesson-bad-field"))?;
     let key = field_key(notation, node, name)?;
     let value = value.strip_prefix("=").unwrap_or(value);
-    Ok(FieldWish { place: text.place, key, text: value.text.to_owned() })
+    Ok(FieldCondition { place: text.place, key, text: value.text.to_owned() })
 }

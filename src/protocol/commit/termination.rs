@@ -20,13 +20,13 @@ use crate::protocol::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Terminating {
     pub(super) node: Node,
-    stage: Stage,
+    stage: Phase,
     /// The nodes that a backup may have replaced since this node reported READY.
     doubted: NodeSet,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Stage {
+enum Phase {
     Idle,
     /// The first poll, which finds the operational nodes.
     Electing(Poll),
@@ -46,15 +46,15 @@ struct Poll {
 
 impl Terminating {
     pub(super) fn wrap(node: Node) -> Node {
-        Node::Terminating(Box::new(Terminating { node, stage: Stage::Idle, doubted: NodeSet::default() }))
+        Node::Terminating(Box::new(Terminating { node, stage: Phase::Idle, doubted: NodeSet::default() }))
     }
 
     /// The nodes that would be presumed crashed on a timeout.
     pub(super) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
         let site = self.node.site();
         match (self.stage, &self.node) {
-            (Stage::Electing(poll) | Stage::Collecting(poll), _) => poll.silent,
-            (Stage::PreCommitting(waiting), _) => waiting,
+            (Phase::Electing(poll) | Phase::Collecting(poll), _) => poll.silent,
+            (Phase::PreCommitting(waiting), _) => waiting,
             _ if site.is_recovering || matches!(site.state, NodeState::Init | NodeState::Wait) => {
                 NodeSet::default()
             }
@@ -69,18 +69,18 @@ impl Terminating {
     pub(super) fn on_timeout(&mut self, ctx: Context<'_>, out: &mut Out) {
         let site = self.node.site_mut();
         match self.stage {
-            Stage::Electing(poll) => self.elect(ctx, poll, out),
-            Stage::Collecting(poll) => self.terminate(ctx, poll, out),
-            Stage::PreCommitting(_) => self.decide(ctx, Outcome::Commit, Rule::BackupCommits {}, out),
-            Stage::Idle
+            Phase::Electing(poll) => self.elect(ctx, poll, out),
+            Phase::Collecting(poll) => self.terminate(ctx, poll, out),
+            Phase::PreCommitting(_) => self.decide(ctx, Outcome::Commit, Rule::BackupCommits {}, out),
+            Phase::Idle
                 if ctx.me == Config::COORDINATOR || site.is_recovering || site.state == NodeState::Init =>
             {
                 self.node.on_timer(ctx, Timer::Timeout, out);
             }
-            Stage::Idle => {
+            Phase::Idle => {
                 out.rule(Rule::PollStates {});
                 site.ask(ctx, out);
-                self.stage = Stage::Electing(Poll::of(ctx.config.others(ctx.me).collect()));
+                self.stage = Phase::Electing(Poll::of(ctx.config.others(ctx.me).collect()));
             }
         }
     }
@@ -106,7 +106,7 @@ impl Terminating {
             (Message::State(state), _) if state.outcome().is_none() && site.is_recovering => {
                 out.rule(Rule::AwaitBackup { from });
             }
-            (Message::State(state), Stage::Electing(_) | Stage::Collecting(_))
+            (Message::State(state), Phase::Electing(_) | Phase::Collecting(_))
                 if state.outcome().is_none() =>
             {
                 self.node.site_mut().on_state(ctx, from, state, out);
@@ -117,7 +117,7 @@ impl Terminating {
                 out.rule(Rule::RepeatPreCommit { from });
                 out.send(from, Message::PreCommit);
             }
-            (Message::Ack, Stage::PreCommitting(mut waiting)) => {
+            (Message::Ack, Phase::PreCommitting(mut waiting)) => {
                 waiting.remove(from);
                 out.rule(Rule::BackupCountsAck { from });
                 self.await_acks(ctx, waiting, out);
@@ -126,19 +126,19 @@ impl Terminating {
             _ => self.node.on_message(ctx, from, &message, out),
         }
         if self.node.site().outcome().is_some() {
-            (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
+            (self.stage, self.doubted) = (Phase::Idle, NodeSet::default());
         }
     }
 
     /// Polls are volatile, because a restarted node takes no part in Skeen's termination protocol.
     pub(super) fn on_crash(&mut self, ctx: Context<'_>) {
         self.node.on_crash(ctx);
-        (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
+        (self.stage, self.doubted) = (Phase::Idle, NodeSet::default());
     }
 
     /// Whether this node has sent a pre-commit that `from` has not acknowledged.
     fn awaits_ack(&self, ctx: Context<'_>, from: NodeId) -> bool {
-        let is_coordinating = ctx.me == Config::COORDINATOR || matches!(self.stage, Stage::PreCommitting(_));
+        let is_coordinating = ctx.me == Config::COORDINATOR || matches!(self.stage, Phase::PreCommitting(_));
         is_coordinating
             && self.node.site().state == NodeState::PreCommit
             && self.awaited(ctx.config, ctx.me).contains(from)
@@ -180,13 +180,13 @@ impl Terminating {
     /// Counts an answer to the current poll. A node that has restarted reports no state.
     fn count(&mut self, ctx: Context<'_>, from: NodeId, state: Option<NodeState>, out: &mut Out) {
         match &mut self.stage {
-            Stage::Electing(poll) => {
+            Phase::Electing(poll) => {
                 if let Some(poll) = poll.count(from, state) {
                     self.elect(ctx, poll, out);
                 }
             }
             // Any other answer belongs to an earlier poll, and its sender has crashed.
-            Stage::Collecting(poll) if poll.silent.contains(from) => {
+            Phase::Collecting(poll) if poll.silent.contains(from) => {
                 if let Some(poll) = poll.count(from, state) {
                     self.terminate(ctx, poll, out);
                 }
@@ -202,11 +202,11 @@ impl Terminating {
         if let Some(from) = poll.operational.iter().find(|&node| node < ctx.me) {
             out.rule(Rule::AwaitBackup { from });
             out.set_timer(Timer::Timeout);
-            self.stage = Stage::Idle;
+            self.stage = Phase::Idle;
         } else if needs_reports && !ctx.config.trusts_stale_reports() {
             out.rule(Rule::PollAfresh {});
             site.ask_only(poll.operational.iter(), out);
-            self.stage = Stage::Collecting(Poll::of(poll.operational));
+            self.stage = Phase::Collecting(Poll::of(poll.operational));
         } else {
             self.terminate(ctx, poll, out);
         }
@@ -229,7 +229,7 @@ impl Terminating {
     }
 
     fn await_acks(&mut self, ctx: Context<'_>, waiting: NodeSet, out: &mut Out) {
-        self.stage = Stage::PreCommitting(waiting);
+        self.stage = Phase::PreCommitting(waiting);
         if waiting.is_empty() {
             self.decide(ctx, Outcome::Commit, Rule::BackupCommits {}, out);
         }
@@ -239,7 +239,7 @@ impl Terminating {
     fn decide(&mut self, ctx: Context<'_>, outcome: Outcome, rule: Rule, out: &mut Out) {
         out.rule(rule);
         self.node.site_mut().decide(outcome, out);
-        (self.stage, self.doubted) = (Stage::Idle, NodeSet::default());
+        (self.stage, self.doubted) = (Phase::Idle, NodeSet::default());
         // The coordinator announces its decision in a local action.
         if ctx.me != Config::COORDINATOR {
             out.broadcast(

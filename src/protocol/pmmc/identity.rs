@@ -74,8 +74,6 @@ impl Replica {
     }
 }
 
-/// The released `Replica` has no counter, so a command number may be reused after a crash.
-
 #[cfg(test)]
 mod tests {
     use super::is_name;

@@ -1,6 +1,6 @@
 //! The cluster that runs a script, and its textual settings.
 
-use super::{Program, Stage, limits};
+use super::{LabStage, Program, limits};
 use crate::protocol::{
     Act, Ballot, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role,
     SettingError, Value,
@@ -58,14 +58,14 @@ impl Config {
     pub const STAGE: &str = "stage";
 
     /// Creates a cluster of two proposers and three acceptors. Code with errors is allowed; its nodes report them.
-    pub fn new(source: &str, stage: Stage) -> Self {
+    pub fn new(source: &str, stage: LabStage) -> Self {
         let size = Size { proposers: 2, acceptors: 3 };
         Config { program: Rc::new(Program::new(source, stage)), size, values: VALUES.map(Value::new) }
     }
 
     /// The default cluster, which runs the reference solution, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
-        (key == Self::KEY).then(|| Config::new(&Stage::Whole.solution(), Stage::Whole))
+        (key == Self::KEY).then(|| Config::new(&LabStage::Whole.solution(), LabStage::Whole))
     }
 
     /// The code that the nodes run.

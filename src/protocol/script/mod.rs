@@ -30,7 +30,7 @@ pub use message::Message;
 pub use node::{Node, Variable};
 pub use program::Program;
 pub use rule::Rule;
-pub use stage::Stage;
+pub use stage::LabStage;
 
 /// The limits on a student's code. They are the same in every build.
 pub mod limits {

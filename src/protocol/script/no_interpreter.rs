@@ -2,13 +2,13 @@
 //! No script compiles.
 
 use super::call::{Call, Reaction};
-use super::{Cause, LostChange, Misspelling, ScriptError, Stage};
+use super::{Cause, LabStage, LostChange, Misspelling, ScriptError};
 use std::collections::BTreeSet;
 
 pub(super) enum Script {}
 
 impl Script {
-    pub fn compile(_: &str, _: Stage) -> Result<Self, ScriptError> {
+    pub fn compile(_: &str, _: LabStage) -> Result<Self, ScriptError> {
         Err(ScriptError::at(None, Cause::Other("scripts need the Cargo feature `full`".to_owned())))
     }
 
@@ -24,7 +24,7 @@ impl Script {
         match *self {}
     }
 
-    pub fn write_only_fields(&self, _: Stage) -> BTreeSet<String> {
+    pub fn write_only_fields(&self, _: LabStage) -> BTreeSet<String> {
         match *self {}
     }
 

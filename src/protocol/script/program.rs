@@ -3,7 +3,7 @@
 use super::call::{Call, Reaction, State, fingerprint};
 use super::interpreter::Script;
 use super::node::DISK;
-use super::{Cause, Data, LostChange, Misspelling, ScriptError, Stage, limits, remote};
+use super::{Cause, Data, LabStage, LostChange, Misspelling, ScriptError, limits, remote};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -18,7 +18,7 @@ const CALL_COST: usize = 10;
 /// The code of a stage. Two programs are equal if their sources and stages are.
 pub struct Program {
     source: String,
-    stage: Stage,
+    stage: LabStage,
     script: OnceCell<Result<Script, ScriptError>>,
     cache: RefCell<Cache>,
     /// The fields that are cleared after every step.
@@ -43,7 +43,7 @@ struct Cache {
 }
 
 impl Program {
-    pub(super) fn new(source: &str, stage: Stage) -> Self {
+    pub(super) fn new(source: &str, stage: LabStage) -> Self {
         Program {
             source: source.replace("\r\n", "\n").replace('\r', "\n"),
             stage,
@@ -60,7 +60,7 @@ impl Program {
     }
 
     /// The stage, which supplies the missing handlers.
-    pub fn stage(&self) -> Stage {
+    pub fn stage(&self) -> LabStage {
         self.stage
     }
 

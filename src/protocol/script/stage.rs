@@ -25,7 +25,7 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 #[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[serde(rename_all = "kebab-case")]
-pub enum Stage {
+pub enum LabStage {
     /// Write `on_prepare`.
     Promise,
     /// Write `on_accept`.
@@ -41,9 +41,9 @@ pub enum Stage {
     Whole,
 }
 
-impl Stage {
+impl LabStage {
     /// Returns the stages in order.
-    pub fn all() -> impl Iterator<Item = Stage> {
+    pub fn all() -> impl Iterator<Item = LabStage> {
         Self::VARIANTS.iter().copied()
     }
 
@@ -58,7 +58,7 @@ impl Stage {
     }
 
     /// The stage after this one, if any.
-    pub fn next(self) -> Option<Stage> {
+    pub fn next(self) -> Option<LabStage> {
         Self::all().find(|stage| *stage > self)
     }
 
@@ -67,23 +67,23 @@ impl Stage {
         let is_proposers = handler.role() == Role::Proposer;
         match self {
             _ if handler.is_optional() => true,
-            Stage::Promise => is_proposers || handler == Handler::OnAccept,
-            Stage::Accept | Stage::Crash => is_proposers,
-            Stage::Choose => !is_proposers || handler == Handler::OnAccepted,
-            Stage::Decide => !is_proposers,
-            Stage::Whole => false,
+            LabStage::Promise => is_proposers || handler == Handler::OnAccept,
+            LabStage::Accept | LabStage::Crash => is_proposers,
+            LabStage::Choose => !is_proposers || handler == Handler::OnAccepted,
+            LabStage::Decide => !is_proposers,
+            LabStage::Whole => false,
         }
     }
 
     /// The code that the stage starts with.
     pub fn starting_code(self) -> &'static str {
         match self {
-            Stage::Promise => include_str!("../../../static/lab/promise.rhai"),
-            Stage::Accept => include_str!("../../../static/lab/accept.rhai"),
-            Stage::Choose => include_str!("../../../static/lab/choose.rhai"),
-            Stage::Decide => include_str!("../../../static/lab/decide.rhai"),
-            Stage::Crash => include_str!("../../../static/lab/crash.rhai"),
-            Stage::Whole => "",
+            LabStage::Promise => include_str!("../../../static/lab/promise.rhai"),
+            LabStage::Accept => include_str!("../../../static/lab/accept.rhai"),
+            LabStage::Choose => include_str!("../../../static/lab/choose.rhai"),
+            LabStage::Decide => include_str!("../../../static/lab/decide.rhai"),
+            LabStage::Crash => include_str!("../../../static/lab/crash.rhai"),
+            LabStage::Whole => "",
         }
     }
 

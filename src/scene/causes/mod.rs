@@ -1,7 +1,7 @@
 //! The causes of a step: the few earlier steps that explain it, such as the vote behind an adopted value.
 //!
 //! Handlers report ballots, slots and senders. `record` finds the steps that those name, and the other files follow them
-//! back. The board keeps the causes in view, and *Why?* traces them to their origin.
+//! back. The diagram keeps the causes in view, and *Why?* traces them to their origin.
 
 mod fault;
 mod record;

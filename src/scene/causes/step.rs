@@ -4,7 +4,7 @@ use super::Tracer;
 use super::record::{reports_of, value_of};
 use crate::protocol::{Ballot, Bug, MessageKind, NodeId, NodeSet, Role, Value};
 use crate::scene::View;
-use crate::scene::narration::spoken;
+use crate::scene::narration::description;
 use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::scene::stage::refusals::{Ground, ground};
 use crate::scene::summary::names;
@@ -79,7 +79,7 @@ impl<'a> Tracer<'a> {
         match refusal.or_else(main).or(taken.rules.last()) {
             Some((node, rule)) => self.say_with(|notation| notation.rule(*node, rule)),
             None => self.say_with(|notation| {
-                spoken(&View::at(history, history.line()[step], notation.terms))
+                description(&View::at(history, history.line()[step], notation.terms))
                     .trim_end_matches('.')
                     .to_owned()
             }),

@@ -4,5 +4,4 @@ pub(crate) mod prediction;
 pub(crate) mod round_bar;
 pub(crate) mod rounds;
 pub(crate) mod timeline;
-#[cfg(feature = "ui")]
 pub(crate) mod timing;

@@ -28,7 +28,6 @@ pub(crate) struct Chart<'a> {
 
 /// A run on one of the curves.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[cfg(feature = "ui")]
 pub(crate) struct ChartPoint {
     /// The index of the curve's timing.
     pub timing: usize,
@@ -87,7 +86,6 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns the run whose part of a curve is nearest to a point.
-    #[cfg(feature = "ui")]
     pub fn nearest(&self, pointer: Point) -> Option<ChartPoint> {
         let points = self.results.iter().enumerate().flat_map(|(timing, distribution)| {
             distribution.samples().map(move |sample| ChartPoint {

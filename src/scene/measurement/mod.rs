@@ -3,7 +3,6 @@
 mod chart;
 
 pub(crate) use chart::Chart;
-#[cfg(feature = "ui")]
 pub(crate) use chart::ChartPoint;
 
 use crate::protocol::{Role, Setup};

@@ -177,7 +177,7 @@ pub fn next_action(view: &View<'_>, node: NodeId) -> Option<Offer> {
     if view.world.is_down(node) {
         return Some(offer(Verb::Crash, "offer-restart", Event::Restart(node)));
     }
-    let preferred = view.world.node(node).wish(view.setup(), node);
+    let preferred = view.world.node(node).next_action(view.setup(), node);
     let act = view
         .world
         .offered_acts(node)

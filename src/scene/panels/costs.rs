@@ -5,7 +5,6 @@ use crate::scene::protocols::depiction;
 use crate::text::{say, tenths};
 
 /// Whether this protocol shows costs once it has served a request.
-#[cfg(feature = "ui")]
 pub(crate) fn has_costs(view: &View<'_>) -> bool {
     depiction(view.setup()).style().served_key.is_some()
 }

@@ -8,10 +8,10 @@ pub(crate) mod rules;
 pub(crate) mod safety;
 
 use super::fields::{FieldRow, field_rows};
-use super::narration::{lost_text, message_spoken, notice_key, notice_text};
+use super::narration::{describe_message, lost_text, notice_key, notice_text};
 use super::offers::timers::timer_label;
 use super::offers::{Marks, Offer, Target, offers, step_offers};
-use super::{View, spoken};
+use super::{View, description};
 use crate::protocol::{Content, MessageKind, NodeId, Role};
 use crate::sim::{Event, MsgId};
 use crate::text::Label as _;
@@ -43,7 +43,7 @@ pub struct MessageRow {
     /// The sender and receiver, such as "A → B".
     pub route: String,
     /// A full description for screen readers.
-    pub spoken: String,
+    pub description: String,
     /// Whether the message is held.
     pub is_held: bool,
     /// Whether the message is a duplicate.
@@ -86,7 +86,7 @@ pub fn in_flight(view: &View<'_>, marks: Marks) -> InFlight {
             kind: packet.message.kind(),
             label: notation.describe(&packet.message),
             route: format!("{from} → {to}"),
-            spoken: message_spoken(&notation, packet),
+            description: describe_message(&notation, packet),
             is_held: packet.is_held,
             is_copy: packet.copy_of.is_some(),
             offers: {
@@ -221,7 +221,7 @@ pub fn step_panel(view: &View<'_>) -> StepPanel {
             .map(|rule| Reason { rule, source: say("source-notice-lost-across-cut", &[]) });
         reasons.extend(notice.into_iter().chain(rules).chain(lost));
     }
-    StepPanel { sentence: spoken(view), reasons }
+    StepPanel { sentence: description(view), reasons }
 }
 pub(crate) mod algorithm;
 pub(crate) mod sheet;

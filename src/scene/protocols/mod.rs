@@ -93,17 +93,14 @@ pub(crate) trait Depiction {
         None
     }
 
-    #[cfg(feature = "ui")]
     fn rule_card(&self) -> RuleCard {
         PAXOS_RULES
     }
 }
 
 /// The catalogue key of each section of the rules card, with the attributes that hold its rules.
-#[cfg(feature = "ui")]
 pub(crate) type RuleCard = &'static [(&'static str, &'static [&'static str])];
 
-#[cfg(feature = "ui")]
 pub(crate) const PAXOS_RULES: RuleCard = &[
     ("rulecard-proposer", &["prepare", "propose"]),
     ("rulecard-acceptor", &["promise", "accept", "refuse"]),

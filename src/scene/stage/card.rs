@@ -29,7 +29,7 @@ pub struct Card {
     /// The palette index of the value that the node helped choose.
     pub chose: Option<usize>,
     /// The card's content as one sentence, for screen readers.
-    pub spoken: String,
+    pub description: String,
 }
 
 /// A line of a card.
@@ -62,7 +62,7 @@ pub struct ValuePill {
     pub slot: usize,
 }
 
-/// A ballot and a value in the value's colour, as in a vote's box on the board.
+/// A ballot and a value in the value's colour, as in a vote's box on the diagram.
 pub(crate) fn vote_pill(view: &View<'_>, vote: &Proposal) -> ValuePill {
     ValuePill { text: view.notation().proposal(vote), slot: value_slot(view.world, &vote.value) }
 }
@@ -132,15 +132,15 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let is_marked = !view.is_secret && !has_log;
     let chose = choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && is_marked);
     let name = notation.node(node);
-    let state = spoken_state(view, node);
+    let state = describe_state(view, node);
     let is_down = world.is_down(node);
     let mut state = if is_down { say("card-down", &[]) } else { state };
     if chose.is_some() {
         state = format!("{state}. {}", notation.say("card-chose", &[]));
     }
     let role_name = role.label();
-    let spoken = say(
-        "card-spoken",
+    let description = say(
+        "card-description",
         &[("role", role_name.into()), ("name", name.clone().into()), ("state", state.into())],
     );
     Card {
@@ -153,11 +153,11 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
         is_down,
         is_active: false,
         chose: chose.map(|choice| value_slot(world, &choice.proposal.value)),
-        spoken,
+        description,
     }
 }
 
-fn spoken_state(view: &View<'_>, node: NodeId) -> String {
+fn describe_state(view: &View<'_>, node: NodeId) -> String {
     let mut rows = field_rows(&view.notation(), view.world, node);
     if view.is_secret {
         for (row, field) in rows.iter_mut().zip(view.world.fields(node)) {

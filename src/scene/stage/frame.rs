@@ -2,7 +2,7 @@
 
 use super::arrange::Medium;
 use super::place::{Point, Rect};
-use super::route::Route;
+use super::route::Curve;
 use super::style::PHONE_WIDTH;
 use super::tray::Trays;
 use super::{Column, Size, Wire};
@@ -59,7 +59,7 @@ impl Frame {
     }
 
     /// Returns the route of a message. The two directions between a pair of cards lie slightly apart.
-    pub(crate) fn route(&self, from: NodeId, to: NodeId) -> Route {
+    pub(crate) fn route(&self, from: NodeId, to: NodeId) -> Curve {
         if from == to {
             return self.loop_route(from);
         }
@@ -67,7 +67,7 @@ impl Frame {
         let b = self.rects[to.index()];
         let direct = if self.is_ring || is_column(a, b) { self.chord(a, b) } else { self.across(a, b) };
         let stage = Rect { x: 0.0, y: 0.0, width: self.size.width, height: self.size.height };
-        let is_clear = |route: &Route| {
+        let is_clear = |route: &Curve| {
             let mut others = self.rects.iter().filter(|rect| ![a, b].contains(rect));
             !others.any(|rect| route.crosses(rect)) && stage.contains(route.at(0.5))
         };
@@ -77,7 +77,7 @@ impl Frame {
         }
         // A line that is too short for a token bends into the free space beside it.
         let has_room =
-            |route: &Route| [0.5, 0.35, 0.65].iter().any(|&share| self.has_room(route.at(share), TOKEN));
+            |route: &Curve| [0.5, 0.35, 0.65].iter().any(|&share| self.has_room(route.at(share), TOKEN));
         if has_room(&direct) { direct } else { detours().take(4).find(has_room).unwrap_or(direct) }
     }
 
@@ -91,7 +91,7 @@ impl Frame {
 
     /// Routes a message between the facing edges of cards in different columns. The ends fan out towards the other card, so
     /// that arrowheads do not pile up.
-    fn across(&self, a: Rect, b: Rect) -> Route {
+    fn across(&self, a: Rect, b: Rect) -> Curve {
         let rightwards = a.centre().x < b.centre().x;
         let apart = if rightwards { -4.0 } else { 4.0 } * self.unit;
         let edge = |rect: Rect, other: Rect, is_right: bool| {
@@ -99,21 +99,21 @@ impl Frame {
             let fan = (0.1 * (other.centre().y - rect.centre().y) + apart).clamp(-reach, reach);
             Point { x: if is_right { rect.x + rect.width } else { rect.x }, y: rect.centre().y + fan }
         };
-        Route::straight(edge(a, b, rightwards), edge(b, a, !rightwards))
+        Curve::straight(edge(a, b, rightwards), edge(b, a, !rightwards))
     }
 
     /// Routes a message straight from card to card, offset slightly to the left of its direction.
-    fn chord(&self, a: Rect, b: Rect) -> Route {
+    fn chord(&self, a: Rect, b: Rect) -> Curve {
         let from = a.centre();
         let to = b.centre();
         let shifted = |point| beside(point, from, to, 8.0 * self.unit);
         let from = shifted(from);
         let to = shifted(to);
-        Route::straight(edge_towards(a, from, to), edge_towards(b, to, from))
+        Curve::straight(edge_towards(a, from, to), edge_towards(b, to, from))
     }
 
     /// Routes a node's message to itself as a loop on the side of its card that has the most room, preferring the top.
-    fn loop_route(&self, node: NodeId) -> Route {
+    fn loop_route(&self, node: NodeId) -> Curve {
         let rect = self.rects[node.index()];
         let reach = LOOP_REACH * self.unit;
         let Point { x, y } = rect.centre();
@@ -121,7 +121,7 @@ impl Frame {
         let down = 0.25 * rect.height;
         let arc = |from: Point, to: Point, reach: f32| {
             let out = |point| beside(point, from, to, reach);
-            Route { from, via: Some([out(from), out(to)]), to }
+            Curve { from, via: Some([out(from), out(to)]), to }
         };
         let left = rect.x;
         let right = rect.x + rect.width;
@@ -140,12 +140,12 @@ impl Frame {
             (true, true) => [2, 0, 3, 1],
             (true, false) => [1, 0, 3, 2],
         };
-        let is_free = |route: &Route| self.has_room(route.at(0.5), Size { width: 78.0, height: 18.0 });
+        let is_free = |route: &Curve| self.has_room(route.at(0.5), Size { width: 78.0, height: 18.0 });
         let buttons = &self.buttons;
         let is_visible =
-            |route: &Route| !buttons.iter().any(|button| button.contains(route.to) || route.crosses(button));
+            |route: &Curve| !buttons.iter().any(|button| button.contains(route.to) || route.crosses(button));
         let mut loops = order.map(|side| sides[side]).into_iter().filter(is_visible);
-        let on_stage = |route: &Route| (0.0..self.size.width).contains(&route.at(0.5).x);
+        let on_stage = |route: &Curve| (0.0..self.size.width).contains(&route.at(0.5).x);
         let fallback = || sides.into_iter().filter(is_visible).find(on_stage).unwrap_or(sides[0]);
         loops.find(is_free).unwrap_or_else(fallback)
     }
@@ -175,11 +175,11 @@ fn is_column(a: Rect, b: Rect) -> bool {
 }
 
 /// Returns a curve between two cards that bends to the left of its direction, or to the right for a negative offset.
-fn detour(a: Rect, b: Rect, offset: f32) -> Route {
+fn detour(a: Rect, b: Rect, offset: f32) -> Curve {
     let from = a.centre();
     let to = b.centre();
     let via = [0.3, 0.7].map(|share| beside(from.towards(to, share), from, to, offset));
-    Route { from: edge_towards(a, from, via[0]), via: Some(via), to: edge_towards(b, to, via[1]) }
+    Curve { from: edge_towards(a, from, via[0]), via: Some(via), to: edge_towards(b, to, via[1]) }
 }
 
 /// Moves a point to the left of the direction from `from` to `to`.

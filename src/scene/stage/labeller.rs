@@ -5,12 +5,12 @@ use super::emphasis::Prominence;
 use super::frame::Frame;
 use super::label::{Form, Labels};
 use super::place::Point;
-use super::route::Route;
+use super::route::Curve;
 use super::spots::{Draft, Spot, Stop, dot_size};
 use super::tokens::{Token, hue};
 use crate::protocol::Role;
 use crate::scene::View;
-use crate::scene::narration::message_spoken;
+use crate::scene::narration::describe_message;
 use crate::scene::typesetting::Placer;
 use crate::sim::Packet;
 
@@ -49,7 +49,7 @@ pub(super) struct Labeller<'a> {
     is_narrow: bool,
     is_phone: bool,
     /// The routes of all messages. A new label avoids those of the others if it can.
-    pub arrows: Vec<Route>,
+    pub arrows: Vec<Curve>,
     /// The arrowheads, which a label avoids if it has another free spot.
     pub arrowheads: Vec<Point>,
 }
@@ -221,7 +221,7 @@ impl<'a> Labeller<'a> {
             id: packet.id,
             kind: packet.message.kind(),
             label: draft.labels.get(spot.form.unwrap_or(Form::Full)).clone(),
-            spoken: message_spoken(&self.view.notation(), packet),
+            description: describe_message(&self.view.notation(), packet),
             route: if stop == Stop::Short { route.until(spot.share) } else { route },
             at: spot.rect.centre(),
             start: None,

@@ -1,19 +1,13 @@
 //! The place of a menu on the stage.
 
 use super::popover::{Axis, Obstacle, next_to};
-use super::{Point, Rect, Size, StageLayout};
+use super::{Rect, Size, StageLayout};
 use crate::scene::Target;
 
-/// The size of a message's menu on a laptop, and of the spot at which a link is selected, in pixels.
-const USUAL_MENU: Size = Size { width: 320.0, height: 40.0 };
+/// The size of the spot at which a link is selected, in pixels.
 const LINK_SPOT: f32 = 20.0;
 
 impl StageLayout {
-    /// Returns the middle of the upper edge of a target's menu, which lies next to the target.
-    pub fn menu_place(&self, target: Target) -> Option<Point> {
-        self.menu_rect(target, USUAL_MENU).map(|menu| Point { x: menu.centre().x, y: menu.y })
-    }
-
     /// Places a menu of this size next to its target, where it hides the least.
     pub fn menu_rect(&self, target: Target, menu: Size) -> Option<Rect> {
         let in_flight = self.tokens.iter().filter(|token| token.state.is_in_flight());

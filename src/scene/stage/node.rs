@@ -15,7 +15,7 @@ use crate::scene::{Flow, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
 
-const SPOKEN_REPORTS_MAX: usize = 5;
+const DESCRIBED_REPORTS_MAX: usize = 5;
 
 /// A node's card and its position.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,8 +103,8 @@ pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<
         let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
         let mut card = fitter.card(card(view, node), room, is_flat);
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
-        for report in lines(view, fitter, &reports, SPOKEN_REPORTS_MAX, f32::INFINITY) {
-            card.spoken = format!("{}. {}", card.spoken, spoken(&report));
+        for report in lines(view, fitter, &reports, DESCRIBED_REPORTS_MAX, f32::INFINITY) {
+            card.description = format!("{}. {}", card.description, description(&report));
         }
         let limit = spare_lines(rect.height / frame.unit, card.lines.len());
         NodeLayout {
@@ -146,7 +146,7 @@ fn countdown(world: &World, node: NodeId, flow: Flow) -> Option<Countdown> {
     Some(Countdown { now: 100 * left / longest, next: 100 * (left - wait) / longest })
 }
 
-fn spoken(ReportLine { line, wins }: &ReportLine) -> String {
+fn description(ReportLine { line, wins }: &ReportLine) -> String {
     let words = [Some(&line.label), Some(&line.text), line.value.as_ref().map(|value| &value.text)];
     let text =
         words.into_iter().flatten().filter(|word| !word.is_empty()).cloned().collect::<Vec<_>>().join(" ");

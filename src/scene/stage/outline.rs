@@ -1,6 +1,6 @@
 //! A closed line around several cards. It narrows between them, so that it passes their neighbours.
 
-use super::route::Route;
+use super::route::Curve;
 use super::{Point, Rect};
 use crate::scene::drawing::distance;
 
@@ -26,7 +26,7 @@ pub(super) fn outline(cards: &[Rect], margin: f32) -> Vec<Point> {
         let (first, second) = (nearest_centre(from), nearest_centre(to));
         let inwards = |share| from.towards(to, share).towards(first.towards(second, share), WAIST);
         let via = (first != second).then(|| [0.4, 0.6].map(inwards));
-        Route { from, via, to }.points()
+        Curve { from, via, to }.points()
     };
     let mut line: Vec<Point> = hull.windows(2).flat_map(edge).collect();
     line.dedup();

@@ -5,7 +5,7 @@ use crate::scene::drawing::distance;
 
 /// A straight line, or a cubic Bézier curve for a loop or a detour around another card.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Route {
+pub struct Curve {
     /// The start, on the sender's card.
     pub from: Point,
     /// The control points of a curve.
@@ -14,9 +14,9 @@ pub struct Route {
     pub to: Point,
 }
 
-impl Route {
+impl Curve {
     pub(crate) fn straight(from: Point, to: Point) -> Self {
-        Route { from, via: None, to }
+        Curve { from, via: None, to }
     }
 
     /// Returns the point at a fraction of the way.
@@ -29,19 +29,19 @@ impl Route {
 
     /// Returns the part of the route up to a fraction of the way.
     #[must_use]
-    pub fn until(&self, share: f32) -> Route {
+    pub fn until(&self, share: f32) -> Curve {
         let via = self.via.map(|[first, second]| {
             let near = self.from.towards(first, share);
             [near, near.towards(first.towards(second, share), share)]
         });
-        Route { from: self.from, via, to: self.at(share) }
+        Curve { from: self.from, via, to: self.at(share) }
     }
 
     /// Shortens the route until no obstacle covers its arrowhead, if that is possible.
-    pub(super) fn with_head_clear_of(self, obstacles: &[Rect], head_length: f32) -> Route {
+    pub(super) fn with_head_clear_of(self, obstacles: &[Rect], head_length: f32) -> Curve {
         let is_covered =
             |corner: &Point| obstacles.iter().any(|rect| rect.inset(-head_length / 3.0).contains(*corner));
-        let is_clear = |route: &Route| !route.head(head_length).iter().any(is_covered);
+        let is_clear = |route: &Curve| !route.head(head_length).iter().any(is_covered);
         let shorter = (10..50_u8).rev().map(|part| self.until(f32::from(part) / 50.0));
         std::iter::once(self).chain(shorter).find(is_clear).unwrap_or(self)
     }

@@ -88,7 +88,7 @@ impl Pen {
         }
         let part =
             self.add(outline.clone(), if card.is_down { Ink::CardDown } else { Ink::Card(card.owner) });
-        part.title.clone_from(&card.spoken);
+        part.title.clone_from(&card.description);
         if card.chose.is_some() && !card.is_down {
             self.add(outline, Ink::Approval);
         }

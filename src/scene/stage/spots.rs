@@ -4,7 +4,7 @@ use super::Size;
 use super::emphasis::Prominence;
 use super::label::{Form, Labels};
 use super::place::{POSITIONS, Point, Rect};
-use super::route::Route;
+use super::route::Curve;
 use super::tokens::{Token, TokenState};
 use crate::sim::Packet;
 
@@ -51,7 +51,7 @@ pub(super) struct Draft<'a> {
     pub packet: &'a Packet,
     pub state: TokenState,
     pub stop: Stop,
-    pub route: Route,
+    pub route: Curve,
     pub labels: Labels,
     pub prominence: Prominence,
     /// The token on the stage that was shown before this one.
@@ -77,7 +77,7 @@ impl Draft<'_> {
         };
         let last_seen = self.earlier.map_or(self.route.from, |token| token.at);
         let is_ahead = |point| !self.route.is_backwards(last_seen, point);
-        let reached = Route::shares().find(|&share| is_ahead(self.route.at(share))).unwrap_or(1.0);
+        let reached = Curve::shares().find(|&share| is_ahead(self.route.at(share))).unwrap_or(1.0);
         let shares = self.shares(form, reached);
         let mut spots: Vec<Spot> = if self.stop == Stop::AtReceiver {
             // An arrival keeps close to the receiver, and any other token close to its route.
@@ -103,7 +103,7 @@ impl Draft<'_> {
     fn shares(&self, form: Option<Form>, reached: f32) -> Vec<f32> {
         match self.stop {
             Stop::Midway if self.earlier.is_some() => {
-                Route::shares().filter(|&share| share >= reached).step_by(2).collect()
+                Curve::shares().filter(|&share| share >= reached).step_by(2).collect()
             }
             // A duplicate moves on from its original if there is room ahead.
             Stop::Midway if self.packet.copy_of.is_some() => {

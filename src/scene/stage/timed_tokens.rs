@@ -5,7 +5,7 @@ use super::label::Form;
 use super::labeller::Labeller;
 use super::spots::{Draft, Stop};
 use super::tokens::Token;
-use super::{Rect, route::Route};
+use super::{Rect, route::Curve};
 use crate::scene::motion::flow::{Flow, Micros};
 use crate::scene::typesetting::Placer;
 use crate::sim::Timetable;
@@ -68,7 +68,7 @@ fn track(labeller: &Labeller<'_>, cards: &Placer, draft: &Draft<'_>) -> Range<f3
         let size = labeller.label_size(draft, form);
         let is_clear =
             |share: &f32| cards.is_free(Rect::around(draft.route.at(*share), size.width, size.height));
-        Some(Route::shares().find(is_clear)?..Route::shares().rfind(is_clear)?)
+        Some(Curve::shares().find(is_clear)?..Curve::shares().rfind(is_clear)?)
     };
     let mut tracks = [Form::Full, Form::Short, Form::Kind].into_iter().filter_map(clear_part);
     tracks.find(|track| track.end - track.start >= TRACK_MIN).unwrap_or(DOT_TRACK)

@@ -5,7 +5,7 @@ use super::frame::Frame;
 use super::label::{Label, Labels, labels};
 use super::labeller::Labeller;
 use super::place::{Point, Rect};
-use super::route::Route;
+use super::route::Curve;
 use super::spots::{Draft, Stop, dot_size};
 use super::tray::FINGER_TARGET;
 use super::{Recent, Size, rounds};
@@ -35,9 +35,9 @@ pub struct Token {
     /// The text on the token. A dot shows it on hover and focus.
     pub label: Label,
     /// A full description for screen readers: kind, content, sender, receiver and state.
-    pub spoken: String,
+    pub description: String,
     /// The path from the sender to the receiver. A lost message's path ends at its token.
-    pub route: Route,
+    pub route: Curve,
     /// The token's centre.
     pub at: Point,
     /// The start of the token's movement, if the current step moves it.

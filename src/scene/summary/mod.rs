@@ -3,7 +3,7 @@
 mod caption;
 mod weight;
 
-use super::narration::{choice_text, lost_text, notice_key, notice_text, spoken};
+use super::narration::{choice_text, description, lost_text, notice_key, notice_text};
 use super::protocols::depiction;
 use super::{StepGroup, View};
 use crate::protocol::saturating_u32;
@@ -35,7 +35,7 @@ impl Weight {
 
 /// Describes a group of steps that ends at the view's moment.
 pub fn summary(view: &View<'_>, group: &StepGroup<'_>) -> String {
-    if group.end() - group.start() <= 1 { spoken(view) } else { joined(&sentences(view, group)) }
+    if group.end() - group.start() <= 1 { description(view) } else { joined(&sentences(view, group)) }
 }
 
 fn joined(sentences: &[Sentence]) -> String {

@@ -1,7 +1,7 @@
 //! The journal: a description of each step.
 
 use crate::scene::Stretch;
-use crate::scene::{Marks, Target, View, spoken};
+use crate::scene::{Marks, Target, View, description};
 use crate::sim::{History, Mark, MomentId};
 use crate::text::Terms;
 
@@ -42,7 +42,7 @@ pub fn journal(history: &History, terms: Terms, stretch: Stretch) -> Vec<Journal
             at,
             moment,
             mark,
-            words: spoken(&view),
+            words: description(&view),
             target: message.map(Target::Message),
             sent: sent.map(|packet| Target::Message(packet.id)).collect(),
         }

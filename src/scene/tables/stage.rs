@@ -1,7 +1,7 @@
 //! An accessible table view of the stage, with the same nodes, messages and actions as the picture.
 
 use crate::protocol::{MessageKind, NodeId, Role};
-use crate::scene::narration::message_spoken;
+use crate::scene::narration::describe_message;
 use crate::scene::offers::{Offer, Target, offers};
 use crate::scene::panels::node_panel;
 use crate::scene::{FieldRow, View};
@@ -64,7 +64,7 @@ pub struct MessageLine {
     /// Whether the message is a duplicate.
     pub is_copy: bool,
     /// A full description, which lets screen reader users tell this row's buttons from the others.
-    pub spoken: String,
+    pub description: String,
     /// The actions available on the message.
     pub offers: Vec<Offer>,
 }
@@ -114,7 +114,7 @@ fn line(view: &View<'_>, packet: &crate::sim::Packet) -> MessageLine {
         to: notation.node(packet.to),
         is_held: packet.is_held,
         is_copy: packet.copy_of.is_some(),
-        spoken: message_spoken(&notation, packet),
+        description: describe_message(&notation, packet),
         offers: offers(view, Target::Message(packet.id)),
     }
 }

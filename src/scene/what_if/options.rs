@@ -48,8 +48,8 @@ impl Topic {
         }
     }
 
-    /// Whether its changes are picked on the board, so that its list serves only screen readers.
-    pub fn is_on_board(self) -> bool {
+    /// Whether its changes are picked on the diagram, so that its list serves only screen readers.
+    pub fn is_on_diagram(self) -> bool {
         matches!(self, Topic::Lose | Topic::Crash | Topic::Reboot)
     }
 

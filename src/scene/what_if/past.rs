@@ -5,7 +5,7 @@ use super::question::Heading;
 use super::{Answer, Change, Changes, Outcome};
 use crate::check::continuation::Completed;
 use crate::scene::View;
-use crate::scene::board::{Board, Ghost};
+use crate::scene::diagram::{Diagram, Ghost};
 use crate::scene::panels::departures::{departures, is_within_model};
 use crate::sim::replay::{Arrival, Replay};
 use crate::sim::{Event, History, MsgId, Notice, Step};
@@ -48,7 +48,7 @@ impl PartialEq for Past {
     }
 }
 
-/// A proposer that has lost a duel tries again. If that changes nothing, it would only push the answer off the board.
+/// A proposer that has lost a duel tries again. If that changes nothing, it would only push the answer off the diagram.
 fn without_idle_retries(replay: &Replay, whole: &History) -> History {
     let arrivals = replay.arrivals.iter().filter_map(|arrival| arrival.position);
     let mut continuation = whole.steps().skip(arrivals.fold(replay.history.position(), usize::max));
@@ -210,7 +210,7 @@ impl Past {
             let is_cut =
                 |step: &usize| matches!(shown.at(*step).event().map(Event::bare), Some(Event::Cut(_)));
             match change {
-                // The board draws the cuts of one isolation as a single change, at the last of them.
+                // The diagram draws the cuts of one isolation as a single change, at the last of them.
                 Change::Isolate(..) => {
                     steps.extend((before + 1..=shown.position()).take_while(is_cut).last());
                 }
@@ -250,7 +250,7 @@ impl Past {
         let first = *steps.iter().min()?;
         let consumed = self.shown().at(first).step.as_ref()?.consumed.as_ref();
         let start = consumed.map_or(first, |packet| self.shown().round_of(packet).sent_at() as usize);
-        Board::start_showing(self.shown(), start, &steps)
+        Diagram::start_showing(self.shown(), start, &steps)
     }
 
     /// Both outcomes in one line.

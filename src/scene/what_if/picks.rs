@@ -1,8 +1,8 @@
-//! Turns what the user picks or drags on the board into changes. The board may show a replay, but a change always refers
+//! Turns what the user picks or drags on the diagram into changes. The diagram may show a replay, but a change always refers
 //! to the original run.
 
 use super::{Change, Past};
-use crate::scene::board::{Board, Pick};
+use crate::scene::diagram::{Diagram, Pick};
 use crate::scene::{Point, View};
 use crate::sim::replay::Fate;
 use crate::sim::{MsgId, Packet};
@@ -161,7 +161,7 @@ impl Past {
     }
 
     /// Lists the gaps that an arrival can be dragged to, from left to right.
-    pub fn destinations(&self, id: MsgId, board: &Board) -> Vec<Destination> {
+    pub fn destinations(&self, id: MsgId, diagram: &Diagram) -> Vec<Destination> {
         let Some((movable, (shown, _))) = self.movable(id).zip(self.shown().journey(id)) else {
             return Vec::new();
         };
@@ -175,10 +175,13 @@ impl Past {
             let replayed = self.replay().map(|replay| replay.steps[original - 1]);
             let step = replayed
                 .map_or(Some(original), |step| (step.fate == Fate::Taken).then_some(step.position))?;
-            Some((gap, board.landmarks.iter().find(|mark| mark.node == shown.to && mark.step == step)?.rect))
+            Some((
+                gap,
+                diagram.landmarks.iter().find(|mark| mark.node == shown.to && mark.step == step)?.rect,
+            ))
         });
         let drawn: Vec<_> = drawn.collect();
-        let margin = board.font_size();
+        let margin = diagram.font_size();
         let before = drawn.iter().map(|&(gap, rect)| Destination {
             mark: Point { x: rect.x - margin, ..rect.centre() },
             until: rect.centre().x,

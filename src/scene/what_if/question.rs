@@ -246,7 +246,7 @@ impl Heading<'_> {
     }
 }
 
-/// Names a step by what the board shows of it.
+/// Names a step by what the diagram shows of it.
 fn step_name(run: &History, terms: Terms, position: usize) -> String {
     let view = View::of(run, terms);
     let Some(step) = &run.at(position).step else { return String::new() };

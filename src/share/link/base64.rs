@@ -5,28 +5,28 @@ use base64::engine::general_purpose::{GeneralPurpose, STANDARD_NO_PAD, URL_SAFE_
 
 /// The Base64 alphabet, identified by its two non-alphanumeric characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Signs {
+pub enum Alphabet {
     /// `+` and `/`.
     Usual,
     /// `-` and `_`, which are URL-safe.
     InAddresses,
 }
 
-impl Signs {
+impl Alphabet {
     fn engine(self) -> GeneralPurpose {
         match self {
-            Signs::Usual => STANDARD_NO_PAD,
-            Signs::InAddresses => URL_SAFE_NO_PAD,
+            Alphabet::Usual => STANDARD_NO_PAD,
+            Alphabet::InAddresses => URL_SAFE_NO_PAD,
         }
     }
 }
 
 /// Encodes bytes.
-pub fn encode(bytes: &[u8], signs: Signs) -> String {
-    signs.engine().encode(bytes)
+pub fn encode(bytes: &[u8], alphabet: Alphabet) -> String {
+    alphabet.engine().encode(bytes)
 }
 
 /// Decodes the output of [`encode`]. Padding and non-canonical encodings are rejected.
-pub fn decode(text: &str, signs: Signs) -> Option<Vec<u8>> {
-    signs.engine().decode(text).ok()
+pub fn decode(text: &str, alphabet: Alphabet) -> Option<Vec<u8>> {
+    alphabet.engine().decode(text).ok()
 }

@@ -8,7 +8,7 @@ use crate::sim::MomentId;
 pub const OWN: &str = "own";
 
 /// Fills in the link of every consequence whose trial `run` has played. The link opens just before the mistake.
-pub(crate) fn link_consequences(lesson: &mut Lesson, run: &lesson::Run) {
+pub(crate) fn link_consequences(lesson: &mut Lesson, run: &lesson::LessonRun) {
     for tried in &run.trials {
         let mut linked = Run::of_line(&tried.history(), lesson.terms, None);
         linked.cursor = u32::try_from(tried.mistake_position(lesson, run)).map_or(linked.end, MomentId);

@@ -30,7 +30,7 @@ use crate::protocol::errata::Corrections;
 use crate::protocol::script::remote;
 use crate::protocol::{ConfigError, Setup};
 use crate::sim::{MomentId, World};
-use base64::{Signs, decode, encode};
+use base64::{Alphabet, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{Head, read_cluster, write_cluster};
 use events::{read_event, write_event};
@@ -139,7 +139,7 @@ pub(crate) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
 pub(super) fn seal(bits: BitWriter) -> String {
     let bytes = bits.finish();
     let checked = [&checksum(&bytes), bytes.as_slice()].concat();
-    format!("{}{}", char::from(VERSION), encode(&checked, Signs::InAddresses))
+    format!("{}{}", char::from(VERSION), encode(&checked, Alphabet::InAddresses))
 }
 
 /// Decodes the output of [`seal`] and verifies its version and checksum.
@@ -149,7 +149,7 @@ pub(super) fn unseal(text: &str) -> Result<Vec<u8>, LinkError> {
         Some(b'2'..=b'9') => return Err(LinkError::Newer),
         _ => return Err(LinkError::Damaged),
     }
-    let checked = decode(&text[1..], Signs::InAddresses).ok_or(LinkError::Damaged)?;
+    let checked = decode(&text[1..], Alphabet::InAddresses).ok_or(LinkError::Damaged)?;
     let (sum, bytes) = checked.split_at_checked(3).ok_or(LinkError::Damaged)?;
     if checksum(bytes) == sum { Ok(bytes.to_vec()) } else { Err(LinkError::Damaged) }
 }

@@ -6,6 +6,5 @@ pub(super) mod costs;
 pub(crate) mod replay;
 pub(super) mod rounds;
 pub(super) mod shared_ballots;
-#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
 pub(crate) mod side_by_side;
 pub(super) mod transpose;

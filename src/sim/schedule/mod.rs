@@ -142,5 +142,5 @@ fn round_robin(world: &World) -> Option<Event> {
 pub(super) fn spontaneous(world: &World) -> impl Iterator<Item = Event> + '_ {
     let awaits_election = world.has_countdowns() && world.leaders().is_empty();
     let up = world.setup().nodes().filter(move |&node| !world.is_down(node) && !awaits_election);
-    up.filter_map(|node| world.node(node).wish(world.setup(), node).map(|act| Event::Act(node, act)))
+    up.filter_map(|node| world.node(node).next_action(world.setup(), node).map(|act| Event::Act(node, act)))
 }

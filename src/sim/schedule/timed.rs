@@ -76,7 +76,7 @@ impl World {
 
     /// Returns the step that a node takes by itself, and its time. Only a first ballot or a request is not immediate.
     fn own_step(&self, timetable: &Timetable, node: NodeId) -> Option<(Time, Event)> {
-        let act = self.node(node).wish(self.setup(), node)?;
+        let act = self.node(node).next_action(self.setup(), node)?;
         let time = match act {
             Act::Ask if self.leaders().is_empty() => return None,
             Act::Ask | Act::Prepare { .. } => timetable.start_of(node)?,

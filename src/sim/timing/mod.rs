@@ -179,7 +179,6 @@ impl Timing {
         self.delays.default.unwrap_or(USUAL_DELAY)
     }
 
-    #[cfg(feature = "ui")]
     pub(crate) fn default_timeout(&self) -> TimeRange {
         self.timeouts.default.unwrap_or(USUAL_TIMEOUT)
     }

@@ -35,7 +35,6 @@ impl TimingKey {
     }
 
     /// Whether the setting has an effect on this cluster.
-    #[cfg(feature = "ui")]
     pub(crate) fn applies_to(self, setup: &Setup) -> bool {
         self != TimingKey::Lease || setup.cluster().has_leases()
     }

@@ -25,7 +25,7 @@ pub(crate) struct Timetable {
     pub crashed: NodeSet,
     /// A server that has become the leader at this very time, and has not told the others.
     pub unannounced: Option<NodeId>,
-    /// The last event, if it had a timestamp. A [`Step`] has no room for that.
+    /// The last event, if it had a timestamp. Its [`Step`] has the event without it.
     pub stamped: Option<Event>,
     draws: Rc<BorrowedDraws>,
     usual_lease: TimeRange,

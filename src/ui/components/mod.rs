@@ -1,6 +1,6 @@
 //! The components that pages are built from.
 
-pub mod board;
+pub mod diagram;
 pub mod common;
 pub mod companion;
 pub mod lab;

@@ -34,7 +34,7 @@ thread_local! {
 /// The next message, or the step button if there is none.
 const NEXT: &str = ".pill:not([disabled]), .next-step";
 /// The step button, in normal and presentation mode.
-const STEP: &str = ".next-step, .hall-tools button + button";
+const STEP: &str = ".next-step, .presentation-tools button + button";
 
 /// Restores the focus when its element is removed, such as a delivered message, a closed menu or a closed question. The
 /// focus moves to the next message, or to the step button if there is none. In the table, it moves to the same button
@@ -128,7 +128,7 @@ pub fn skip_links() -> Html {
     html! {
         <p class="skips">
             { skip("region-network", ".card, .tables, .lane-name") }
-            { skip("region-transport", ".next-step, .hall-tools button") }
+            { skip("region-transport", ".next-step, .presentation-tools button") }
         </p>
     }
 }
@@ -142,7 +142,8 @@ fn node_of_button(button: &Element) -> Option<Target> {
 fn held_by(event: &Event) -> Held {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(element) = element else { return Held::Nothing };
-    if dom::is_within(event, ".way-back, .panel, .narration, .guess, .hall-question, .expiry-warning") {
+    if dom::is_within(event, ".way-back, .panel, .narration, .guess, .presentation-question, .expiry-warning")
+    {
         return Held::Before(STEP);
     }
     if dom::is_within(event, ".network .pill")
@@ -150,9 +151,9 @@ fn held_by(event: &Event) -> Held {
     {
         return Held::Token(id);
     }
-    if dom::is_within(event, ".board") {
+    if dom::is_within(event, ".diagram") {
         return Held::Before(
-            ".board-live > button, .board:not(:has(.board-live)) .board-button > button, .next-step",
+            ".diagram-live > button, .diagram:not(:has(.diagram-live)) .diagram-button > button, .next-step",
         );
     }
     if dom::is_within(event, ".rounds") {

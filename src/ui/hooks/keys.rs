@@ -100,7 +100,8 @@ fn belongs_to_element(event: &KeyboardEvent, press: &KeyPress) -> bool {
         return false;
     }
     // While a timed run is presented, Space plays whatever the lecturer has clicked last. Enter still presses a button.
-    let is_on_timed_stage = dom::is_within(event, ".hall [data-clock=timed] :is(button, [type=range])");
+    let is_on_timed_stage =
+        dom::is_within(event, ".presentation [data-clock=timed] :is(button, [type=range])");
     if press.key == " " && is_on_timed_stage {
         return false;
     }

@@ -157,7 +157,7 @@ fn place(state: &AppState) -> impl PartialEq + use<> {
 }
 
 fn can_animate(state: &AppState) -> bool {
-    let has_stage = !state.progress.reads_tables && state.board_place() != crate::app::BoardPlace::Alone;
+    let has_stage = !state.progress.reads_tables && state.diagram_place() != crate::app::DiagramPlace::Alone;
     has_stage && state.speed <= SPEED_MAX && !document::prefers_reduced_motion()
 }
 

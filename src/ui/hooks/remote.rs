@@ -7,7 +7,7 @@ use crate::app::lecture::LectureKey;
 use crate::app::{AppState, Page, PresentationAction, PresentationView, PresenterReport, Request};
 use crate::protocol::saturating_u32;
 use crate::share::OWN;
-use crate::text::{direction, say, spoken};
+use crate::text::{current_language, direction, say};
 use crate::tools::drafts;
 use crate::ui::platform::{document, dom, saved, system, url, window, windows};
 use crate::ui::store::{Dispatch, Store};
@@ -43,7 +43,7 @@ impl Subscribers {
         let page = &state.page;
         let is_supplied =
             |code: &str| !code.is_empty() && self.supplied.iter().any(|address| address.contains(code));
-        let is_file = matches!(page, Page::Sandbox(sandbox) if sandbox.brought.is_some());
+        let is_file = matches!(page, Page::Sandbox(sandbox) if sandbox.imported_run.is_some());
         let is_own_lecture = state.player().is_some_and(|player| match &player.lecture.key {
             LectureKey::Named(_) | LectureKey::Construction(_) => false,
             LectureKey::Saved(_) => true,
@@ -52,7 +52,7 @@ impl Subscribers {
         !is_file
             && !is_own_lecture
             && page.lesson().is_none_or(|page| {
-                page.course.lesson.slug != OWN || is_supplied(&drafts::code(&page.course.own_source))
+                page.played.lesson.slug != OWN || is_supplied(&drafts::code(&page.played.own_source))
             })
     }
 
@@ -130,7 +130,7 @@ pub fn use_remote(store: &Store, dispatch: &Dispatch) {
     });
     // A report costs as much as rendering a region, so none is built without subscribers.
     let is_awaited = subscribers.borrow().is_waiting();
-    let report = (is_awaited.then(|| PresenterReport::of(&store.0)).flatten(), spoken());
+    let report = (is_awaited.then(|| PresenterReport::of(&store.0)).flatten(), current_language());
     let state = Rc::clone(&store.0);
     use_effect_with(report, move |(report, _)| {
         if let Some(report) = report {
@@ -291,7 +291,7 @@ fn report_to_js(report: &PresenterReport, state: &AppState, is_first: bool) -> J
         let _ = Reflect::set(&object, &name.into(), &value);
     };
     set("from", "paxoscope".into());
-    set("lang", spoken().into());
+    set("lang", current_language().into());
     set("dir", direction().into());
     let labels = Object::new();
     for key in SPEAKER_LABELS {
@@ -338,8 +338,14 @@ fn list(texts: &[String]) -> JsValue {
 
 /// Opens the speaker window. Its URL contains the channel name, the language and the text to show until it connects.
 fn open_speaker() {
-    let address =
-        ["speaker.html#", &windows::channel_name(), "&", spoken(), "&", &say("speaker-waiting", &[])];
+    let address = [
+        "speaker.html#",
+        &windows::channel_name(),
+        "&",
+        current_language(),
+        "&",
+        &say("speaker-waiting", &[]),
+    ];
     windows::open_window(&address.concat(), "paxoscope-speaker");
 }
 
@@ -347,5 +353,5 @@ fn open_speaker() {
 pub fn apply_presentation_styles(state: &AppState) {
     let is_seen = crate::ui::titles::shows_presentation(state);
     let mode = if state.presentation.is_framed { "framed" } else { "on" };
-    document::set_root_attr("data-hall", is_seen.then_some(mode));
+    document::set_root_attr("data-presentation", is_seen.then_some(mode));
 }

@@ -78,10 +78,10 @@ pub fn use_reveal(state: &AppState) {
         .page
         .lesson()
         .filter(|_| !state.is_writing())
-        .map(|page| (page.course.lesson.slug.clone(), (page.stop, page.is_on_path())));
+        .map(|page| (page.played.lesson.slug.clone(), (page.stop, page.is_on_path())));
     let previous = use_mut_ref(|| None);
     let is_in_task = state.task().is_some() && state.current_question().is_none();
-    let is_concluded = state.page.shown_lesson().is_some_and(|page| page.stop == page.course.last_stop())
+    let is_concluded = state.page.shown_lesson().is_some_and(|page| page.stop == page.played.last_stop())
         && !matches!(state.lesson_focus(), Focus::Question)
         && state.task().is_none_or(|task| task.status.is_reached());
     use_effect_with((place, state.lesson_focus()), move |(place, focus)| {

@@ -3,7 +3,7 @@
 use crate::app::{LessonPage, Route};
 use crate::article::lesson::Article;
 use crate::share::{OWN, heading_of};
-use crate::text::spoken;
+use crate::text::current_language;
 use crate::ui::components::common::prose;
 use crate::ui::components::lesson::author::author_bar;
 use crate::ui::platform::document::site_catalogue;
@@ -17,8 +17,8 @@ use yew::prelude::*;
 pub fn NotePage(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let page = state.page.lesson().expect("a note is open");
-    let identity = Rc::as_ptr(&page.course);
-    let content = use_memo((identity, spoken()), |_| render(page, false));
+    let identity = Rc::as_ptr(&page.played);
+    let content = use_memo((identity, current_language()), |_| render(page, false));
     let stop = page.stop;
     use_effect_with(identity, move |_| {
         scroll_to(stop);
@@ -37,7 +37,7 @@ pub fn NotePage(StateProps { state }: &StateProps) -> Html {
     };
     html! {
         <main class="reading" {onclick}>
-            if page.course.lesson.slug == OWN { { author_bar(&dispatch, &state.author) } }
+            if page.played.lesson.slug == OWN { { author_bar(&dispatch, &state.author) } }
             { Html::clone(&content) }
         </main>
     }

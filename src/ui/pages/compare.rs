@@ -8,7 +8,7 @@ use crate::protocol::{NodeId, NodeSet};
 use crate::scene::comparison::{Comparison, last_move_text, server_name};
 use crate::share::{Run, write_link};
 use crate::sim::side_by_side::{Move, SERVERS, Side};
-use crate::text::{Label as _, Terms, say, spoken};
+use crate::text::{Label as _, Terms, current_language, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, icon_button, localized, localized_attr};
 use crate::ui::components::companion::grid::static_grid;
@@ -27,7 +27,8 @@ pub struct CompareProps {
 pub fn ComparePage(CompareProps { script, presentation, in_lecture }: &CompareProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let comparison = use_memo((script.past().to_vec(), spoken()), |(moves, _)| Comparison::after(moves));
+    let comparison =
+        use_memo((script.past().to_vec(), current_language()), |(moves, _)| Comparison::after(moves));
     let tab = |name: &str| {
         let is_open = script.name().unwrap_or("own") == name;
         html! { <a class="button line small" href={format!("#/compare/{name}")} aria-current={is_open.then_some("true")}>{ ComparedScript::title(name) }</a> }
@@ -39,7 +40,7 @@ pub fn ComparePage(CompareProps { script, presentation, in_lecture }: &ComparePr
             <h1>{ in_lecture.as_ref().map_or_else(|| say("compare-title", &[]), |(title, _)| title.clone()) }</h1>
             if presentation.is_on {
                 { icon_button(localized_attr("command-present"), icon("close"), false, send(dispatch, PresentationAction::Present)) }
-                if let Some((_, counter)) = in_lecture { <span class="hall-place compare-counter">{ counter }</span> }
+                if let Some((_, counter)) = in_lecture { <span class="presentation-place compare-counter">{ counter }</span> }
             }
             if in_lecture.is_none() {
                 <nav class="actions" aria-label={localized_attr("compare-scripts")}>{ for SCRIPTS.iter().map(|script| tab(script.0)) }{ tab("own") }</nav>

@@ -5,7 +5,7 @@ use super::learn::{Record, revisit, score_text};
 use super::problems::{log_table, vote_table};
 use super::section::link;
 use crate::app::{AppState, CourseAction, ExamProblem, Score, Scores, Section, exam};
-use crate::text::{say, spoken};
+use crate::text::{current_language, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
@@ -42,24 +42,24 @@ struct ExamProps {
 fn ExamPage(&ExamProps { seed, ref scores, course, ref home }: &ExamProps) -> Html {
     use_language();
     let dispatch = &use_dispatch();
-    let problems = use_memo((seed, spoken()), |_| exam(seed));
-    let sitting = scores.sitting(seed).cloned().unwrap_or_default();
+    let problems = use_memo((seed, current_language()), |_| exam(seed));
+    let test_attempt = scores.test_attempt(seed).cloned().unwrap_or_default();
     // A test that was finished before a problem was added keeps its length.
-    let problems =
-        &problems[..sitting.score.map_or(problems.len(), |score| problems.len().min(score.total as usize))];
-    let was_open = use_memo((), |()| sitting.score.is_none());
-    use_effect_with(sitting.score.is_some() && *was_open, |&is_just_marked| {
+    let problems = &problems
+        [..test_attempt.score.map_or(problems.len(), |score| problems.len().min(score.total as usize))];
+    let was_open = use_memo((), |()| test_attempt.score.is_none());
+    use_effect_with(test_attempt.score.is_some() && *was_open, |&is_just_marked| {
         if is_just_marked {
             dom::focus_first(".exam-result");
             dom::reveal(".exam-result");
         }
     });
-    let progress = match sitting.score {
+    let progress = match test_attempt.score {
         None => Progress::Open,
         Some(_) if site_catalogue().shows_solutions() => Progress::Explained,
         Some(_) => Progress::Finished,
     };
-    let given = |index| sitting.answers.get(&index).copied();
+    let given = |index| test_attempt.answers.get(&index).copied();
     let mut missed: Vec<&str> = problems
         .iter()
         .enumerate()
@@ -67,11 +67,11 @@ fn ExamPage(&ExamProps { seed, ref scores, course, ref home }: &ExamProps) -> Ht
         .map(|(_, asked)| asked.lesson)
         .collect();
     missed.dedup();
-    let unanswered = u32::try_from(problems.len().saturating_sub(sitting.answers.len())).unwrap_or(0);
+    let unanswered = u32::try_from(problems.len().saturating_sub(test_attempt.answers.len())).unwrap_or(0);
     html! {
         <div class="exam">
             { lead(seed, scores, progress) }
-            if let Some(score) = sitting.score {
+            if let Some(score) = test_attempt.score {
                 { result(score, &missed, scores, home) }
             } else if course.missed > 0 {
                 <p class="actions">{ leaf("span", "", localized("test-review")) }{ review_button(dispatch, course) }</p>

@@ -2,7 +2,7 @@
 
 use super::run::{Beside, Controls};
 use crate::app::{LabAction, LabTab};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::scene::Target;
 use crate::text::Met;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
@@ -64,7 +64,7 @@ fn Below(StateProps { state }: &StateProps) -> Html {
     };
     html! {
         <section class="lab-below" aria-label={localized_attr("lab-below")} data-reference={flag(tab == LabTab::Reference)}
-            data-blank={flag(view.stage == Stage::Whole && state.session().is_some_and(|session| session.history.is_empty()))}>
+            data-blank={flag(view.stage == LabStage::Whole && state.session().is_some_and(|session| session.history.is_empty()))}>
             <h2 class="visually-hidden">{ localized("lab-below") }</h2>
             <header class="tabs">
                 { choice(LabTab::Reference, "lab-tab-reference") }
@@ -80,7 +80,7 @@ fn Below(StateProps { state }: &StateProps) -> Html {
                         { verdicts(dispatch, results, view.stage) }
                     </div>
                 },
-                _ => html! { <div key={view.stage.key()} class="lab-sheet" tabindex="0">{ reference(view.stage == Stage::Whole) }</div> },
+                _ => html! { <div key={view.stage.key()} class="lab-sheet" tabindex="0">{ reference(view.stage == LabStage::Whole) }</div> },
             } }
         </section>
     }

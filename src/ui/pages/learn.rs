@@ -6,7 +6,7 @@ use crate::app::{
     Section, stage_title,
 };
 use crate::lesson::PracticeRole;
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, leaf, localized};
@@ -93,7 +93,7 @@ pub fn has_test() -> bool {
 /// The result of the test that counts: the student's own, or else their best.
 pub fn test_score(scores: &Scores) -> Option<Score> {
     if site_catalogue().has_personal_test() {
-        scores.sitting(scores.student().test_seed()?)?.score
+        scores.test_attempt(scores.student().test_seed()?)?.score
     } else {
         scores.best_test()
     }
@@ -101,10 +101,10 @@ pub fn test_score(scores: &Scores) -> Option<Score> {
 
 /// Renders the results of the test and the lab, once the student has any.
 pub fn other_results(record: Record<'_>) -> Html {
-    let passed = Stage::all()
+    let passed = LabStage::all()
         .filter(|&stage| record.lab.has_passed(stage) && !record.lab.has_shown_solution(stage))
         .count();
-    let lab = [("passed", passed.to_string().into()), ("total", Stage::all().count().to_string().into())];
+    let lab = [("passed", passed.to_string().into()), ("total", LabStage::all().count().to_string().into())];
     let test = if site_catalogue().has_personal_test() { "learn-own-test" } else { "learn-best-test" };
     html! {
         <>
@@ -116,7 +116,7 @@ pub fn other_results(record: Record<'_>) -> Html {
 
 /// Renders a link to each stage of the lab, with the student's progress in it.
 pub fn lab_stages(lab: &LabRecord) -> Html {
-    let stage = |stage: Stage| {
+    let stage = |stage: LabStage| {
         let key = match (lab.has_passed(stage), lab.written(stage)) {
             (true, _) if lab.has_shown_solution(stage) => "learn-stage-helped",
             (true, _) => "learn-stage-passed",
@@ -132,7 +132,7 @@ pub fn lab_stages(lab: &LabRecord) -> Html {
             </li>
         }
     };
-    html! { <ol class="stage-list">{ for Stage::all().map(stage) }</ol> }
+    html! { <ol class="stage-list">{ for LabStage::all().map(stage) }</ol> }
 }
 
 /// Renders the link to the lab, which follows the course.

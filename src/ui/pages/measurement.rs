@@ -43,7 +43,7 @@ pub fn MeasurementView(props: &MeasurementProps) -> Html {
         <main class="measurement">
             <header>
                 <h1>{ title }</h1>
-                if let Some((_, counter)) = in_lecture { <span class="hall-place">{ counter }</span> }
+                if let Some((_, counter)) = in_lecture { <span class="presentation-place">{ counter }</span> }
                 if presentation.is_on {
                     { icon_button(localized_attr("command-present"), icon("close"), false, send(dispatch, PresentationAction::Present)) }
                 }

@@ -4,7 +4,7 @@ use super::learn::{revisit, score_text};
 use crate::app::{CourseAction, Scores, Section};
 use crate::lesson::{Judgement, PracticeRole, exercise};
 use crate::share::{Run, write_link};
-use crate::text::{Terms, say, spoken};
+use crate::text::{Terms, current_language, say};
 use crate::ui::components::common::words::{localized, localized_attr};
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::stage::replay::Replay;
@@ -22,7 +22,7 @@ pub struct PracticeProps {
 #[component]
 pub fn PracticePage(&PracticeProps { role, seed, ref scores }: &PracticeProps) -> Html {
     use_language();
-    let exercise = use_memo((role, seed, spoken()), |_| exercise(role, seed));
+    let exercise = use_memo((role, seed, current_language()), |_| exercise(role, seed));
     let given = use_state(|| None::<usize>);
     let answer = given.map(|index| &exercise.answers[index]);
     let run = answer.map_or(&exercise.history, |answer| &answer.run);

@@ -10,7 +10,7 @@ use crate::check::typed_table::{Layout, without_label};
 use crate::protocol::synod::Config;
 use crate::scene::{ReachView, reach_view};
 use crate::share::{Run, write_link};
-use crate::text::{Terms, node_label, spoken};
+use crate::text::{Terms, current_language, node_label};
 use crate::ui::components::common::words::{flag, localized};
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
@@ -101,8 +101,9 @@ pub struct ReachProps {
 #[component]
 pub fn ReachPage(&ReachProps { ref cells, kind }: &ReachProps) -> Html {
     use_language();
-    let answer =
-        use_memo((cells.clone(), spoken()), |(cells, _)| (!cells.is_empty()).then(|| kind.answer(cells)));
+    let answer = use_memo((cells.clone(), current_language()), |(cells, _)| {
+        (!cells.is_empty()).then(|| kind.answer(cells))
+    });
     let (lead, .., sheet) = kind.facts();
     let run = answer.as_ref().as_ref().and_then(|answer| answer.as_ref().ok()?.run.clone());
     html! {

@@ -1,6 +1,6 @@
 //! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
 
-use crate::app::{AppState, BoardPlace, Exhibit, Page, ViewChange};
+use crate::app::{AppState, DiagramPlace, Exhibit, Page, ViewChange};
 use crate::share::OWN;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
@@ -33,7 +33,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
         <>
             <main class={if has_details { "workbench" } else { "overview" }} data-asked={shows_knowledge.then_some("true")}
                 data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}
-                data-board={<&str>::from(state.board_place())} data-editing={state.is_writing().then_some("true")}>
+                data-diagram={<&str>::from(state.diagram_place())} data-editing={state.is_writing().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
                 if !has_details && !state.is_writing() { { lesson_bar(state) } }
                 if state.is_writing() { <Editor /> } else if state.shows_cluster() { <Panel state={deferred.clone()} /> }
@@ -50,7 +50,7 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
                     </div>
                     <Lists state={deferred.clone()} />
                 } else {
-                    if state.board_place() != BoardPlace::Alone { <Network state={state.clone()} /> }
+                    if state.diagram_place() != DiagramPlace::Alone { <Network state={state.clone()} /> }
                     <Narration state={deferred.clone()} />
                     <Beside state={deferred.clone()} />
                 }
@@ -66,8 +66,8 @@ pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
 /// Renders a lesson's title and progress for a phone, whose banner scrolls away and whose scrubber is folded.
 fn lesson_bar(state: &AppState) -> Option<Html> {
     let page = state.page.shown_lesson()?;
-    let last = page.course.last_stop();
-    let title = page.course.title(state.catalogue);
+    let last = page.played.last_stop();
+    let title = page.played.title(state.catalogue);
     Some(html! {
         <p class="lesson-bar" aria-hidden="true" style={format!("--done:{};--all:{}", page.stop, last.max(1))}>
             { leaf("b", "", title) }{ format!("{} / {last}", page.stop) }
@@ -104,7 +104,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let has_details = layout.preferences.details;
     match &state.page {
         Page::Lesson(page) if has_details => {
-            html! { <LessonPanel page={page.clone()} heading={state.shown_heading().unwrap_or_default().to_owned()} order={state.option_order()} author={(page.course.lesson.slug == OWN).then(|| state.author.clone())}
+            html! { <LessonPanel page={page.clone()} heading={state.shown_heading().unwrap_or_default().to_owned()} order={state.option_order()} author={(page.played.lesson.slug == OWN).then(|| state.author.clone())}
             task={state.task()} standing={Standing::of(state)} /> }
         }
         Page::Sandbox(_) if has_details || state.checker.is_open || layout.is_setup_open => {
@@ -130,7 +130,7 @@ pub fn Beside(StateProps { state }: &StateProps) -> Html {
                     { icon_button(localized_attr("inspector-close"), icon("close"), false, send(&dispatch, ViewChange::Select(None))) }
                     <Inspector run={run.clone()} />
                 </div>
-            } else if let Some(figure) = figure(state).filter(|_| state.board_place() != BoardPlace::Alone || state.leads_with_diagram()) {
+            } else if let Some(figure) = figure(state).filter(|_| state.diagram_place() != DiagramPlace::Alone || state.leads_with_diagram()) {
                 { figure }
             } else if state.exhibit() == Some(Exhibit::Algorithm) {
                 { algorithm(state) }

@@ -6,11 +6,11 @@ use crate::protocol::saturating_u32;
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Answer, OptionRow, Past, Side, Topic, Verdict};
 use crate::text::say;
-use crate::ui::components::board::{BoardView, Reach, Sight};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, flag, folded_list, leaf, localized};
 use crate::ui::components::companion::grid::static_grid;
+use crate::ui::components::diagram::{DiagramView, Reach, Sight};
 use crate::ui::platform::{dom, system, url};
 use crate::ui::store::{Dispatch, send, use_dispatch};
 use yew::prelude::*;
@@ -34,15 +34,15 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
     });
 
     let wants_tables = use_state(|| None);
-    let has_faults = view.past.changes.iter().any(|change| Topic::of(change).is_on_board());
+    let has_faults = view.past.changes.iter().any(|change| Topic::of(change).is_on_diagram());
     let breaking = view.breaking_run();
     let has_tables = view.why.is_none() && wants_tables.unwrap_or(!has_faults && breaking.is_none());
-    let is_picking = view.topic.is_some_and(Topic::is_on_board);
+    let is_picking = view.topic.is_some_and(Topic::is_on_diagram);
     let tab = |topic: Topic, label: String, is_pressed| {
         html! { <button type="button" class="line" aria-pressed={flag(is_pressed)} onclick={send(dispatch, WhatIfAction::Show(topic))}>{ label }</button> }
     };
-    let tabs = |is_on_board| {
-        let topics = Topic::ALL.iter().filter(|topic| topic.is_on_board() == is_on_board);
+    let tabs = |is_on_diagram| {
+        let topics = Topic::ALL.iter().filter(|topic| topic.is_on_diagram() == is_on_diagram);
         topics.map(|&topic| tab(topic, topic.label(), Some(topic) == view.topic)).collect::<Html>()
     };
     html! {
@@ -53,10 +53,10 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
             </header>
             <p class="what-if-topics">
                 if !view.clauses.is_empty() { { leaf("span", "", localized("what-if-add")) } }
-                { tab(Topic::Lose, say("what-if-topic-board", &[]), is_picking) }
+                { tab(Topic::Lose, say("what-if-topic-diagram", &[]), is_picking) }
                 { tabs(false) }
                 if view.answer.is_some() {
-                    { button("what-if-link", localized(if has_tables { "what-if-as-board" } else { "what-if-as-tables" }), Callback::from(move |_| wants_tables.set(Some(!has_tables)))) }
+                    { button("what-if-link", localized(if has_tables { "what-if-as-diagram" } else { "what-if-as-tables" }), Callback::from(move |_| wants_tables.set(Some(!has_tables)))) }
                 }
             </p>
             if is_picking {
@@ -71,9 +71,9 @@ pub fn WhatIfPage(WhatIfProps { view, return_label, is_blank }: &WhatIfProps) ->
             }
             if is_picking || view.answer.is_some() && !has_tables {
                 if let Some(breaking) = breaking {
-                    <PastBoard past={breaking.past.clone()} reach={Reach::Nothing} why={view.why} />
+                    <PastDiagram past={breaking.past.clone()} reach={Reach::Nothing} why={view.why} />
                 } else {
-                    <PastBoard past={view.past.clone()} reach={Reach::Past} why={view.why} />
+                    <PastDiagram past={view.past.clone()} reach={Reach::Past} why={view.why} />
                 }
             }
             if let Some(answer) = &view.answer {
@@ -98,7 +98,7 @@ struct PastProps {
 
 /// A time axis starts at the changes, until the user scrolls it.
 #[component]
-fn PastBoard(PastProps { past, reach, why }: &PastProps) -> Html {
+fn PastDiagram(PastProps { past, reach, why }: &PastProps) -> Html {
     let scrolled = use_state(|| None::<(Past, Option<usize>)>);
     let dispatch = use_dispatch();
     let first = scrolled
@@ -110,7 +110,7 @@ fn PastBoard(PastProps { past, reach, why }: &PastProps) -> Html {
     let on_why = move |why| dispatch.dispatch(WhatIfAction::Explain(why));
     let past = past.clone();
     let on_scroll = move |first| scrolled.set(Some((past.clone(), first)));
-    html! { <div class="what-if-board" {style}><BoardView {sight} reach={*reach} {on_scroll} {on_why} /></div> }
+    html! { <div class="what-if-diagram" {style}><DiagramView {sight} reach={*reach} {on_scroll} {on_why} /></div> }
 }
 
 fn options(dispatch: &Dispatch, view: &WhatIfView) -> Html {

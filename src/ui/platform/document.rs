@@ -3,7 +3,7 @@
 use super::window;
 use crate::app::Theme;
 use crate::lesson::Catalogue;
-use crate::text::{direction, spoken};
+use crate::text::{current_language, direction};
 
 thread_local! {
     static CATALOGUE: Catalogue = {
@@ -24,7 +24,7 @@ pub fn update_document(theme: Theme, title: &str) {
     document.set_title(title);
     if let Some(root) = document.document_element() {
         let direction = direction();
-        let attributes = [("data-theme", theme.key()), ("lang", spoken()), ("dir", &direction)];
+        let attributes = [("data-theme", theme.key()), ("lang", current_language()), ("dir", &direction)];
         for (name, value) in attributes {
             let _ = root.set_attribute(name, value);
         }

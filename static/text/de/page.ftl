@@ -60,17 +60,17 @@ figure-next-majority = eine andere Mehrheit
 figure-meet = in beiden
 figure-log = Log
 figure-machine = Zustandsautomat
-figure-machines-spoken = Clients schicken Kommandos an den Leader. Jeder Server führt seine Kopie des Logs auf seinem eigenen Zustandsautomaten aus.
-figure-machine-spoken = Der Zustand von { $node } ist { $state }.
-figure-majorities-spoken = { $count } Knoten in einer Reihe. Die ersten { $need } sind eine Mehrheit, die letzten { $need } auch. Beide enthalten Knoten { $meet }.
+figure-machines-description = Clients schicken Kommandos an den Leader. Jeder Server führt seine Kopie des Logs auf seinem eigenen Zustandsautomaten aus.
+figure-machine-description = Der Zustand von { $node } ist { $state }.
+figure-majorities-description = { $count } Knoten in einer Reihe. Die ersten { $need } sind eine Mehrheit, die letzten { $need } auch. Beide enthalten Knoten { $meet }.
 figure-accepted = hat v akzeptiert
 figure-left = noch eine Mehrheit
 figure-remembers = erinnert sich an v
-figure-failures-spoken = { $count } Knoten in einer Reihe. Die ersten { $need }, eine Mehrheit, haben v akzeptiert. { $spare ->
+figure-failures-description = { $count } Knoten in einer Reihe. Die ersten { $need }, eine Mehrheit, haben v akzeptiert. { $spare ->
     [one] Einer davon ist ausgefallen
    *[other] { $spare } davon sind ausgefallen
 }. Die { $need }, die übrig sind, sind eine Mehrheit, und Knoten { $meet } erinnert sich an v.
-figure-roles-spoken = Die Proposer, { $proposers }, schicken { $prepare } an die Acceptoren, { $acceptors }, die mit { $promise } antworten. Dann schicken die Proposer { $accept }, und die Acceptoren antworten mit { $accepted }.
+figure-roles-description = Die Proposer, { $proposers }, schicken { $prepare } an die Acceptoren, { $acceptors }, die mit { $promise } antworten. Dann schicken die Proposer { $accept }, und die Acceptoren antworten mit { $accepted }.
 figure-roles-success = Ein Proposer schickt { $told } an die Learner, { $learners }.
 figure-roles-accepted = Die Acceptoren schicken { $told } an die Learner, { $learners }.
 
@@ -406,8 +406,8 @@ command-blank = Leinwand dunkel schalten
 command-spotlight = Lichtkegel
 command-pen = Stift (wird bei jedem Schritt gelöscht)
 command-stay = Im Vortrag ignoriert, da Fernbedienungen es senden
-hall-blank = Die Leinwand ist dunkel. Jeder Schritt zeigt sie wieder.
-hall-open = In eigenem Fenster öffnen
+presentation-blank = Die Leinwand ist dunkel. Jeder Schritt zeigt sie wieder.
+presentation-open = In eigenem Fenster öffnen
 hands-label = Gezählte Handzeichen
 hands-count = Handzeichen für Antwort { $number }
 hands-more = Ein Handzeichen mehr für Antwort { $number }

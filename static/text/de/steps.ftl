@@ -184,7 +184,7 @@ event-drop = Verwerfen: { $message } → { $to }
 event-duplicate = Verdoppeln: { $message } → { $to }
 event-hold = Zurückhalten: { $message } → { $to }
 event-release = Freigeben: { $message } → { $to }
-message-spoken = { $message }, { $from } an { $to }{ $copy ->
+message-description = { $message }, { $from } an { $to }{ $copy ->
     [yes] , ein Duplikat
    *[no] {""}
 }{ $held ->
@@ -221,95 +221,95 @@ offer-send-success = Den Learnern sagen
 
 # Nachrichten im Raum-Zeit-Diagramm.
 diagram-learned = { $node } hat { $value } gelernt
-diagram-crash = Erhalten: { $kept }. Verloren: { $lost }
-board-learns = lernt { $value }
-board-executes = führt { $value } aus
-board-executes-several = führt bis { $value } aus
-board-elected = Leader
-board-crash = { $bug ->
+crash-kept-and-lost = Erhalten: { $kept }. Verloren: { $lost }
+diagram-learns = lernt { $value }
+diagram-executes = führt { $value } aus
+diagram-executes-several = führt bis { $value } aus
+diagram-elected = Leader
+diagram-crash = { $bug ->
     [forgets-promise] Absturz, Versprechen weg
     [forgets-vote] Absturz, Stimme weg
     [forgets-ballot] Absturz, Ballot weg
    *[other] Absturz
 }
-board-wipe = Platte leer
-board-log-executed = ausgeführt { $entries }
-board-log-learned = gelernt { $entries }
-board-log-accepted = akzeptiert { $entries }
-board-omits = verschweigt { $vote }
-board-not-counted = nicht gezählt
-board-highest-adopted = höchste: übernommen
-board-adopted = übernommen
-board-highest-ignored = höchste, nicht übernommen
-board-not-adopted = nicht übernommen
-board-replaces = ersetzt { $value }
-board-timeout = Timeout
-board-on-its-way = unterwegs
-board-some-replies = { $count } von { $of } zurück
-board-quorum = { $chosen }: { $count } von { $of }
-board-key = Zeichen in diesem Diagramm
-board-mark-request = Eine Anfrage, vom Sender zum Empfänger
-board-mark-reply = Eine Antwort
-board-mark-in-flight = Eine Nachricht, die noch unterwegs ist
-board-mark-held = Eine zurückgehaltene Nachricht
-board-mark-lost = Eine verlorene Nachricht
-board-mark-promise = Ein Versprechen für dieses Ballot, mit der Stimme, die es meldet
-board-mark-uncounted = Ein Versprechen, das zu spät kam und nicht zählt
-board-mark-vote = Eine Stimme: der Wert, den der Knoten akzeptiert hat, gegebenenfalls mit Ballot
-board-mark-refusal = Der Knoten lehnt diese Nachricht ab
-board-mark-quorum = Die Stimmen eines Quorums, die einen Wert wählen. Bei einem zweiten Wert sind sie rot.
-board-mark-result = Was ein Knoten gelernt, ausgeführt oder entschieden hat, oder die beendete Operation eines Clients
-board-mark-waiting = Ein Client wartet auf seine Antwort
-board-mark-timeout = Ein Timer läuft ab
-board-mark-down = Der Knoten ist ausgefallen
-board-mark-cut-off = Die Verbindungen des Knotens sind getrennt
-board-mark-lease = Der Leader hält eine Lease
-board-mark-grant = Der Server hat eine Lease gewährt und unterstützt keinen Rivalen
-board-mark-omission = Hier fehlen Schritte
-board-mark-cause = Was zu diesem Schritt geführt hat
-board-mark-fault = Der Fehler hinter dem Versagen, oder sonst der Schritt, der es zeigt
-board-mark-repair = Die neue Regel greift, oder die Störung, die sie übersteht
-board-restart = Neustart
-board-place = { $command } kam { $place ->
+diagram-wipe = Platte leer
+diagram-log-executed = ausgeführt { $entries }
+diagram-log-learned = gelernt { $entries }
+diagram-log-accepted = akzeptiert { $entries }
+diagram-omits = verschweigt { $vote }
+diagram-not-counted = nicht gezählt
+diagram-highest-adopted = höchste: übernommen
+diagram-adopted = übernommen
+diagram-highest-ignored = höchste, nicht übernommen
+diagram-not-adopted = nicht übernommen
+diagram-replaces = ersetzt { $value }
+diagram-timeout = Timeout
+diagram-on-its-way = unterwegs
+diagram-some-replies = { $count } von { $of } zurück
+diagram-quorum = { $chosen }: { $count } von { $of }
+diagram-key = Zeichen in diesem Diagramm
+diagram-mark-request = Eine Anfrage, vom Sender zum Empfänger
+diagram-mark-reply = Eine Antwort
+diagram-mark-in-flight = Eine Nachricht, die noch unterwegs ist
+diagram-mark-held = Eine zurückgehaltene Nachricht
+diagram-mark-lost = Eine verlorene Nachricht
+diagram-mark-promise = Ein Versprechen für dieses Ballot, mit der Stimme, die es meldet
+diagram-mark-uncounted = Ein Versprechen, das zu spät kam und nicht zählt
+diagram-mark-vote = Eine Stimme: der Wert, den der Knoten akzeptiert hat, gegebenenfalls mit Ballot
+diagram-mark-refusal = Der Knoten lehnt diese Nachricht ab
+diagram-mark-quorum = Die Stimmen eines Quorums, die einen Wert wählen. Bei einem zweiten Wert sind sie rot.
+diagram-mark-result = Was ein Knoten gelernt, ausgeführt oder entschieden hat, oder die beendete Operation eines Clients
+diagram-mark-waiting = Ein Client wartet auf seine Antwort
+diagram-mark-timeout = Ein Timer läuft ab
+diagram-mark-down = Der Knoten ist ausgefallen
+diagram-mark-cut-off = Die Verbindungen des Knotens sind getrennt
+diagram-mark-lease = Der Leader hält eine Lease
+diagram-mark-grant = Der Server hat eine Lease gewährt und unterstützt keinen Rivalen
+diagram-mark-omission = Hier fehlen Schritte
+diagram-mark-cause = Was zu diesem Schritt geführt hat
+diagram-mark-fault = Der Fehler hinter dem Versagen, oder sonst der Schritt, der es zeigt
+diagram-mark-repair = Die neue Regel greift, oder die Störung, die sie übersteht
+diagram-restart = Neustart
+diagram-place = { $command } kam { $place ->
     [1] zuerst
     [2] als zweites
     [3] als drittes
    *[other] als Nr. { $place }
 }
-board-no-reply = { $command }: keine Antwort
-board-ghost = war hier
-board-heartbeats = { $count ->
+diagram-no-reply = { $command }: keine Antwort
+diagram-ghost = war hier
+diagram-heartbeats = { $count ->
     [one] Heartbeat
    *[other] Heartbeats
 }
-board-late = { $message }, spät
-board-duplicate = { $message }, doppelt
-board-healed = verbunden
-board-cut-off = abgetrennt
-board-link-cut = getrennt
-board-several = { $count } { $kind ->
+diagram-late = { $message }, spät
+diagram-duplicate = { $message }, doppelt
+diagram-healed = verbunden
+diagram-cut-off = abgetrennt
+diagram-link-cut = getrennt
+diagram-several = { $count } { $kind ->
     [promise] Promises
    *[other] { $kind }
 }
-board-replies = Antworten
-board-had = hatte { $vote }
-board-no-vote = nichts
-board-refused = abgelehnt: { $reason }
-board-loss = verloren
-board-reads-alone = antwortet allein
-board-chosen-again = erneut { $chosen }
-board-chosen-too = auch { $chosen }
-board-omission = Hier sind Schritte ausgelassen
+diagram-replies = Antworten
+diagram-had = hatte { $vote }
+diagram-no-vote = nichts
+diagram-refused = abgelehnt: { $reason }
+diagram-loss = verloren
+diagram-reads-alone = antwortet allein
+diagram-chosen-again = erneut { $chosen }
+diagram-chosen-too = auch { $chosen }
+diagram-omission = Hier sind Schritte ausgelassen
 operation-write = schreibe { $key } = { $value }
 operation-read = lies { $key }
-board-in-flight = { $message }, unterwegs
-board-arrived = { $message }, angekommen
-board-ignored = { $message }, ignoriert: { $reason }
-board-lost = { $message }, verloren
-board-enlarge = Vergrößern
-board-shrink = Bühne zeigen
-board-earlier = Frühere Runden
-board-later = Spätere Runden
+diagram-in-flight = { $message }, unterwegs
+diagram-arrived = { $message }, angekommen
+diagram-ignored = { $message }, ignoriert: { $reason }
+diagram-lost = { $message }, verloren
+diagram-enlarge = Vergrößern
+diagram-shrink = Bühne zeigen
+diagram-earlier = Frühere Runden
+diagram-later = Spätere Runden
 diagram-cuts = { $count ->
     [one] eine Verbindung ist getrennt
    *[other] { $count } Verbindungen sind getrennt

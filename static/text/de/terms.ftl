@@ -124,5 +124,5 @@ card-quorum = Quorum
 card-in-quorum = im Quorum
 card-meets = In beiden Quoren: dem, das gewählt hat, und dem, das zuletzt versprochen hat
 card-meets-short = beide Quoren
-card-spoken = { $role } { $name }: { $state }
+card-description = { $role } { $name }: { $state }
 protocol-synod = Single-Decree Paxos

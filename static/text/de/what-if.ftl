@@ -191,10 +191,10 @@ what-if-tolerance = Ein Quorum sind jetzt { $need } von { $of }. Das verträgt {
     }.
 what-if-new-nodes-timed = Für neue Knoten gelten die Standardwerte von Verzögerung und Timeout.
 what-if-sends = Gesendet wird { $message }.
-what-if-topic-board = Nachricht oder Knoten ändern
+what-if-topic-diagram = Nachricht oder Knoten ändern
 what-if-how = Zieh eine Ankunft entlang ihrer Linie. Ein Klick auf einen Pfeil verliert oder verdoppelt ihn, ein Klick auf eine Linie lässt den Knoten abstürzen.
 what-if-as-list = Aus einer Liste wählen
-what-if-as-board = Diagramm zeigen
+what-if-as-diagram = Diagramm zeigen
 what-if-as-tables = Tabellen zeigen
 what-if-contrast = vorher: { $before } · jetzt: { $now }
 what-if-moved = { $message } von { $from } { $moment } bei { $to } angekommen wäre

@@ -40,17 +40,17 @@ figure-next-majority = another majority
 figure-meet = in both
 figure-log = log
 figure-machine = state machine
-figure-machines-spoken = Clients send commands to the leader. Each server executes its copy of the log on its own state machine.
-figure-machine-spoken = The state of { $node } is { $state }.
-figure-majorities-spoken = { $count } nodes in a row. The first { $need } are a majority, and so are the last { $need }. Both contain node { $meet }.
+figure-machines-description = Clients send commands to the leader. Each server executes its copy of the log on its own state machine.
+figure-machine-description = The state of { $node } is { $state }.
+figure-majorities-description = { $count } nodes in a row. The first { $need } are a majority, and so are the last { $need }. Both contain node { $meet }.
 figure-accepted = accepted v
 figure-left = still a majority
 figure-remembers = remembers v
-figure-failures-spoken = { $count } nodes in a row. The first { $need }, a majority, have accepted v. { $spare ->
+figure-failures-description = { $count } nodes in a row. The first { $need }, a majority, have accepted v. { $spare ->
     [one] One of them has failed
    *[other] { $spare } of them have failed
 }. The { $need } that are left are a majority, and node { $meet } remembers v.
-figure-roles-spoken = The proposers, { $proposers }, send { $prepare } to the acceptors, { $acceptors }, which reply with { $promise }. The proposers then send { $accept }, and the acceptors reply with { $accepted }.
+figure-roles-description = The proposers, { $proposers }, send { $prepare } to the acceptors, { $acceptors }, which reply with { $promise }. The proposers then send { $accept }, and the acceptors reply with { $accepted }.
 figure-roles-success = A proposer sends { $told } to the learners, { $learners }.
 figure-roles-accepted = The acceptors send { $told } to the learners, { $learners }.
 
@@ -386,8 +386,8 @@ command-blank = Blank the screen
 command-spotlight = Spotlight
 command-pen = Pen (cleared at each step)
 command-stay = Ignored while presenting, because remotes may send it
-hall-blank = The screen is blank. Step forward or back to restore it.
-hall-open = Open in a new window
+presentation-blank = The screen is blank. Step forward or back to restore it.
+presentation-open = Open in a new window
 hands-label = Show of hands
 hands-count = Hands for answer { $number }
 hands-more = Add a hand for answer { $number }

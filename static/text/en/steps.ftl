@@ -184,7 +184,7 @@ event-drop = drop { $message } → { $to }
 event-duplicate = duplicate { $message } → { $to }
 event-hold = hold { $message } → { $to }
 event-release = release { $message } → { $to }
-message-spoken = { $message }, { $from } to { $to }{ $copy ->
+message-description = { $message }, { $from } to { $to }{ $copy ->
     [yes] , a duplicate
    *[no] {""}
 }{ $held ->
@@ -221,73 +221,73 @@ offer-send-success = Tell learners
 
 # Messages in the space–time diagram.
 diagram-learned = { $node } learned { $value }
-diagram-crash = Kept: { $kept }. Lost: { $lost }
-board-learns = learns { $value }
-board-executes = runs { $value }
-board-executes-several = runs up to { $value }
-board-elected = leader
-board-crash = { $bug ->
+crash-kept-and-lost = Kept: { $kept }. Lost: { $lost }
+diagram-learns = learns { $value }
+diagram-executes = runs { $value }
+diagram-executes-several = runs up to { $value }
+diagram-elected = leader
+diagram-crash = { $bug ->
     [forgets-promise] crash, promise lost
     [forgets-vote] crash, vote lost
     [forgets-ballot] crash, ballot lost
    *[other] crash
 }
-board-wipe = disk lost
-board-log-executed = ran { $entries }
-board-log-learned = learned { $entries }
-board-log-accepted = accepted { $entries }
-board-omits = omits { $vote }
-board-not-counted = not counted
-board-highest-adopted = highest: adopted
-board-adopted = adopted
-board-highest-ignored = highest, not adopted
-board-not-adopted = not adopted
-board-replaces = replaces { $value }
-board-timeout = timeout
-board-on-its-way = in flight
-board-some-replies = { $count } of { $of } replies
-board-quorum = { $chosen }: { $count } of { $of }
-board-key = Marks in this diagram
-board-mark-request = A request, from its sender to its receiver
-board-mark-reply = A reply
-board-mark-in-flight = A message that is still on its way
-board-mark-held = A message that is held back
-board-mark-lost = A message that was lost
-board-mark-promise = A promise for this ballot, with any vote that it reports
-board-mark-uncounted = A promise that arrived too late to be counted
-board-mark-vote = A vote: the value that the node has accepted, with its ballot if there is one
-board-mark-refusal = The node refuses this message
-board-mark-quorum = The votes of a quorum, which choose a value. They are red if it is a second value.
-board-mark-result = What a node has learned, executed or decided, or a client’s finished operation
-board-mark-waiting = A client waits for its reply
-board-mark-timeout = A timer fires
-board-mark-down = The node is down
-board-mark-cut-off = The node’s links are cut
-board-mark-lease = The leader holds a lease
-board-mark-grant = The server has granted a lease, and supports no rival
-board-mark-omission = Steps are left out
-board-mark-cause = What led to this step
-board-mark-fault = The fault behind the failure, or else the step that reveals it
-board-mark-repair = The new rule takes effect, or the fault that it overcomes
-board-restart = restart
-board-place = { $command } was { $place ->
+diagram-wipe = disk lost
+diagram-log-executed = ran { $entries }
+diagram-log-learned = learned { $entries }
+diagram-log-accepted = accepted { $entries }
+diagram-omits = omits { $vote }
+diagram-not-counted = not counted
+diagram-highest-adopted = highest: adopted
+diagram-adopted = adopted
+diagram-highest-ignored = highest, not adopted
+diagram-not-adopted = not adopted
+diagram-replaces = replaces { $value }
+diagram-timeout = timeout
+diagram-on-its-way = in flight
+diagram-some-replies = { $count } of { $of } replies
+diagram-quorum = { $chosen }: { $count } of { $of }
+diagram-key = Marks in this diagram
+diagram-mark-request = A request, from its sender to its receiver
+diagram-mark-reply = A reply
+diagram-mark-in-flight = A message that is still on its way
+diagram-mark-held = A message that is held back
+diagram-mark-lost = A message that was lost
+diagram-mark-promise = A promise for this ballot, with any vote that it reports
+diagram-mark-uncounted = A promise that arrived too late to be counted
+diagram-mark-vote = A vote: the value that the node has accepted, with its ballot if there is one
+diagram-mark-refusal = The node refuses this message
+diagram-mark-quorum = The votes of a quorum, which choose a value. They are red if it is a second value.
+diagram-mark-result = What a node has learned, executed or decided, or a client’s finished operation
+diagram-mark-waiting = A client waits for its reply
+diagram-mark-timeout = A timer fires
+diagram-mark-down = The node is down
+diagram-mark-cut-off = The node’s links are cut
+diagram-mark-lease = The leader holds a lease
+diagram-mark-grant = The server has granted a lease, and supports no rival
+diagram-mark-omission = Steps are left out
+diagram-mark-cause = What led to this step
+diagram-mark-fault = The fault behind the failure, or else the step that reveals it
+diagram-mark-repair = The new rule takes effect, or the fault that it overcomes
+diagram-restart = restart
+diagram-place = { $command } was { $place ->
     [1] first
     [2] second
     [3] third
    *[other] no. { $place }
 }
-board-no-reply = { $command }: no reply
-board-ghost = was here
-board-heartbeats = { $count ->
+diagram-no-reply = { $command }: no reply
+diagram-ghost = was here
+diagram-heartbeats = { $count ->
     [one] heartbeat
    *[other] heartbeats
 }
-board-late = late { $message }
-board-duplicate = duplicate { $message }
-board-healed = healed
-board-cut-off = cut off
-board-link-cut = link cut
-board-several = { $count } { $kind ->
+diagram-late = late { $message }
+diagram-duplicate = duplicate { $message }
+diagram-healed = healed
+diagram-cut-off = cut off
+diagram-link-cut = link cut
+diagram-several = { $count } { $kind ->
     [grant] grants
     [promise] promises
     [vote] votes
@@ -296,25 +296,25 @@ board-several = { $count } { $kind ->
     [reply] replies
    *[other] { $kind }
 }
-board-replies = replies
-board-had = had { $vote }
-board-no-vote = none
-board-refused = refused: { $reason }
-board-loss = lost
-board-reads-alone = answers alone
-board-chosen-again = { $chosen } again
-board-chosen-too = also { $chosen }
-board-omission = Steps are left out here
+diagram-replies = replies
+diagram-had = had { $vote }
+diagram-no-vote = none
+diagram-refused = refused: { $reason }
+diagram-loss = lost
+diagram-reads-alone = answers alone
+diagram-chosen-again = { $chosen } again
+diagram-chosen-too = also { $chosen }
+diagram-omission = Steps are left out here
 operation-write = write { $key } = { $value }
 operation-read = read { $key }
-board-in-flight = { $message }, in flight
-board-arrived = { $message }, arrived
-board-ignored = { $message }, ignored: { $reason }
-board-lost = { $message }, lost
-board-enlarge = Enlarge
-board-shrink = Show the stage
-board-earlier = Earlier rounds
-board-later = Later rounds
+diagram-in-flight = { $message }, in flight
+diagram-arrived = { $message }, arrived
+diagram-ignored = { $message }, ignored: { $reason }
+diagram-lost = { $message }, lost
+diagram-enlarge = Enlarge
+diagram-shrink = Show the stage
+diagram-earlier = Earlier rounds
+diagram-later = Later rounds
 diagram-cuts = { $count ->
     [one] one link is cut
    *[other] { $count } links are cut

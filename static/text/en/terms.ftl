@@ -124,5 +124,5 @@ card-quorum = quorum
 card-in-quorum = in the quorum
 card-meets = In both quorums: the one that chose the value and the latest promise quorum
 card-meets-short = both quorums
-card-spoken = { $role } { $name }: { $state }
+card-description = { $role } { $name }: { $state }
 protocol-synod = Single-decree Paxos

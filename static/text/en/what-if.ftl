@@ -191,10 +191,10 @@ what-if-tolerance = A quorum is now { $need } of { $of }, so { $change ->
     } tolerated.
 what-if-new-nodes-timed = New nodes have the default delay and timeout.
 what-if-sends = It sends { $message }.
-what-if-topic-board = Change a message or a node
+what-if-topic-diagram = Change a message or a node
 what-if-how = Drag an arrival along its lane. Click an arrow to lose or duplicate it, or a lane to crash its node.
 what-if-as-list = Choose from a list
-what-if-as-board = Show the diagram
+what-if-as-diagram = Show the diagram
 what-if-as-tables = Show tables
 what-if-contrast = before: { $before } · now: { $now }
 what-if-moved = { $message } from { $from } had reached { $to } { $moment }

@@ -125,7 +125,7 @@ fn picture_that_is_dropped_on_its_slide_appears_there() {
     assert!(state.address().ends_with("/2/0"));
     assert_eq!(backup(&state).matches("## B").count(), 1);
     let paxoscope::app::Page::Lesson(page) = &state.page else { panic!("a slide is a lesson") };
-    assert!(format!("{:?}", page.course.lesson.parts).contains(&picture("a.png").name));
+    assert!(format!("{:?}", page.played.lesson.parts).contains(&picture("a.png").name));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::*;
 use crate::common::lessons::played;
 use paxoscope::app::lecture::LectureChecker;
-use paxoscope::app::{BoardPlace, Exhibit, Page, Simulation, WhatIfAction};
+use paxoscope::app::{DiagramPlace, Exhibit, Page, Simulation, WhatIfAction};
 
 fn shown(settings: &[&str]) -> AppState {
     let items: Vec<String> = settings.iter().map(|show| format!("## Item\n```show\n{show}\n```\n")).collect();
@@ -13,9 +13,9 @@ fn shown(settings: &[&str]) -> AppState {
 #[test]
 fn view_ends_with_its_item() {
     let mut state = shown(&["lesson: duel\nto: 1\nview: algorithm", "lesson: duel\nto: 1"]);
-    assert_eq!((state.exhibit(), state.board_place()), (Some(Exhibit::Algorithm), BoardPlace::Alone));
+    assert_eq!((state.exhibit(), state.diagram_place()), (Some(Exhibit::Algorithm), DiagramPlace::Alone));
     walk(&mut state, "PageDown");
-    assert_eq!((state.exhibit(), state.board_place()), (None, BoardPlace::Beside));
+    assert_eq!((state.exhibit(), state.diagram_place()), (None, DiagramPlace::Beside));
 }
 
 #[test]

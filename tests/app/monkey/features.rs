@@ -50,7 +50,7 @@ const KEYS: [&str; 16] = [
 impl Monkey {
     /// Every other seed is a lecturer with a class, and the rest are students who have points to lose.
     pub(super) fn visiting(seed: u64) -> Self {
-        paxoscope::text::speak("en");
+        paxoscope::text::set_language("en");
         let mut monkey = Monkey::new(seed);
         if seed.is_multiple_of(2) {
             let mut visit = ClassVisit::default();

@@ -9,7 +9,7 @@ use paxoscope::app::{
 use paxoscope::check::lab::Requirement;
 use paxoscope::lesson::Catalogue;
 use paxoscope::protocol::Setup;
-use paxoscope::protocol::script::Stage;
+use paxoscope::protocol::script::LabStage;
 use paxoscope::scene::what_if::Topic;
 use paxoscope::scene::{Target, safety, table};
 use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
@@ -115,7 +115,7 @@ impl Monkey {
         let (old, new) = self.pick(edits)?;
         let source: Rc<str> = stage.solution().replacen(old, new, 1).into();
         let link = self.state.session().and_then(|session| session.link().ok());
-        let stage = Route::Lab(self.pick(Stage::all()));
+        let stage = Route::Lab(self.pick(LabStage::all()));
         let actions = [
             LabAction::Edit(Rc::clone(&source)),
             LabAction::Edit(Rc::clone(&source)),
@@ -170,7 +170,12 @@ fn key_press(chord: &str) -> KeyPress {
 
 /// Computes the view models that the page derives from the state. They index the history, so a stale id panics.
 fn render(state: &AppState) {
-    drop((state.aloud(), state.finding(), state.continue_search_requests(), PresenterReport::of(state)));
+    drop((
+        state.announcements(),
+        state.finding(),
+        state.continue_search_requests(),
+        PresenterReport::of(state),
+    ));
     if let Some(view) = state.view() {
         drop((safety(&view), table(&view)));
     }

@@ -164,7 +164,7 @@ fn no_request_loses_a_run() {
         // The lab's run changes with its code, and an imported one is in its file.
         let Page::Sandbox(sandbox) = &before.page else { return None };
         let run = &sandbox.session.history;
-        let is_import = sandbox.brought.as_ref().is_some_and(|import| import.len() == run.len());
+        let is_import = sandbox.imported_run.as_ref().is_some_and(|import| import.len() == run.len());
         if before.lab_stage().is_some()
             || is_import
             || run.len() <= sandbox.given() + 1

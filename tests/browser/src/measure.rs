@@ -189,13 +189,13 @@ pub async fn latency(
     Ok(Latency { first: spread(0)?, second: spread(1)? })
 }
 
-/// Drags each arrival on the board to each of its marked places, and times the frame that shows the replay. Returns the
+/// Drags each arrival on the diagram to each of its marked places, and times the frame that shows the replay. Returns the
 /// timings and their number.
 pub async fn drags(session: &Session, server: &PageServer, start: Start) -> Result<(Spread, usize)> {
     const DRAG: &str = "const [index, done] = arguments;
         const picture = () => new Promise(drawn => requestAnimationFrame(() => setTimeout(drawn)));
         const centre = element => element.getBoundingClientRect().x + element.offsetWidth / 2;
-        const handle = document.querySelectorAll('.board-handle[data-target]')[index];
+        const handle = document.querySelectorAll('.diagram-handle[data-target]')[index];
         const point = async (kind, clientX) => {
             const start = performance.now();
             handle.dispatchEvent(new PointerEvent(kind, { clientX, bubbles: true }));
@@ -207,10 +207,10 @@ pub async fn drags(session: &Session, server: &PageServer, start: Start) -> Resu
             await point('pointerdown', home);
             await point('pointermove', 0);
             const times = [];
-            for (const x of [...document.querySelectorAll('.board-place')].map(centre)) {
+            for (const x of [...document.querySelectorAll('.diagram-place')].map(centre)) {
                 await point('pointermove', home);
                 const time = await point('pointermove', x);
-                if (document.querySelector('.board-place[data-current=true]')) times.push(time);
+                if (document.querySelector('.diagram-place[data-current=true]')) times.push(time);
             }
             await point('pointercancel', home);
             return times;

@@ -181,7 +181,7 @@ impl Jekyll {
         let stated = front_matter.values.get("date").or_else(|| self.default(path, "date"));
         let jekylls = stated.map(|date| config::text(date).unwrap_or_else(|| date.to_string())).or(in_name);
         // If the front matter is not valid YAML, only our own parser finds the date in it.
-        let ours = file.manuscript.metadata.get("date").cloned();
+        let ours = file.source_info.metadata.get("date").cloned();
         [jekylls, ours].into_iter().flatten().find_map(|written| match date::parse(&written, &self.zone) {
             Some(time) => (time > now).then(|| format!("its date, {written}, is in the future")),
             None => {

@@ -125,8 +125,8 @@ impl Generator {
     }
 
     /// Says why a tool would never look at a file, if one would not.
-    pub fn omits(&self, LessonFile { path, manuscript, .. }: &LessonFile) -> Option<String> {
-        let opts_in = manuscript.metadata.get("publish").is_some_and(|value| value == "true");
+    pub fn omits(&self, LessonFile { path, source_info, .. }: &LessonFile) -> Option<String> {
+        let opts_in = source_info.metadata.get("publish").is_some_and(|value| value == "true");
         if !opts_in && let Some(why) = self.vaults.iter().find_map(|vault| vault.omits(path)) {
             return Some(why);
         }

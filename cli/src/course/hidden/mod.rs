@@ -12,7 +12,7 @@ use super::diagnostic::{Diagnostic, Severity};
 use super::generator::Generator;
 use super::lesson_files::LessonFile;
 use super::signs::Sign;
-use paxoscope::lesson::Manuscript;
+use paxoscope::lesson::SourceInfo;
 use paxoscope::lesson::public::markdown::{Edit, Markdown, edited, regex, without};
 use regex_lite::Regex;
 use std::ops::Range;
@@ -42,8 +42,8 @@ impl Passage {
 
 /// Removes a file's hidden text, and names the passages that the author may not think of as hidden.
 pub fn remove(file: &mut LessonFile, generator: &Generator, diagnostics: &mut Vec<Diagnostic>) {
-    let (front_matter, body) = Manuscript::split(&file.source);
-    let body = if file.manuscript.is_note { with_fenced_highlights(&body) } else { body };
+    let (front_matter, body) = SourceInfo::split(&file.source);
+    let body = if file.source_info.is_note { with_fenced_highlights(&body) } else { body };
     let mut report = Report { file, lines_before: front_matter.matches('\n').count(), diagnostics };
     let body = report.remove_comments(body);
     let body = report.remove(&body, html::passages(&body));
@@ -74,7 +74,7 @@ impl Report<'_> {
     fn remove_comments(&mut self, mut body: String) -> String {
         for _ in 0..OPEN_COMMENTS_MAX {
             let mut warnings = Vec::new();
-            let public = Manuscript::without_comments(&body, &mut warnings);
+            let public = SourceInfo::without_comments(&body, &mut warnings);
             let mut unclosed = None;
             for warning in warnings {
                 let at = offset(&body, warning.line, warning.column);
@@ -94,7 +94,7 @@ impl Report<'_> {
             let Some(at) = unclosed else { return public };
             body.insert(at, '\\');
         }
-        Manuscript::without_comments(&body, &mut Vec::new())
+        SourceInfo::without_comments(&body, &mut Vec::new())
     }
 
     fn remove(&mut self, body: &str, passages: Vec<Passage>) -> String {

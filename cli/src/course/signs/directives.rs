@@ -2,7 +2,7 @@
 
 use super::{Sign, quoted};
 use crate::course::dialects::PREFORMATTED;
-use paxoscope::lesson::Manuscript;
+use paxoscope::lesson::SourceInfo;
 use paxoscope::lesson::public::formulas;
 use paxoscope::lesson::public::markdown::{Markdown, line_end, line_start, regex};
 use regex_lite::Regex;
@@ -35,7 +35,7 @@ static LIQUID_BLOCK: LazyLock<Regex> =
 
 /// `interpreted` has the directives that have a meaning here, and the text that they mark as literal.
 pub fn unknown_directives(source: &str, interpreted: &[Range<usize>], is_jekyll_page: bool) -> Vec<Sign> {
-    let (front_matter, body) = Manuscript::split(source);
+    let (front_matter, body) = SourceInfo::split(source);
     let code = Markdown::new(&body).code();
     let preformatted: Vec<_> = PREFORMATTED.find_iter(&body).map(|found| found.range()).collect();
     let formulas = formulas(&body);

@@ -2,7 +2,7 @@
 
 use super::Sign;
 use crate::course::lesson_files::LessonFile;
-use paxoscope::lesson::Manuscript;
+use paxoscope::lesson::SourceInfo;
 use paxoscope::lesson::public::markdown::{Markdown, regex};
 use regex_lite::Regex;
 use std::sync::LazyLock;
@@ -14,7 +14,7 @@ pub fn speaker_notes(file: &LessonFile) -> Vec<Sign> {
         LazyLock::new(|| regex(r"(?im)^(?:|notes?:.*|notes?:\n.+)\n(-{2,}) *$"));
     static HEADING: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^#+ "));
     static SECOND_SECTION: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^[^#\s].*\n+#+ "));
-    let (front_matter, body) = Manuscript::split(&file.source);
+    let (front_matter, body) = SourceInfo::split(&file.source);
     let code = Markdown::new(&body).code();
     let separators: Vec<usize> = SEPARATOR
         .captures_iter(&body)

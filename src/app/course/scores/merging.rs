@@ -1,6 +1,6 @@
 //! Combines the scores of several tabs, or of a backup. No order of saving loses a point.
 
-use super::{Mark, Scores, Sitting};
+use super::{Mark, Scores, TestAttempt};
 use std::collections::BTreeMap;
 
 impl Scores {
@@ -39,12 +39,13 @@ impl Scores {
     }
 
     /// The tests that are finished here but not in `earlier`.
-    fn finished_since(&self, earlier: &Scores) -> Vec<(u32, Sitting)> {
-        let is_finished =
-            |scores: &Scores, seed| scores.sitting(seed).is_some_and(|sitting| sitting.score.is_some());
+    fn finished_since(&self, earlier: &Scores) -> Vec<(u32, TestAttempt)> {
+        let is_finished = |scores: &Scores, seed| {
+            scores.test_attempt(seed).is_some_and(|test_attempt| test_attempt.score.is_some())
+        };
         let finished =
-            self.sittings().filter(|(seed, _)| is_finished(self, *seed) && !is_finished(earlier, *seed));
-        finished.map(|(seed, sitting)| (seed, sitting.clone())).collect()
+            self.test_attempts().filter(|(seed, _)| is_finished(self, *seed) && !is_finished(earlier, *seed));
+        finished.map(|(seed, test_attempt)| (seed, test_attempt.clone())).collect()
     }
 
     /// Adds the results of a backup. Where both have one, the better counts.
@@ -66,10 +67,12 @@ impl Scores {
         for (slug, counts) in &other.own_moves {
             copy_changes(counts, Some(counts), self.own_moves.entry(slug.clone()).or_default());
         }
-        let rank = |sitting: &Sitting| (sitting.score.map(|score| score.passed), sitting.answers.len());
-        for (&seed, sitting) in &other.tests {
-            if self.sitting(seed).is_none_or(|own| rank(own) < rank(sitting)) {
-                self.tests.insert(seed, sitting.clone());
+        let rank = |test_attempt: &TestAttempt| {
+            (test_attempt.score.map(|score| score.passed), test_attempt.answers.len())
+        };
+        for (&seed, test_attempt) in &other.tests {
+            if self.test_attempt(seed).is_none_or(|own| rank(own) < rank(test_attempt)) {
+                self.tests.insert(seed, test_attempt.clone());
             }
         }
     }

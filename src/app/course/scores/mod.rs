@@ -22,7 +22,7 @@ pub struct Scores {
     /// For each role, the result of each exercise, by seed.
     practice: BTreeMap<String, BTreeMap<u32, Mark>>,
     /// The tests, by seed.
-    tests: BTreeMap<u32, Sitting>,
+    tests: BTreeMap<u32, TestAttempt>,
     /// The answers behind the results in `lessons`. Results from earlier releases have none.
     #[serde(skip_serializing_if = "Responses::is_empty")]
     responses: Responses,
@@ -89,7 +89,7 @@ impl std::iter::Sum for Score {
 /// The answers to one test.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Sitting {
+pub struct TestAttempt {
     /// The selected answers, by problem.
     pub answers: BTreeMap<usize, usize>,
     /// The result, once the test has been finished.
@@ -119,7 +119,6 @@ impl Scores {
     }
 
     /// The number of a lesson's passes that an earlier release stored without their answers.
-    #[cfg(feature = "ui")]
     pub(crate) fn passes_without_answer(&self, slug: &str) -> usize {
         // The results in an edition come from answers, which may have had other positions.
         let marks = self.lessons.get(slug).filter(|_| self.edition(slug).is_none()).into_iter().flatten();
@@ -244,23 +243,23 @@ impl Scores {
     }
 
     /// The answers to the test with this seed, if it has been started.
-    pub fn sitting(&self, seed: u32) -> Option<&Sitting> {
+    pub fn test_attempt(&self, seed: u32) -> Option<&TestAttempt> {
         self.tests.get(&seed)
     }
 
-    pub(in crate::app) fn sittings(&self) -> impl Iterator<Item = (u32, &Sitting)> {
-        self.tests.iter().map(|(seed, sitting)| (*seed, sitting))
+    pub(in crate::app) fn test_attempts(&self) -> impl Iterator<Item = (u32, &TestAttempt)> {
+        self.tests.iter().map(|(seed, test_attempt)| (*seed, test_attempt))
     }
 
     /// The best result of any test.
     pub fn best_test(&self) -> Option<Score> {
-        self.tests.values().filter_map(|sitting| sitting.score).max_by_key(|score| score.passed)
+        self.tests.values().filter_map(|test_attempt| test_attempt.score).max_by_key(|score| score.passed)
     }
 
     /// The seed of the first test that has not been finished.
     pub fn next_test(&self) -> u32 {
         (1..u32::MAX)
-            .find(|&seed| self.sitting(seed).is_none_or(|sitting| sitting.score.is_none()))
+            .find(|&seed| self.test_attempt(seed).is_none_or(|test_attempt| test_attempt.score.is_none()))
             .unwrap_or(0)
     }
 
@@ -269,18 +268,18 @@ impl Scores {
     }
 
     pub(in crate::app::course) fn select(&mut self, seed: u32, problem: usize, answer: usize) {
-        let sitting = self.tests.entry(seed).or_default();
-        if sitting.score.is_none() {
-            sitting.answers.insert(problem, answer);
+        let test_attempt = self.tests.entry(seed).or_default();
+        if test_attempt.score.is_none() {
+            test_attempt.answers.insert(problem, answer);
         }
     }
 
     pub(in crate::app::course) fn hand_in(&mut self, seed: u32, problems: &[ExamProblem]) {
-        let sitting = self.tests.entry(seed).or_default();
+        let test_attempt = self.tests.entry(seed).or_default();
         let marks = problems
             .iter()
             .enumerate()
-            .map(|(at, question)| Mark::of(sitting.answers.get(&at) == Some(&question.correct)));
-        sitting.score = Some(Score::of(marks, problems.len()));
+            .map(|(at, question)| Mark::of(test_attempt.answers.get(&at) == Some(&question.correct)));
+        test_attempt.score = Some(Score::of(marks, problems.len()));
     }
 }

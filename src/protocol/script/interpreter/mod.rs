@@ -12,7 +12,7 @@ mod python;
 mod syntax_tree;
 
 use super::call::{Call, Reaction, State};
-use super::{Cause, Data, Handler, LostChange, Misspelling, ScriptError, Stage, shortened};
+use super::{Cause, Data, Handler, LabStage, LostChange, Misspelling, ScriptError, shortened};
 use engine::Interpreter;
 use host::Trace;
 use outline::Outline;
@@ -24,7 +24,7 @@ const SUPPLIED_CODE: &str = include_str!("../../../../static/lab/supplied.rhai")
 
 thread_local! {
     static INTERPRETER: Interpreter = Interpreter::new();
-    static SUPPLIED: Script = Script::compile(SUPPLIED_CODE, Stage::Whole).expect("the supplied code compiles");
+    static SUPPLIED: Script = Script::compile(SUPPLIED_CODE, LabStage::Whole).expect("the supplied code compiles");
 }
 
 /// A compiled script that has every handler which its stage does not supply.
@@ -35,7 +35,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    pub fn compile(source: &str, stage: Stage) -> Result<Self, ScriptError> {
+    pub fn compile(source: &str, stage: LabStage) -> Result<Self, ScriptError> {
         // Code that is copied from slides often has non-breaking spaces.
         let source = &source.replace('\u{a0}', " ");
         let ast = INTERPRETER
@@ -54,7 +54,7 @@ impl Script {
                 return Err(explain::missing(handler, &outline));
             }
         }
-        if stage != Stage::Whole {
+        if stage != LabStage::Whole {
             SUPPLIED.with(|supplied| outline.literals.extend_from_slice(supplied.literals()));
         }
         Ok(Script { lost_changes: copies::lost_changes(&ast), ast, outline })
@@ -74,9 +74,9 @@ impl Script {
     }
 
     /// Returns the fields that only accumulate, and that neither the script nor a supplied handler reads.
-    pub fn write_only_fields(&self, stage: Stage) -> BTreeSet<String> {
+    pub fn write_only_fields(&self, stage: LabStage) -> BTreeSet<String> {
         SUPPLIED.with(|supplied| {
-            history::write_only_fields(&[&self.ast, &supplied.ast][..=usize::from(stage != Stage::Whole)])
+            history::write_only_fields(&[&self.ast, &supplied.ast][..=usize::from(stage != LabStage::Whole)])
         })
     }
 

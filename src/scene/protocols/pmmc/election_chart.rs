@@ -54,13 +54,13 @@ pub fn election_chart() -> Illustration {
         Ink::CardName,
     );
     let quick = |counts: [u32; 6]| Arg::from(counts[..2].iter().sum::<u32>());
-    let spoken = say(
-        "figure-office-spoken",
+    let description = say(
+        "figure-office-description",
         &[
             ("once", quick(ELECTION_COUNTS[0])),
             ("ping", quick(ELECTION_COUNTS[1])),
             ("bound", ELECTION_BOUNDS[1].into()),
         ],
     );
-    Illustration { drawing: pen.finish(154.0), spoken }
+    Illustration { drawing: pen.finish(154.0), description }
 }

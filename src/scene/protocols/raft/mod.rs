@@ -1,8 +1,6 @@
 //! The display of Raft. A server's log is in the log grid.
 
-#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
 pub(crate) mod comparison;
-#[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page shows it"))]
 mod differences;
 pub(crate) mod reach;
 
@@ -68,7 +66,6 @@ impl Depiction for Config {
         Pseudocode::of(KEY)
     }
 
-    #[cfg(feature = "ui")]
     fn rule_card(&self) -> super::RuleCard {
         &[
             ("rulecard-raft-election", &["start", "vote", "win"]),

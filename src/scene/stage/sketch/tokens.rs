@@ -33,7 +33,7 @@ impl Pen {
             _ => Ink::TokenOutline(token.owner),
         };
         let part = self.add(shape, ink);
-        part.title.clone_from(&token.spoken);
+        part.title.clone_from(&token.description);
         if !token.is_dot {
             self.label(token, is_filled);
         }

@@ -1,4 +1,4 @@
-//! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `hall.css`.
+//! The compact forms of a table on a slide, and their sizes. Lengths are in em of the slide's text, and match `presentation.css`.
 
 use super::one_line::SLOTS_WANTED;
 use super::{CellState, Grid, GridCell, GridKind, GridWindow, grid, terms};
@@ -97,7 +97,6 @@ impl Grid {
     }
 
     /// The smallest slot width on a slide that shows every command in full. A no-op may be cut off.
-    #[cfg(feature = "ui")]
     fn legible_slot_width(&self) -> f32 {
         /// The spacing and borders of a one-line cell, and the gap before its note.
         const FRAME: f32 = 0.6;
@@ -166,7 +165,6 @@ impl GridFormat {
     }
 
     /// The part of a table that this format shows.
-    #[cfg(feature = "ui")]
     pub fn window(&self) -> GridWindow {
         GridWindow {
             length: Some(self.length),
@@ -177,7 +175,6 @@ impl GridFormat {
     }
 
     /// Returns the table in this format. A growing log keeps its size, and has fewer, wider slots for long commands.
-    #[cfg(feature = "ui")]
     pub fn table(&self, history: &History, view: &View<'_>, window: GridWindow) -> Option<Grid> {
         if self.cells == CellForm::Growing {
             let [_, slot_width] = self.columns;

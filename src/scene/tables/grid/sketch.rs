@@ -13,7 +13,6 @@ const HEADER_FONT: Font = Font::bold(15.0);
 pub(crate) enum Fit {
     Roomy,
     /// A slide scales the table to its room, so smaller cells give larger type. They have this many lines.
-    #[cfg_attr(not(feature = "ui"), allow(dead_code, reason = "only the page prints slides"))]
     Tight(usize),
 }
 

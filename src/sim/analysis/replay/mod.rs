@@ -10,7 +10,7 @@ mod change;
 mod clock;
 mod conditions;
 mod counterparts;
-mod lender;
+mod draw_source;
 mod new_phases;
 mod obstacle;
 mod order;

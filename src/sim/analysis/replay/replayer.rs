@@ -3,7 +3,7 @@
 use super::broadcasts::{Batch, batch_of, completing_steps};
 use super::conditions::Conditions;
 use super::counterparts::Counterparts;
-use super::lender::Lender;
+use super::draw_source::DrawSource;
 use super::new_phases::new_kinds;
 use super::{Arrival, Change, Changes, Fate, NewNodes, Replay, ReplayedStep};
 use crate::protocol::{Act, Map, MessageKind, NodeSet, Set, Setup};
@@ -35,7 +35,7 @@ pub(crate) struct Replayer<'a> {
     /// The kinds of message that arrive at once, because the original's protocol lacks them.
     pub(super) new_kinds: Vec<MessageKind>,
     /// One for each time that the clock has been turned on.
-    lenders: Vec<Lender<'a>>,
+    sources: Vec<DrawSource<'a>>,
     /// The local steps and requests that were not possible in their turn, with their positions.
     waiting: Vec<(usize, &'a Step)>,
     /// The position at which the continuation begins.
@@ -91,7 +91,7 @@ impl<'a> Replayer<'a> {
             is_continuing: false,
             is_verbatim: false,
             new_kinds: Vec::new(),
-            lenders: Vec::new(),
+            sources: Vec::new(),
             waiting: Vec::new(),
         }
     }
@@ -119,7 +119,7 @@ impl<'a> Replayer<'a> {
     }
 
     pub fn finish(mut self) -> Replay {
-        if self.lenders.iter().any(|lender| !lender.draws.0.is_empty()) {
+        if self.sources.iter().any(|source| !source.draws.0.is_empty()) {
             self.replay.history = self.with_stated_draws();
         }
         let mut replay = Replay { originals: self.counterparts.into_originals(), ..self.replay };
@@ -132,8 +132,8 @@ impl<'a> Replayer<'a> {
     fn with_stated_draws(&self) -> History {
         let mut history = History::new(Rc::clone(self.world().setup()));
         for (position, event) in (1..).zip(self.replay.history.events()) {
-            let lender = self.lenders.iter().find(|lender| lender.start == position);
-            let stated = lender.and_then(|lender| with_draws(event, lender.draws.clone()));
+            let source = self.sources.iter().find(|source| source.start == position);
+            let stated = source.and_then(|source| with_draws(event, source.draws.clone()));
             history.act(stated.as_ref().unwrap_or(event)).expect("the replay has taken this step");
         }
         history
@@ -190,8 +190,8 @@ impl<'a> Replayer<'a> {
         let substitute = self.substitute(event);
         let (mut world, step, report) = self.world().step_reporting(substitute.as_ref().unwrap_or(event))?;
         self.is_verbatim &= substitute.is_none();
-        if let Some(lender) = self.lenders.last_mut() {
-            lender.lend(&mut world, &mut self.counterparts);
+        if let Some(source) = self.sources.last_mut() {
+            source.take_draws(&mut world, &mut self.counterparts);
         }
         self.replay.history.push(world, step, report);
         self.note_named_steps();
@@ -254,7 +254,7 @@ impl<'a> Replayer<'a> {
         let is_timed = self.world().time().is_some();
         if let Some(start) = with_draws(&event, BorrowedDraws::default()).filter(|_| !is_timed) {
             self.world().check(&start).map_err(Fate::Refused)?;
-            self.lenders.extend(Lender::new(self.run, original, self.position() + 1));
+            self.sources.extend(DrawSource::new(self.run, original, self.position() + 1));
             event = start;
         }
         self.push(&self.world().at(time, event)).map_err(Fate::Refused)?;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub fn illustration(figure: &Illustration) -> Html {
     let size = figure.drawing.size;
     html! {
-        <svg class="figure" viewBox={["0", "0", &px(size.width), &px(size.height)].join(" ")} role="img" aria-label={figure.spoken.clone()}>
+        <svg class="figure" viewBox={["0", "0", &px(size.width), &px(size.height)].join(" ")} role="img" aria-label={figure.description.clone()}>
             { for figure.drawing.parts.iter().map(part_html) }
         </svg>
     }

@@ -4,7 +4,7 @@ use crate::protocol::MessageKind;
 use crate::protocol::NodeId;
 use crate::scene::Knowledge;
 use crate::scene::stage::emphasis::is_reply;
-use crate::text::{say, spoken};
+use crate::text::{current_language, say};
 use crate::ui::store::slot_attribute;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn leaf(name: &'static str, class: &'static str, content: impl Into<Html>) -
 
 /// Returns the `lang` attribute for text in this language, or `None` if it is the page's language or unknown.
 pub fn lang_attr(tag: &'static str) -> Option<&'static str> {
-    Some(tag).filter(|tag| !tag.is_empty() && *tag != spoken())
+    Some(tag).filter(|tag| !tag.is_empty() && *tag != current_language())
 }
 
 /// Formats a boolean for a data or ARIA attribute.

@@ -8,15 +8,16 @@ pub mod rules;
 pub mod runs;
 pub mod specification;
 
-use super::board::bar::BoardBar;
-use super::board::{BoardView, Reach, Sight};
 use super::common::icons::icon;
 use super::common::words::{flag, localized, localized_attr, nothing, unknown};
+use super::diagram::bar::DiagramBar;
+use super::diagram::{DiagramView, Reach, Sight};
 use crate::app::{
-    AppState, BoardPlace, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab, TimeView,
+    AppState, DiagramPlace, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab,
+    TimeView,
 };
 use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::board::Form;
+use crate::scene::diagram::Form;
 use crate::scene::what_if::Past;
 use crate::scene::{self, JournalRow, Knowledge, Marks};
 use crate::sim::History;
@@ -61,7 +62,7 @@ pub fn Companion(StateProps { state }: &StateProps) -> Html {
                 <GridView {run} slot={state.open_slot()} />
             } else if time.is_open {
                 { page(dispatch, session, &time, state) }
-                if state.board_place() == BoardPlace::Alone { <BoardBar /> }
+                if state.diagram_place() == DiagramPlace::Alone { <DiagramBar /> }
             }
         </section>
     }
@@ -72,7 +73,7 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
     let marks = state.marks();
     let until = state.open_until();
     match time.tab {
-        TimeTab::Diagram => board(dispatch, session, time, state),
+        TimeTab::Diagram => diagram(dispatch, session, time, state),
         TimeTab::Log => {
             let stretch = TimeView::log_stretch(history.position()).until(until);
             let rows = scene::journal(history, session.terms, stretch);
@@ -92,11 +93,11 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
     }
 }
 
-fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppState) -> Html {
-    let form = match state.board_place() {
-        BoardPlace::Below => Form::Strip,
-        BoardPlace::Alone if state.is_driven_by_hand() => Form::WithButtons,
-        BoardPlace::Alone | BoardPlace::Beside => Form::Full,
+fn diagram(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppState) -> Html {
+    let form = match state.diagram_place() {
+        DiagramPlace::Below => Form::Strip,
+        DiagramPlace::Alone if state.is_driven_by_hand() => Form::WithButtons,
+        DiagramPlace::Alone | DiagramPlace::Beside => Form::Full,
     };
     let new_steps = state.step_group().filter(|_| !session.history.has_come_back());
     let sight = Sight {
@@ -131,7 +132,7 @@ fn board(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
         None if !follows => dispatch.dispatch(Request::Time(TimeChange::Follow)),
         None => {}
     };
-    html! { <BoardView {sight} {reach} marks={state.marks()} {on_scroll} {on_why} {is_why_fixed} has_keyboard={state.board_place() == BoardPlace::Alone} /> }
+    html! { <DiagramView {sight} {reach} marks={state.marks()} {on_scroll} {on_why} {is_why_fixed} has_keyboard={state.diagram_place() == DiagramPlace::Alone} /> }
 }
 
 /// Scrolls the current step's entry into view.
@@ -182,7 +183,7 @@ fn tabs(dispatch: &Dispatch, state: &AppState, session: &Session) -> Html {
 }
 
 fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppState) -> Html {
-    let place = state.board_place();
+    let place = state.diagram_place();
     let has_details = state.layout().preferences.details;
     let zoom = |is_in: bool| {
         let label = say(if is_in { "time-zoom-in" } else { "time-zoom-out" }, &[]);
@@ -198,10 +199,10 @@ fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
                 <button type="button" class="small" aria-pressed={flag(time.follows)} title={localized_attr("time-follow-hint")}
                     onclick={send(dispatch, Request::Time(TimeChange::Follow))}>{ localized("time-follow") }</button>
             }
-            if place != BoardPlace::Below { { lane_menu(session) } }
+            if place != DiagramPlace::Below { { lane_menu(session) } }
             if !has_details && state.lab_stage().is_none() {
-                <button type="button" class="small" aria-keyshortcuts={state.leads_with_diagram().then_some("V")} onclick={send(dispatch, LayoutChange::ToggleBoard)}>
-                    { localized(if place == BoardPlace::Alone { "board-shrink" } else { "board-enlarge" }) }
+                <button type="button" class="small" aria-keyshortcuts={state.leads_with_diagram().then_some("V")} onclick={send(dispatch, LayoutChange::ToggleDiagram)}>
+                    { localized(if place == DiagramPlace::Alone { "diagram-shrink" } else { "diagram-enlarge" }) }
                     if state.leads_with_diagram() { <kbd aria-hidden="true">{ "V" }</kbd> }
                 </button>
             }
@@ -213,7 +214,7 @@ fn tools(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppSta
 fn lane_menu(session: &Session) -> Html {
     let view = session.view();
     let named = |(node, is_shown)| (node, is_shown, view.notation().node(node));
-    let lanes: Vec<_> = session.lanes.on_board(view.setup()).into_iter().map(named).collect();
+    let lanes: Vec<_> = session.lanes.on_diagram(view.setup()).into_iter().map(named).collect();
     let roles = view.setup().cluster().roles();
     let roles = if roles.len() > 1 { roles } else { Vec::new() };
     let is_shown = |role: &Role| lanes.iter().any(|lane| lane.1 && view.setup().role(lane.0) == *role);

@@ -2,7 +2,7 @@
 
 use super::paired::framed;
 use crate::app::{Request, Route, Section, Session, Simulation, TimeChange, TimeView};
-use crate::scene::board::Story;
+use crate::scene::diagram::Story;
 use crate::scene::{self, Lanes, SCHEDULE_MAX, Stretch};
 use crate::sim::{History, MomentId, transpose};
 use crate::text::Label as _;

@@ -1,11 +1,11 @@
 //! Static diagrams for compared runs and adjacent rungs.
 
 use crate::app::Session;
-use crate::scene::board::{Board, Story};
+use crate::scene::diagram::{Diagram, Story};
 use crate::scene::{Stretch, run_title};
 use crate::sim::{MomentId, compare};
-use crate::ui::components::board::{picture, placed};
 use crate::ui::components::common::words::localized_attr;
+use crate::ui::components::diagram::{picture, placed};
 use yew::prelude::*;
 
 /// The number of steps that are shown around the one in which two runs part.
@@ -31,13 +31,14 @@ pub fn pair(session: &Session, a: MomentId, b: MomentId) -> Html {
 
 /// Renders a captioned diagram. It has no controls, because another run's ids may mean something else in the open one.
 pub fn framed(story: &Story<'_>, steps: Stretch, parting: Option<usize>, title: &str) -> Html {
-    let board = Board::figure(story, steps);
-    let mark = parting.filter(|&step| step <= steps.to).and_then(|step| board.place_of(story.history, step));
+    let diagram = Diagram::figure(story, steps);
+    let mark =
+        parting.filter(|&step| step <= steps.to).and_then(|step| diagram.place_of(story.history, step));
     html! {
         <figure class="paired">
             <figcaption>{ title }</figcaption>
             <div class="paired-window" tabindex="0" role="group" aria-label={localized_attr("runs-paired")}>
-                { picture(&board, usize::MAX) }
+                { picture(&diagram, usize::MAX) }
                 if let Some(rect) = mark { <span class="differs" style={placed(rect.inset(-8.0))} /> }
             </div>
         </figure>

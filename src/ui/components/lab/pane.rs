@@ -3,7 +3,7 @@
 use super::verdicts::progress;
 use super::with_code;
 use crate::app::{LabAction, LabView, Navigation, Route, VerdictsView, stage_title};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
@@ -77,7 +77,7 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
                 } else if let Some(verdicts) = verdicts.as_ref().filter(|report| !report.is_outdated) {
                     <p data-passed={flag(verdicts.has_passed)} data-failed={flag(!verdicts.failures.is_empty())}>{ with_code(&verdicts.summary()) }</p>
                     if verdicts.percent.is_some() { <SlowCheckNotice /> }
-                } else if view.warnings.is_empty() && (view.is_own || view.stage != Stage::Whole) {
+                } else if view.warnings.is_empty() && (view.is_own || view.stage != LabStage::Whole) {
                     { leaf("p", "quiet", with_code(&say(&format!("lab-stage-{}.supplied", view.stage.key()), &[]))) }
                 }
                 { for view.warnings.iter().map(|warning| leaf("p", "lab-warning", with_code(warning))) }
@@ -88,7 +88,7 @@ fn Pane(PaneProps { view, lines, verdicts }: &PaneProps) -> Html {
 }
 
 fn stages(view: &LabView) -> Html {
-    let link = |stage: Stage| {
+    let link = |stage: LabStage| {
         let title = stage_title(stage);
         let has_passed = view.passed.contains(&stage);
         let key = match (has_passed, view.solutions_shown.contains(&stage)) {
@@ -107,11 +107,11 @@ fn stages(view: &LabView) -> Html {
             </a>
         }
     };
-    html! { <nav class="lab-stages" aria-label={localized_attr("lab-stages")}>{ for Stage::all().map(link) }</nav> }
+    html! { <nav class="lab-stages" aria-label={localized_attr("lab-stages")}>{ for LabStage::all().map(link) }</nav> }
 }
 
 /// Renders the note on code that came from a link or a file.
-fn borrowed(dispatch: &Dispatch, stage: Stage) -> Html {
+fn borrowed(dispatch: &Dispatch, stage: LabStage) -> Html {
     html! {
         <p class="actions">
             { leaf("span", "", localized("lab-borrowed")) }

@@ -3,7 +3,7 @@
 use super::with_code;
 use crate::app::{LabAction, Route, VerdictsView};
 use crate::check::lab::{Requirement, Status};
-use crate::protocol::script::Stage;
+use crate::protocol::script::LabStage;
 use crate::scene::lab::FailureView;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -11,7 +11,7 @@ use crate::ui::components::common::words::{button, flag, leaf, localized, locali
 use crate::ui::store::{Dispatch, send};
 use yew::prelude::*;
 
-pub fn verdicts(dispatch: &Dispatch, view: &VerdictsView, stage: Stage) -> Html {
+pub fn verdicts(dispatch: &Dispatch, view: &VerdictsView, stage: LabStage) -> Html {
     html! {
         <div class="lab-verdicts" data-outdated={flag(view.is_outdated)}>
             if view.is_outdated {

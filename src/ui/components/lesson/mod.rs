@@ -40,7 +40,7 @@ impl PartialEq for LessonProps {
         self.author == other.author
             && (self.task, &self.standing, self.order) == (other.task, &other.standing, other.order)
             && a.session.terms == b.session.terms
-            && std::rc::Rc::ptr_eq(&a.course, &b.course)
+            && std::rc::Rc::ptr_eq(&a.played, &b.played)
             && (a.stop, a.is_told, a.follows_script(), &a.answers)
                 == (b.stop, b.is_told, b.follows_script(), &b.answers)
     }
@@ -59,14 +59,14 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
         dom::reveal(if *is_start { ".lesson .eyebrow" } else { ".told > :last-child" });
         dom::reveal(".told > :last-child .explanation:last-child");
     });
-    let lesson = &page.course.lesson;
+    let lesson = &page.played.lesson;
     let at = [
         ("part", Arg::from((page.at().part + 1).to_string())),
         ("parts", Arg::from(lesson.parts.len().to_string())),
     ];
-    let language = lang_attr(page.course.language);
+    let language = lang_attr(page.played.language);
     let by = lesson.deck.map_or_else(
-        || page.course.title(site_catalogue()).to_owned(),
+        || page.played.title(site_catalogue()).to_owned(),
         |deck| say("lesson-by", &[("by", deck.by.into())]),
     );
     let met = Met::default();
@@ -166,14 +166,14 @@ pub fn figure(state: &AppState) -> Option<Html> {
         Item::Prose(block) if page.is_news(index) => Some(block),
         _ => None,
     });
-    let intro = page.course.lesson.intro.iter().filter(|_| page.stop == 0);
+    let intro = page.played.lesson.intro.iter().filter(|_| page.stop == 0);
     let pictures = intro.chain(news).filter(|block| block.is_picture());
     let content: Vec<Html> = new_figure(page)
         .into_iter()
         .chain(pictures.map(|picture| prose::block(picture, &Met::all())))
         .collect();
     (page.is_on_path() && !content.is_empty())
-        .then(|| html! { <div class="hall-figure">{ for content }</div> })
+        .then(|| html! { <div class="presentation-figure">{ for content }</div> })
 }
 
 /// Renders the `figure` block that the lesson has just shown.

@@ -48,7 +48,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         .then(|| cards.into_iter().map(Option::unwrap_or_default).collect::<Html>());
     // Without a text of its own, the step takes the text's place.
     let is_step_in_story = lesson.is_some() && !has_story && state.shows_cluster();
-    let lang = lesson.and_then(|page| lang_attr(page.course.language));
+    let lang = lesson.and_then(|page| lang_attr(page.played.language));
     let last_step = html! {
         <div class="last-step" tabindex="0">
             <p class="why">{ state.caption(caption_width(state)) }</p>
@@ -81,7 +81,7 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                     if !page.follows_script() {
                         <p>{ localized("lesson-off-path") }</p>
                     }
-                    if page.course.lesson.slug == OWN && !state.author.is_open {
+                    if page.played.lesson.slug == OWN && !state.author.is_open {
                         { author_bar(dispatch, &state.author) }
                     }
                     if question.is_some() || is_step_in_story {
@@ -117,7 +117,7 @@ pub fn counters(state: &AppState) -> Html {
     let is_usual = state
         .page
         .lesson()
-        .is_some_and(|page| page.course.lesson.beside() == Some(crate::lesson::Beside::Costs));
+        .is_some_and(|page| page.played.lesson.beside() == Some(crate::lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
     let costs = state
         .view()

@@ -84,7 +84,7 @@ fn lesson_card(
 
 /// Renders the consequence of the wrong answer, with a link to a run that shows it, followed by the explanation.
 fn why(page: &LessonPage, item: usize, question: &Question, met: &Met) -> Vec<(String, Html)> {
-    let setup = &page.course.lesson.setup;
+    let setup = &page.played.lesson.setup;
     let consequence = page.consequence(item).map(|(_, consequence)| {
         html! {
             <>

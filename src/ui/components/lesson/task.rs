@@ -89,7 +89,7 @@ impl Standing {
     pub fn of(state: &AppState) -> Option<Self> {
         let page = state.page.shown_lesson()?;
         let has_ended =
-            page.stop == page.course.last_stop() && page.follows_script() && !page.waits_for_answer();
+            page.stop == page.played.last_stop() && page.follows_script() && !page.waits_for_answer();
         let ended = || {
             Some(Standing::Ended(
                 state.studied()?.score().filter(|_| has_ended)?,
@@ -101,8 +101,8 @@ impl Standing {
     }
 
     pub fn render(self, dispatch: &Dispatch) -> Html {
-        let (score, first, course) = match self {
-            Standing::Ended(score, first, course) => (score, first, course),
+        let (score, first, played) = match self {
+            Standing::Ended(score, first, played) => (score, first, played),
             Standing::Reviewing(left) => {
                 let count = saturating_u32(left);
                 let args = [("count", count.into()), ("others", count.saturating_sub(1).into())];
@@ -123,7 +123,7 @@ impl Standing {
                 }
                 <p class="actions">
                     { review_button(dispatch, Score { missed: score.total - score.passed, ..score }) }
-                    <a class="button line small" href={course.address()}>{ localized("learn-back") }</a>
+                    <a class="button line small" href={played.address()}>{ localized("learn-back") }</a>
                 </p>
             </div>
         }

@@ -85,7 +85,7 @@ fn message_item(
             { digit }
             <button type="button" class="row-main" aria-pressed={flag(is_selected)}
                 onclick={send(dispatch, ViewChange::Select(Some(target)))}>
-                { leaf("span", "visually-hidden", &row.spoken) }
+                { leaf("span", "visually-hidden", &row.description) }
                 { swatch(row.kind, owner) }
                 <span class="row-label" aria-hidden="true">{ &row.label }
                     if row.is_copy {
@@ -100,7 +100,7 @@ fn message_item(
               <span class="go">
                 for offer in &row.offers {
                     <Move class="icon" title={offer.label.clone()} event={offer.event.clone()}
-                        label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", row.spoken.as_str().into())])}>
+                        label={say("row-verb", &[("verb", offer.label.as_str().into()), ("message", row.description.as_str().into())])}>
                         { icon(offer.verb.name()) }
                     </Move>
                 }

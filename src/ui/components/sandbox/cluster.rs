@@ -180,7 +180,7 @@ fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
                     <label class="field" data-owner={index.to_string()}>
                         { say(label_key, &[("name", Arg::Text(crate::text::node_label(&member.name)))]) }
                         { text(member.wants.as_ref().map_or("", |value| value.as_str()), &hint(key), change(draft, form, move |form, value| {
-                            Draft::Words(form.with_wish(key, index, &value))
+                            Draft::Words(form.with_condition(key, index, &value))
                         })) }
                     </label>
                 }

@@ -34,7 +34,7 @@ pub fn SandboxPanel(StateProps { state }: &StateProps) -> Html {
             if can_close { { close_button(dispatch) } }
             if let Some(origin) = &sandbox.origin {
                 <div class="aside-note">
-                    { leaf("p", "", say("sandbox-from", &[("title", origin.course.title(site_catalogue()).into())])) }
+                    { leaf("p", "", say("sandbox-from", &[("title", origin.played.title(site_catalogue()).into())])) }
                     <button type="button" class="line" onclick={send(dispatch, Navigation::Return)}>
                         { localized("command-return") }<kbd aria-hidden="true">{ "R" }</kbd>
                     </button>

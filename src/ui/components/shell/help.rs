@@ -4,11 +4,11 @@ use super::backup::backup_controls;
 use super::offline::about;
 use crate::app::{PreferenceChange, Progress, Route, Section, Session, ViewChange, commands};
 use crate::protocol::Setup;
-use crate::scene::board::key::Mark;
+use crate::scene::diagram::key::Mark;
 use crate::text::{Notation, Terms, in_english, say};
-use crate::ui::components::board::picture;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{button, leaf, localized, swatch};
+use crate::ui::components::diagram::picture;
 use crate::ui::platform::dom;
 use crate::ui::store::{send, use_dispatch, use_language};
 use std::rc::Rc;
@@ -74,14 +74,14 @@ pub fn HelpDialog(HelpProps { setup, terms, has_single_keys }: &HelpProps) -> Ht
 
 /// Explains the marks of the diagram behind the dialog. Which it has depends on the size of its window.
 fn diagram_key() -> Html {
-    let Some(listed) = dom::find(".board").and_then(|board| board.get_attribute("data-marks")) else {
+    let Some(listed) = dom::find(".diagram").and_then(|diagram| diagram.get_attribute("data-marks")) else {
         return Html::default();
     };
     let marks: Vec<Mark> = listed.split(' ').filter_map(|key| key.parse().ok()).collect();
     html! {
         if !marks.is_empty() {
-            <section class="diagram-key">
-                { leaf("h3", "", localized("board-key")) }
+            <section class="help-marks">
+                { leaf("h3", "", localized("diagram-key")) }
                 <ul>
                     for mark in marks {
                         <li><span aria-hidden="true">{ picture(&mark.sample(), usize::MAX) }</span>{ mark.meaning() }</li>

@@ -3,7 +3,7 @@
 use crate::app::lecture::{LectureAction, LectureDialog};
 use crate::app::{AppState, DialogKind, LayoutChange, LocaleSource, PreferenceChange, Request, ViewChange};
 use crate::scene::has_routine_steps;
-use crate::text::{Label as _, Terms, languages, say, spoken};
+use crate::text::{Label as _, Terms, current_language, languages, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized, localized_attr};
 use crate::ui::platform::dom;
@@ -48,7 +48,7 @@ pub fn items(state: &AppState) -> Vec<MenuItem> {
                 LayoutChange::ToggleAutomaticSteps,
             ));
         }
-        if state.page.shown_lesson().is_some_and(|page| page.course.lesson.terms != Terms::Standard) {
+        if state.page.shown_lesson().is_some_and(|page| page.played.lesson.terms != Terms::Standard) {
             items.push(MenuItem::switch(
                 "lesson-standard-terms",
                 preferences.standard_terms,
@@ -110,7 +110,7 @@ fn language_choice(dispatch: &Dispatch) -> Html {
             { icon("language") }
             <select aria-label={localized_attr("nav-language")} {onchange}>
                 for language in languages() {
-                    <option value={language.tag} lang={language.tag} selected={language.tag == spoken()}>{ language.name }</option>
+                    <option value={language.tag} lang={language.tag} selected={language.tag == current_language()}>{ language.name }</option>
                 }
             </select>
         </span>

@@ -58,7 +58,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
                 data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
                 data-leader={(placed.is_leader && is_observable).then_some("true")} data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
-                <span class="visually-hidden">{ last_message.map_or_else(|| card.spoken.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
+                <span class="visually-hidden">{ last_message.map_or_else(|| card.description.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
                 <span class="card-head" aria-hidden="true" data-covered={(placed.is_heading_covered && props.buttons == Buttons::Natural).then_some("true")}>
                     <span class="card-name">{ &card.name }</span>
                     if !card.headline.is_empty() {

@@ -3,7 +3,7 @@
 //! Every button is always in its place. A button with nothing to do is only marked
 //! as disabled, so that it keeps the keyboard's focus.
 
-use crate::app::{Fate, Request, Simulation, ViewChange};
+use crate::app::{MessageAction, Request, Simulation, ViewChange};
 use crate::protocol::saturating_u32;
 use crate::scene::RoundRow;
 use crate::scene::stage::fit::SHORT_LENGTH;
@@ -90,10 +90,16 @@ fn Row(RowProps { index, row }: &RowProps) -> Html {
     };
     let chip = |(node, messages): &(String, Vec<MsgId>)| {
         let name = named(&say("round-chip", &[("node", node.as_str().into())]));
-        steady_button(dispatch, "round-chip", name, node.as_str().into(), apply(Fate::Deliver, messages))
+        steady_button(
+            dispatch,
+            "round-chip",
+            name,
+            node.as_str().into(),
+            apply(MessageAction::Deliver, messages),
+        )
     };
-    let deliver = apply(Fate::Deliver, &row.messages);
-    let drop = apply(Fate::Drop, &row.messages).filter(|_| may_drop);
+    let deliver = apply(MessageAction::Deliver, &row.messages);
+    let drop = apply(MessageAction::Drop, &row.messages).filter(|_| may_drop);
     let turn = (row.waiting > 0).then(|| ViewChange::NextRound(*index).into());
     let waiting = [("count", saturating_u32(row.waiting).into()), ("round", row.next_label.as_str().into())];
     let next = say("round-deliver-next", &waiting);
@@ -106,7 +112,7 @@ fn Row(RowProps { index, row }: &RowProps) -> Html {
             { leaf("b", "round-label", &row.label) }
             <span class="round-chips">{ for row.chips.iter().map(chip) }</span>
             <span class="round-others">
-                { steady_button(dispatch, "round-next", named(&next), next.as_str().into(), apply(Fate::Deliver, &row.next_messages)) }
+                { steady_button(dispatch, "round-next", named(&next), next.as_str().into(), apply(MessageAction::Deliver, &row.next_messages)) }
                 { steady_button(dispatch, "round-more", named(&say("round-more", &waiting)), more, turn) }
             </span>
         </div>

@@ -90,7 +90,7 @@ fn message_line(line: &MessageLine, known: Option<&Knowledge>) -> Html {
             </th>
             <td role="cell" data-label={localized_attr("message-from")}>{ &line.from }</td>
             <td role="cell" data-label={localized_attr("message-to")}>{ &line.to }</td>
-            { actions_cell(&line.offers, &line.spoken) }
+            { actions_cell(&line.offers, &line.description) }
         </tr>
     }
 }

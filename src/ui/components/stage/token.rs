@@ -51,7 +51,7 @@ pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenPro
     let is_gone = !token.state.is_in_flight();
     // The accessible name includes the visible label, because voice control users say what they read.
     let label = token.label.text();
-    let mut name = token.spoken.clone();
+    let mut name = token.description.clone();
     if !name.contains(&label) {
         name.extend([", ", &label]);
     }
@@ -67,7 +67,7 @@ pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenPro
                 data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
                 data-prominence={<&str>::from(token.prominence)} data-finger={token.fits_finger.then_some("true")}
                 data-lit={flag(marks.lights(target))} data-target={target_attribute(target)} aria-pressed={flag(marks.selects(target))}
-                disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.spoken.clone()}>
+                disabled={is_gone} aria-hidden={is_gone.then_some("true")} aria-label={name} title={token.description.clone()}>
                 <span class="pill-label">
                     for row in &token.label.rows {
                         <span>{ &row.text }{ " " }{ for row.value.iter().map(value_pill) }{ " " }</span>

@@ -2,7 +2,7 @@
 
 use super::token::motion_classes;
 use crate::picture::number as px;
-use crate::scene::{Knowledge, Marks, Point, Route, StageLayout, Target, TokenState};
+use crate::scene::{Curve, Knowledge, Marks, Point, StageLayout, Target, TokenState};
 use crate::ui::components::common::words::{flag, unknown};
 use crate::ui::store::{slot_attribute, target_attribute};
 use yew::prelude::*;
@@ -52,7 +52,7 @@ fn cross(at: Point) -> Html {
     html! { <path class="cross" {d} /> }
 }
 
-fn shaft(&Route { from, via, to }: &Route) -> Html {
+fn shaft(&Curve { from, via, to }: &Curve) -> Html {
     let Some([first, second]) = via else { return line("shaft", from, to) };
     let [from, first, second, to] = [from, first, second, to].map(|at| format!("{} {}", px(at.x), px(at.y)));
     html! { <path class="shaft" d={format!("M{from}C{first} {second} {to}")} /> }

@@ -26,7 +26,7 @@ fn timeline(state: &AppState, session: &Session) -> (Timeline, Vec<Option<usize>
         timeline.ticks.iter().map(|tick| scene::arrival_owner(history, history.line()[tick.at])).collect();
     let timeline = match &state.page {
         Page::Lesson(page) if page.follows_script() => {
-            timeline.rescaled(page.stop, page.course.last_stop(), |events| page.stop_after(events))
+            timeline.rescaled(page.stop, page.played.last_stop(), |events| page.stop_after(events))
         }
         _ => timeline,
     };

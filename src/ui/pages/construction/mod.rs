@@ -12,10 +12,10 @@ use crate::article::beat::{protocol, recap};
 use crate::lesson::construction::BeatKind;
 use crate::scene::what_if::Past;
 use crate::text::Met;
-use crate::ui::components::board::{BoardView, Reach, Sight};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
+use crate::ui::components::diagram::{DiagramView, Reach, Sight};
 use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::pages::glossary::marked;
@@ -52,7 +52,7 @@ pub fn BeatPage(StateProps { state }: &StateProps) -> Html {
                     { for view.status.as_ref().map(status) }
                 </header>
                 <section class="beat-picture" aria-label={localized_attr("region-time")}>
-                    if view.recap.is_empty() { { board(dispatch, state, &view) } } else {
+                    if view.recap.is_empty() { { diagram(dispatch, state, &view) } } else {
                         <div class="beat-recap" tabindex="0">{ prose::node(recap(&view.recap).into(), None) }</div>
                     }
                     if !view.choices.is_empty() { { choices(dispatch, &view.choices) } }
@@ -103,7 +103,7 @@ fn status(status: &Status) -> Html {
     html! { <b class="beat-status" data-tone={tone}>{ text }</b> }
 }
 
-fn board(dispatch: &Dispatch, state: &AppState, view: &BeatView) -> Html {
+fn diagram(dispatch: &Dispatch, state: &AppState, view: &BeatView) -> Html {
     let Some(session) = state.session() else { return nothing() };
     // A choice shows runs that are already over.
     let new_steps = state.step_group().filter(|_| view.beat.beat().kind != BeatKind::Choice);
@@ -120,7 +120,7 @@ fn board(dispatch: &Dispatch, state: &AppState, view: &BeatView) -> Html {
     let on_scroll = move |first: Option<usize>| {
         scrolling.dispatch(Request::Time(first.map_or(TimeChange::Follow, TimeChange::Look)));
     };
-    html! { <BoardView {sight} reach={Reach::Nothing} {on_scroll} {on_why} /> }
+    html! { <DiagramView {sight} reach={Reach::Nothing} {on_scroll} {on_why} /> }
 }
 
 fn choices(dispatch: &Dispatch, choices: &[ChoiceView]) -> Html {

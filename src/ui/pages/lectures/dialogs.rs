@@ -126,7 +126,7 @@ fn add(dispatch: &Dispatch, state: &AppState, target: &UseStateHandle<usize>) ->
     let choice = |clip| {
         let (label, hint) = match clip {
             Clip::Part => ("lecture-clip-part", lesson.map(|page| page.part().title.clone())),
-            Clip::Lesson => ("lecture-clip-lesson", lesson.map(|page| page.course.lesson.title.clone())),
+            Clip::Lesson => ("lecture-clip-lesson", lesson.map(|page| page.played.lesson.title.clone())),
             Clip::Run => ("lecture-clip-run", Some(say("lecture-clip-run-hint", &[]))),
             Clip::Sandbox => ("lecture-kind-sandbox", Some(say("lecture-clip-sandbox-hint", &[]))),
             Clip::Comparison => ("lecture-clip-comparison", None),

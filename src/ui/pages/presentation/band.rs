@@ -20,16 +20,16 @@ pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
     };
     let (index, count) = state.slide_and_count();
     html! {
-        <div class="hall-band">
-            <div class="hall-words" tabindex="0" aria-live={slide.proof.as_ref().map(|_| "polite")} style={slide.formula_scale.map(|scale| format!("--formula-scale:{}", decimal(scale, 2)))}>
-                { prose(classes!("hall-story"), &slide.text) }
+        <div class="presentation-band">
+            <div class="presentation-words" tabindex="0" aria-live={slide.proof.as_ref().map(|_| "polite")} style={slide.formula_scale.map(|scale| format!("--formula-scale:{}", decimal(scale, 2)))}>
+                { prose(classes!("presentation-story"), &slide.text) }
                 if !slide.step.is_empty() { { leaf("p", "quiet", &slide.step) } }
                 { for slide.card.map(|shown| card(dispatch, state, shown)) }
-                { prose(classes!("hall-story", "explanation"), &slide.feedback) }
+                { prose(classes!("presentation-story", "explanation"), &slide.feedback) }
             </div>
             if slide.backdrop == Backdrop::Picture { { counters(state) } }
             if index + 1 < count {
-                <span class="hall-more" role="img" aria-label={localized_attr("next-slide")}>{ icon("step") }</span>
+                <span class="presentation-more" role="img" aria-label={localized_attr("next-slide")}>{ icon("step") }</span>
             }
         </div>
     }
@@ -57,11 +57,11 @@ fn card(dispatch: &Dispatch, state: &AppState, card: SlideCard) -> Html {
             )
         }
         _ => {
-            return html! { <div class="hall-question hall-task">{ for task::current(dispatch, state, &met) }</div> };
+            return html! { <div class="presentation-question presentation-task">{ for task::current(dispatch, state, &met) }</div> };
         }
     };
     html! {
-        <div class="hall-question" style={format!("--answer-columns:{columns}")} data-counted={flag(!is_charted && counts.iter().any(|&count| count > 0))}>
+        <div class="presentation-question" style={format!("--answer-columns:{columns}")} data-counted={flag(!is_charted && counts.iter().any(|&count| count > 0))}>
             { content }
             { quiz::hands(dispatch, item, &counts) }
         </div>

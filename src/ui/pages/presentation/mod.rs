@@ -45,7 +45,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
     let style = format!("--round-rows:{round_rows};--band:{}em", decimal(layout.band.height, 2));
     html! {
         <>
-            <main class={classes!("hall", class)} ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
+            <main class={classes!("presentation", class)} ref={screen} data-view={presentation.view.key()} data-backdrop={<&str>::from(slide.backdrop)}
                 data-pointer={<&str>::from(presentation.pointer)} data-round-bar={flag(layout.has_round_bar)} {style}>
                 { skip_links() }
                 { head(dispatch, state, &report, &layout, slide.backdrop) }
@@ -62,7 +62,7 @@ pub fn PresentationPage(RunProps { state, deferred }: &RunProps) -> Html {
 }
 
 pub fn blank_screen(dispatch: &Dispatch) -> Html {
-    html! { <button type="button" class="hall-blank" aria-label={localized_attr("hall-blank")} onclick={send(dispatch, PresentationAction::Blank)}></button> }
+    html! { <button type="button" class="presentation-blank" aria-label={localized_attr("presentation-blank")} onclick={send(dispatch, PresentationAction::Blank)}></button> }
 }
 
 /// Renders the titles of the part and the lesson, with the chips beside them.
@@ -81,18 +81,18 @@ fn head(
         .map(|view| scene::safety(&view))
         .unwrap_or_default();
     let knowledge = state.session().and_then(Session::knowledge);
-    // The stage and the board name the unsafe rules themselves.
-    let has_board = backdrop == Backdrop::Picture && state.presentation.has_diagram();
+    // The stage and the diagram name the unsafe rules themselves.
+    let has_diagram = backdrop == Backdrop::Picture && state.presentation.has_diagram();
     let is_proof = state.exhibit() == Some(Exhibit::Proof);
     let needs_warning =
-        backdrop != Backdrop::Nothing && (is_proof || !has_board && !has_stage(state, layout, backdrop));
+        backdrop != Backdrop::Nothing && (is_proof || !has_diagram && !has_stage(state, layout, backdrop));
     let warning = state.view().filter(|_| needs_warning).and_then(|view| scene::violation_cause(&view));
     let phases = phases(state).filter(|_| {
         backdrop == Backdrop::Picture && figure(state).is_none() && state.shows_cluster() && !is_proof
     });
     let subtitle = warning.map_or_else(|| leaf("p", "quiet", above), |text| leaf("p", "changed-rules", text));
     html! {
-        <header class="hall-head">
+        <header class="presentation-head">
             <div>
                 { leaf("h1", "", prose::title(&title)) }
                 <p class="chips">{ choice_chip(dispatch, &safety, state.view().and_then(|view| Why::about_choice(view.world)), knowledge.as_ref()) }</p>
@@ -132,13 +132,13 @@ fn picture(
     let place = grid.filter(|_| backdrop == Backdrop::Picture).map(|(place, _)| <&str>::from(place));
     let format = grid.and(layout.grid_format(slide));
     // A figure or a picture replaces whichever view is chosen.
-    let has_board = backdrop == Backdrop::Picture && presentation.has_diagram() && figure.is_none();
+    let has_diagram = backdrop == Backdrop::Picture && presentation.has_diagram() && figure.is_none();
     html! {
-        <div class="middle" data-time={flag(has_board)} data-grid={place} data-algorithm={has_algorithm.then_some("true")}>
+        <div class="middle" data-time={flag(has_diagram)} data-grid={place} data-algorithm={has_algorithm.then_some("true")}>
             if has_stage(state, layout, backdrop) || figure.is_some() {
                 { figure.unwrap_or_else(|| html! { <Network state={state.clone()} /> }) }
             }
-            if has_board && !(has_algorithm && state.slide_has_stage()) {
+            if has_diagram && !(has_algorithm && state.slide_has_stage()) {
                 <Companion state={deferred.clone()} />
             }
             if let Some(run) = OpenRun::of(deferred).filter(|_| format.is_some()) {

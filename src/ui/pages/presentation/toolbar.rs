@@ -29,9 +29,9 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
     };
     html! {
         <footer>
-            <div class="hall-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
+            <div class="presentation-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
                 { progress(state, report) }
-                <div class="hall-tools">
+                <div class="presentation-tools">
                     { step("command-back", "back", Jump::Back.into()) }
                     { step("command-step", "step", Playback::Step.into()) }
                     if state.player().is_some() {
@@ -86,8 +86,8 @@ fn tools(dispatch: &Dispatch, state: &AppState, address: &str) -> Html {
                 { tool("command-blank", "blank", Some(presentation.is_blank), PresentationAction::Blank) }
                 { tool("command-present", "close", None, PresentationAction::Present) }
             } else {
-                <a class="icon button" target="_blank" rel="noopener" href={[&*url::address_without_hash(), address].concat()} aria-label={localized_attr("hall-open")}
-                    title={localized_attr("hall-open")}>{ icon("out") }</a>
+                <a class="icon button" target="_blank" rel="noopener" href={[&*url::address_without_hash(), address].concat()} aria-label={localized_attr("presentation-open")}
+                    title={localized_attr("presentation-open")}>{ icon("out") }</a>
             }
         </>
     }
@@ -100,13 +100,13 @@ const DOTS_MAX: usize = 16;
 fn progress(state: &AppState, report: &PresenterReport) -> Html {
     let label = format!("{} / {}", report.at, report.last);
     match &state.page {
-        _ if let Some(player) = state.shown_lecture() => leaf("p", "hall-place", player.counter()),
-        Page::Lesson(page) if page.course.lesson.parts.len() <= DOTS_MAX => {
+        _ if let Some(player) = state.shown_lecture() => leaf("p", "presentation-place", player.counter()),
+        Page::Lesson(page) if page.played.lesson.parts.len() <= DOTS_MAX => {
             let at = page.at().part;
             html! {
-                <p class="hall-dots" title={label.clone()}>
+                <p class="presentation-dots" title={label.clone()}>
                     <span class="visually-hidden">{ label }</span>
-                    for index in 0..page.course.lesson.parts.len() {
+                    for index in 0..page.played.lesson.parts.len() {
                         <i data-state={match index.cmp(&at) {
                             std::cmp::Ordering::Less => "done",
                             std::cmp::Ordering::Equal => "now",
@@ -116,6 +116,6 @@ fn progress(state: &AppState, report: &PresenterReport) -> Html {
                 </p>
             }
         }
-        _ => leaf("p", "hall-place", label),
+        _ => leaf("p", "presentation-place", label),
     }
 }

@@ -6,7 +6,6 @@
 pub(crate) mod cross_checks;
 mod obstacle;
 mod prefixes;
-#[cfg(any(test, feature = "ui"))]
 mod problems;
 mod reasons;
 mod search;
@@ -17,7 +16,6 @@ mod tree;
 mod witness;
 
 pub(crate) use obstacle::Obstacle;
-#[cfg(any(test, feature = "ui"))]
 pub(crate) use problems::raft_problems;
 pub(crate) use search::{Reign, TooHard};
 pub(crate) use table::TermTable;

@@ -2,7 +2,7 @@
 
 use super::facts::expected_terms;
 use super::protocols::proofs;
-use super::{Evidence, Expectation, Wish, takeovers};
+use super::{Condition, Evidence, Expectation, takeovers};
 use crate::protocol::{Act, NodeId};
 use crate::sim::{Event, MsgId, SeededRng, Step, World};
 
@@ -16,7 +16,7 @@ const STEPS_MAX: usize = 80;
 pub(super) fn exists(start: &Evidence<'_>, facts: &[Expectation]) -> bool {
     let hold = |evidence: &Evidence<'_>| facts.iter().all(|fact| fact.holds(evidence));
     // Comparing fields is slow, and only a step at their node changes them.
-    let may_change = |fact: &Expectation, step: &Step| !matches!(fact.wish, Wish::Fields(node, _) if step.place() != Some(node));
+    let may_change = |fact: &Expectation, step: &Step| !matches!(fact.condition, Condition::Fields(node, _) if step.place() != Some(node));
     let is_goal = |world: &World, step: Step| {
         facts.iter().any(|fact| may_change(fact, &step))
             && hold(&Evidence { world, steps: &[step], notation: start.notation })

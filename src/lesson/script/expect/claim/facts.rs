@@ -1,6 +1,6 @@
 //! Reads what a list of expectations says about the nodes.
 
-use super::{Expectation, Wish};
+use super::{Condition, Expectation};
 use crate::lesson::script::names::normalized;
 use crate::protocol::{FieldKey, NodeId, Value};
 
@@ -8,7 +8,7 @@ use crate::protocol::{FieldKey, NodeId, Value};
 pub(super) fn expected(facts: &[Expectation], key: FieldKey) -> Vec<(NodeId, &str)> {
     let mut texts = Vec::new();
     for fact in facts {
-        if let Wish::Fields(node, fields) = &fact.wish {
+        if let Condition::Fields(node, fields) = &fact.condition {
             texts.extend(
                 fields.iter().filter(|field| field.key == key).map(|field| (*node, field.text.as_str())),
             );
@@ -27,7 +27,9 @@ pub(in crate::lesson) fn expects_to_lead(facts: &[Expectation], node: NodeId) ->
         .into_iter()
         .flat_map(|key| expected(facts, key))
         .any(|(other, text)| other == node && text.eq_ignore_ascii_case("leader"))
-        || facts.iter().any(|fact| matches!(fact.wish, Wish::Leaders(leaders) if leaders.contains(node)))
+        || facts
+            .iter()
+            .any(|fact| matches!(fact.condition, Condition::Leaders(leaders) if leaders.contains(node)))
 }
 
 pub(super) fn is_named(value: &Value, name: &str) -> bool {

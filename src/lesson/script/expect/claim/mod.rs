@@ -8,7 +8,7 @@ mod takeovers;
 mod theorems;
 pub(in crate::lesson) mod time;
 
-use super::{Evidence, Expectation, FieldWish, Wish};
+use super::{Condition, Evidence, Expectation, FieldCondition};
 use crate::check::choosable;
 use crate::lesson::LessonError;
 use crate::lesson::script::names::{means_none, normalized};
@@ -114,7 +114,7 @@ impl Claim {
         let (Claim::Possible(facts, false), Setup::Synod(config)) = (self, &**world.setup()) else {
             return None;
         };
-        let [Expectation { wish: Wish::Chosen(values), .. }] = &facts[..] else { return None };
+        let [Expectation { condition: Condition::Chosen(values), .. }] = &facts[..] else { return None };
         let known = known_values(world, config);
         values.iter().map(String::as_str).find(|name| !means_none(name) && named(&known, name).is_none())
     }
@@ -169,7 +169,7 @@ impl Claim {
 fn named_by_operation(setup: &Setup, facts: &[Expectation]) -> Option<Value> {
     let is_listed = |operation: &str| {
         facts.iter().any(|fact| {
-            matches!(&fact.wish, Wish::Chosen(names) | Wish::Claim(Claim::ChosenIn(_, names))
+            matches!(&fact.condition, Condition::Chosen(names) | Condition::Claim(Claim::ChosenIn(_, names))
                 if names.contains(&normalized(operation)))
         })
     };
@@ -207,7 +207,8 @@ fn exactly_possible(world: &World, facts: &[Expectation]) -> Option<bool> {
 /// Decides whether one value can still be chosen, where the protocol allows an exact answer. A value that nobody wants,
 /// has proposed or is configured with cannot.
 fn can_be_chosen(world: &World, facts: &[Expectation]) -> Option<bool> {
-    let ([Expectation { wish: Wish::Chosen(values), .. }], Setup::Synod(config)) = (facts, &**world.setup())
+    let ([Expectation { condition: Condition::Chosen(values), .. }], Setup::Synod(config)) =
+        (facts, &**world.setup())
     else {
         return None;
     };

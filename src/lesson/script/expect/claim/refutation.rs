@@ -2,7 +2,7 @@
 
 use super::facts::is_named;
 use super::protocols::proofs;
-use super::{Claim, Evidence, Expectation, FieldWish, Wish, theorems};
+use super::{Claim, Condition, Evidence, Expectation, FieldCondition, theorems};
 use crate::check::local_states::LocalStates;
 use crate::protocol::{NodeId, Value};
 use crate::sim::{Event, Restrictions, World};
@@ -17,8 +17,8 @@ pub(super) fn is_impossible(world: &World, facts: &[Expectation]) -> bool {
 
 fn disagree_on_a_slot(facts: &[Expectation]) -> bool {
     let claims = || {
-        facts.iter().filter_map(|fact| match &fact.wish {
-            Wish::Claim(Claim::ChosenIn(slot, names)) => Some((slot, names)),
+        facts.iter().filter_map(|fact| match &fact.condition {
+            Condition::Claim(Claim::ChosenIn(slot, names)) => Some((slot, names)),
             _ => None,
         })
     };
@@ -41,19 +41,19 @@ pub(in crate::lesson) fn is_impossible_under(
 }
 
 fn may_hold(states: &LocalStates, start: &Evidence<'_>, fact: &Expectation) -> bool {
-    let may_have = |node: NodeId, fields: &[FieldWish]| {
+    let may_have = |node: NodeId, fields: &[FieldCondition]| {
         states.of(node).any(|state| {
             let world = start.world.with_node(node, state.clone());
             Evidence { world: &world, ..*start }.fields(node, fields).is_none()
         })
     };
-    match &fact.wish {
-        Wish::Fields(node, fields) => may_have(*node, fields),
-        Wish::Leaders(leaders) => {
+    match &fact.condition {
+        Condition::Fields(node, fields) => may_have(*node, fields),
+        Condition::Leaders(leaders) => {
             leaders.iter().all(|node| states.of(node).any(crate::protocol::Node::leads))
         }
-        Wish::Rule(key, node) => states.may_apply(*node, key),
-        Wish::Claim(Claim::ChosenIn(slot, names)) => {
+        Condition::Rule(key, node) => states.may_apply(*node, key),
+        Condition::Claim(Claim::ChosenIn(slot, names)) => {
             names.iter().all(|name| states.may_choose(start.world, *slot, |value| is_named(value, name)))
         }
         _ => true,

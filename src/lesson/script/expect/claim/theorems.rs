@@ -2,7 +2,7 @@
 
 use super::facts::expected;
 use super::protocols::proofs;
-use super::{Claim, Expectation, Wish};
+use super::{Claim, Condition, Expectation};
 use crate::lesson::script::names::normalized;
 use crate::protocol::FieldKey;
 use crate::sim::World;
@@ -10,8 +10,7 @@ use crate::sim::World;
 /// Whether a safety theorem rules out that the facts ever hold together.
 pub(super) fn contradict(world: &World, facts: &[Expectation]) -> bool {
     let Some(proofs) = proofs(world.setup()).filter(|_| follows_correct_rules(world)) else { return false };
-    let names_two_commands =
-        |fact: &Expectation| matches!(&fact.wish, Wish::Claim(Claim::ChosenIn(_, names)) if names.len() > 1);
+    let names_two_commands = |fact: &Expectation| matches!(&fact.condition, Condition::Claim(Claim::ChosenIn(_, names)) if names.len() > 1);
     proofs.safety_rules_out(world, facts)
         || facts.iter().any(names_two_commands)
         || expected(facts, FieldKey::Sigma).into_iter().any(|(_, list)| departs_from_log(world, list))

@@ -1,9 +1,9 @@
 //! The expectations about time, and those that end a wait.
 
 use super::{Claim, Evidence, Expectation};
-use crate::lesson::script::clock::{ClockCommand, Condition, Until, invalid};
+use crate::lesson::script::clock::{ClockCommand, Until, WaitCondition, invalid};
 use crate::lesson::source::Span;
-use crate::lesson::{LessonError, Wish};
+use crate::lesson::{Condition, LessonError};
 use crate::sim::{Step, Time, Timing, TimingKey, World};
 use crate::text::{Notation, say};
 use std::ops::RangeInclusive;
@@ -92,10 +92,14 @@ pub(in crate::lesson::script) fn wait_until(
 }
 
 fn allowed_times(fact: &Expectation) -> Option<&RangeInclusive<Time>> {
-    if let Wish::Claim(Claim::Clock(ClockClaim::Time(times))) = &fact.wish { Some(times) } else { None }
+    if let Condition::Claim(Claim::Clock(ClockClaim::Time(times))) = &fact.condition {
+        Some(times)
+    } else {
+        None
+    }
 }
 
-impl Condition for Vec<Expectation> {
+impl WaitCondition for Vec<Expectation> {
     fn contradiction(&self, notation: &Notation<'_>, world: &World) -> String {
         let evidence = Evidence { world, steps: &[], notation: *notation };
         let failures = self.iter().filter_map(|fact| fact.check(&evidence).err());

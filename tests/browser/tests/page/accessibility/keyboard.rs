@@ -55,7 +55,7 @@ const POINTER_ONLY: &str = "[...document.querySelectorAll('body *')]
     .filter(element => element.checkVisibility() && getComputedStyle(element).cursor === 'pointer')
     .filter(element => !element.closest('button, a, input, select, summary, label, [tabindex], [role=dialog]'))
     // What is clicked in time or on a wire, the scrubber and the list of links do as well.
-    .filter(element => !element.closest('.board, .wire'))
+    .filter(element => !element.closest('.diagram, .wire'))
     .map(element => element.outerHTML.slice(0, 200))";
 
 #[tokio::test]
@@ -126,7 +126,10 @@ async fn skip_links_come_first_and_move_the_focus() -> Result<()> {
         ensure!(page.holds("document.activeElement.matches('.tables')").await?, "the table");
         page.keys(&["f", "v"]).await?;
         page.evaluate("void document.querySelector('.skips button').click()").await?;
-        ensure!(page.holds("document.activeElement.matches('.hall .lane-name')").await?, "the diagram");
+        ensure!(
+            page.holds("document.activeElement.matches('.presentation .lane-name')").await?,
+            "the diagram"
+        );
         Ok(())
     })
     .await
@@ -324,7 +327,7 @@ async fn pen_outlines_the_focused_element_on_enter() -> Result<()> {
         page.keys(&["v", "v", "v"]).await?;
         page.wait_until("document.querySelector('.pen') && !document.querySelector('.pen polyline')").await?;
         // Controls outside the picture work as usual: this one turns the pen off.
-        page.evaluate("[...document.querySelectorAll('.hall-tools [aria-pressed=true]')].at(-1).focus()").await?;
+        page.evaluate("[...document.querySelectorAll('.presentation-tools [aria-pressed=true]')].at(-1).focus()").await?;
         page.key("Enter").await?;
         page.wait_until("!document.querySelector('.pen')").await
     })

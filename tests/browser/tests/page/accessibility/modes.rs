@@ -48,10 +48,10 @@ async fn presentation_and_embed_have_no_accessibility_fault() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         page.key("f").await?;
-        page.wait_for(".hall").await?;
+        page.wait_for(".presentation").await?;
         page.check_light_and_dark("presenting").await?;
         page.open(&page.server.url("/?embed#/lesson/two-proposers/20")).await?;
-        page.wait_for(".hall").await?;
+        page.wait_for(".presentation").await?;
         page.check_light_and_dark("in a frame").await
     })
     .await
@@ -70,7 +70,7 @@ async fn check_views_without_route(page: &Visit, mode: &str) -> Result<()> {
     }
     page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
     page.key("f").await?;
-    page.wait_for(".hall").await?;
+    page.wait_for(".presentation").await?;
     page.check_accessibility(&format!("presenting, {mode}")).await?;
     page.key("Escape").await?;
     page.wait_for(".banner").await.map(drop)
@@ -164,12 +164,12 @@ async fn layout_scales_up_on_a_4k_screen_in_chromium() -> Result<()> {
         // Text is twice as large as on a 1080p screen.
         page.wait_until(
             "['.pill', '.card-line'].every(selector => \
-             parseFloat(getComputedStyle(document.querySelector('.hall ' + selector) ?? document.body).fontSize) >= 46)",
+             parseFloat(getComputedStyle(document.querySelector('.presentation ' + selector) ?? document.body).fontSize) >= 46)",
         )
         .await?;
         check_no_overflow(page, "the stage in presentation mode").await?;
         page.key("v").await?;
-        page.wait_until("document.querySelector('.hall [data-ink=label]')?.getBoundingClientRect().height >= 42")
+        page.wait_until("document.querySelector('.presentation [data-ink=label]')?.getBoundingClientRect().height >= 42")
             .await?;
         check_no_overflow(page, "the diagram in presentation mode").await?;
         page.key("Escape").await?;

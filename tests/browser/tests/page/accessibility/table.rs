@@ -82,23 +82,23 @@ async fn table_is_available_when_embedded_or_presenting() -> Result<()> {
     visit("#/", async |page| {
         page.open(&page.server.url("/?embed#/lesson/duel/2")).await?;
         page.click("button", "Table").await?;
-        page.wait_for(".hall .tables").await?;
+        page.wait_for(".presentation .tables").await?;
         for viewport in [DESKTOP, PHONE] {
             page.resize(viewport).await?;
             page.check_accessibility(&format!("a table in a frame, {} px wide", viewport.width)).await?;
         }
         page.resize(DESKTOP).await?;
         page.click("button", "Table").await?;
-        page.wait_for(".hall .canvas").await?;
+        page.wait_for(".presentation .canvas").await?;
         page.open(&page.server.url("/?present#/lesson/duel/2")).await?;
-        page.wait_for(".hall .canvas").await?;
+        page.wait_for(".presentation .canvas").await?;
         ensure!(
             page.holds("getComputedStyle(document.querySelector('.table-switch')).display === 'none'")
                 .await?,
             "presentation mode should hide the table button"
         );
         page.key("a").await?;
-        page.wait_for(".hall .tables").await?;
+        page.wait_for(".presentation .tables").await?;
         page.check_accessibility("a table in presentation mode").await
     })
     .await

@@ -182,17 +182,17 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         names.extend(control_names(page).await?);
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         tap(page, &page.by_role("button", "Present").await?).await?;
-        page.wait_for(".hall").await?;
+        page.wait_for(".presentation").await?;
         names.extend(control_names(page).await?);
         tap(page, &page.by_role("button", "Predict what the selected message or the next step will do").await?).await?;
-        page.wait_for(".hall-question").await?;
+        page.wait_for(".presentation-question").await?;
         names.extend(control_names(page).await?);
         page.goto_route("#/lesson/multi-paxos/20").await?;
         names.extend(control_names(page).await?);
         // The diagram's marks are the buttons for *Why?*
         page.goto_route("#/lesson/paxos-run/13").await?;
         page.key("v").await?;
-        page.wait_for(".board button[aria-label^='Why?']").await?;
+        page.wait_for(".diagram button[aria-label^='Why?']").await?;
         names.extend(control_names(page).await?);
         let is_missing = |command: &&paxoscope::app::Command| {
             let button = BUTTON_LABELS.iter().find(|(id, _)| *id == command.id);
@@ -233,9 +233,9 @@ async fn presented_diagram_fills_a_phone_screen() -> Result<()> {
         page.resize(PHONE).await?;
         page.keys(&["f", "v"]).await?;
         let is_tall =
-            "document.querySelector('.hall .board')?.getBoundingClientRect().height > innerHeight / 2";
+            "document.querySelector('.presentation .diagram')?.getBoundingClientRect().height > innerHeight / 2";
         page.wait_until(is_tall).await?;
-        let steps = "[...document.querySelectorAll('.hall .board .board-handle[data-target^=m], .hall .board-live[data-target]')]
+        let steps = "[...document.querySelectorAll('.presentation .diagram .diagram-handle[data-target^=m], .presentation .diagram-live[data-target]')]
             .filter(flight => flight.getBoundingClientRect().left < innerWidth).length";
         ensure!(page.holds(&format!("{steps} > 5")).await?, "too few steps are visible");
         Ok(())

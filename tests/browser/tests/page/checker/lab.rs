@@ -1,7 +1,7 @@
 //! The lab: typing code, checking it in a worker, and finding it again.
 
 use anyhow::{Result, ensure};
-use paxoscope::protocol::script::{Stage, limits};
+use paxoscope::protocol::script::{LabStage, limits};
 
 use crate::sharing::share::drop_file;
 use crate::support::{Visit, first_visit};
@@ -38,7 +38,7 @@ async fn typed_mistake_is_found_shown_and_saved() -> Result<()> {
 #[tokio::test]
 async fn check_of_correct_code_can_be_cancelled() -> Result<()> {
     first_visit("#/", async |page| {
-        drop_file(page, "whole.rhai", Stage::Whole.solution()).await?;
+        drop_file(page, "whole.rhai", LabStage::Whole.solution()).await?;
         page.click("button", "Check my code").await?;
         page.click("button", "Cancel").await?;
         wait_for_text(page, ".lab-verdicts", "cancelled").await
@@ -89,7 +89,7 @@ async fn step_that_never_returns_is_stopped() -> Result<()> {
 #[tokio::test]
 async fn deepest_allowed_recursion_is_an_error_and_not_a_crash() -> Result<()> {
     let nested = format!("{}acceptor()", "!".repeat(limits::EXPRESSION_DEPTH - 2));
-    let source = Stage::Whole.solution().replacen("#{ disk", &format!("{nested}; #{{ disk"), 1);
+    let source = LabStage::Whole.solution().replacen("#{ disk", &format!("{nested}; #{{ disk"), 1);
     first_visit("#/", async |page| {
         drop_file(page, "whole.rhai", source.clone()).await?;
         wait_for_text(page, ".lab-error", "Line 3: Calls are nested").await?;

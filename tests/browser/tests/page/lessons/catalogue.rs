@@ -58,7 +58,7 @@ fn playthrough(slug: &str) -> Result<Playthrough> {
             ("1", Simulation::Choose(1).into())
         } else if state.has_point_at_stake() {
             ("0", Quiz::Skip.into())
-        } else if page.stop < page.course.last_stop() {
+        } else if page.stop < page.played.last_stop() {
             ("ArrowRight", Playback::Step.into())
         } else {
             let lacks_points = state.lesson_score().is_some_and(|score| !score.is_complete());
@@ -164,7 +164,7 @@ async fn check_search_status(page: &Visit, expected: &str) -> Result<()> {
 #[tokio::test]
 async fn search_filters_lessons_while_typing() -> Result<()> {
     visit("#/", async |page| {
-        let course = titles(page).await?;
+        let played = titles(page).await?;
         page.key("/").await?;
         assert_eq!(page.focus().await?, "Search lessons and scenarios");
         page.fill("Search lessons and scenarios", "marsh").await?;
@@ -182,7 +182,7 @@ async fn search_filters_lessons_while_typing() -> Result<()> {
         check_search_status(page, "No results for “zebra”.").await?;
         assert_eq!(titles(page).await?, Vec::<String>::new());
         page.key("Escape").await?;
-        assert_eq!(titles(page).await?, course);
+        assert_eq!(titles(page).await?, played);
         page.fill("Search lessons and scenarios", "duel marshall").await?;
         page.key("Enter").await?;
         page.wait_until("location.hash.startsWith('#/lesson/')").await?;

@@ -11,7 +11,7 @@ const DECKS: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurth
 const OVERFLOWS: &str =
     "[...document.querySelectorAll('.construction, .stage-row, .beat-protocol, .beat-recap')]
     .some(part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1)
-    || document.querySelector('.board-earlier') !== null";
+    || document.querySelector('.diagram-earlier') !== null";
 
 #[tokio::test]
 async fn two_clicks_lead_to_a_picture_and_the_place_is_kept() -> Result<()> {
@@ -20,7 +20,7 @@ async fn two_clicks_lead_to_a_picture_and_the_place_is_kept() -> Result<()> {
         page.wait_for(".constructions").await?;
         page.check_light_and_dark("the choice of decks").await?;
         page.press_on(Pointer::Mouse, &page.wait_for(".tile[href^='#/build/helwer']").await?).await?;
-        page.wait_for(".construction .board").await?;
+        page.wait_for(".construction .diagram").await?;
         page.keys(&["PageDown", "PageDown", "PageDown"]).await?;
         page.wait_for_hash("#/build/helwer/2/0").await?;
         page.check_light_and_dark("a choice").await?;

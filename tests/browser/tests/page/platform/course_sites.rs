@@ -12,7 +12,8 @@ use crate::lessons::author::TEA;
 use crate::support::DESKTOP;
 
 const PICTURE: &[u8] = include_bytes!("../../../../../static/icons/192.png");
-const SHOWS_PICTURE: &str = "document.querySelector('.hall-figure img[alt=Logo]')?.naturalWidth === 192";
+const SHOWS_PICTURE: &str =
+    "document.querySelector('.presentation-figure img[alt=Logo]')?.naturalWidth === 192";
 
 fn site(title: &str) -> Result<TempDir> {
     let page =

@@ -59,7 +59,9 @@ async fn no_action_needs_the_network_once_the_page_has_loaded() -> Result<()> {
     session.open(&server.url("/")).await?;
     server.stop().await?;
     session.goto_route("#/lesson/multi-paxos/3?lang=de").await?;
-    session.wait_until("document.documentElement.lang === 'de' && document.querySelector('.board')").await?;
+    session
+        .wait_until("document.documentElement.lang === 'de' && document.querySelector('.diagram')")
+        .await?;
     session.press("l").await?;
     session.wait_for(".qr-dark").await.map(drop)
 }

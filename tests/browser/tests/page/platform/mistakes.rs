@@ -190,7 +190,7 @@ async fn remote_returns_to_the_slide_after_a_trap_or_a_panic() -> Result<()> {
         visit(SLIDE, async |page| {
             page.wait_for(".slide-controls").await?;
             page.press("f").await?;
-            page.wait_for(".hall").await?;
+            page.wait_for(".presentation").await?;
             page.evaluate(fault).await?;
             page.press("PageDown").await?;
             page.by_role("alertdialog", "Paxoscope has stopped because of an internal error.").await?;
@@ -200,7 +200,8 @@ async fn remote_returns_to_the_slide_after_a_trap_or_a_panic() -> Result<()> {
             }
             ensure!(!page.console_errors().await?.is_empty());
             page.evaluate("void dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }))").await?;
-            page.wait_until("document.querySelector('.hall') && !document.querySelector('.panic')").await?;
+            page.wait_until("document.querySelector('.presentation') && !document.querySelector('.panic')")
+                .await?;
             ensure!(page.eval_text("location.hash").await?.starts_with(SLIDE));
             Ok(())
         })

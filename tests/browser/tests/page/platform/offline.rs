@@ -280,7 +280,7 @@ async fn embedded_page_is_not_cached() -> Result<()> {
         document.body.replaceChildren(frame)";
     session.client.execute(script, Vec::new()).await?;
     let inside = "document.querySelector('iframe').contentDocument";
-    session.wait_until(&format!("{inside}?.querySelector('.hall')")).await?;
+    session.wait_until(&format!("{inside}?.querySelector('.presentation')")).await?;
     assert_eq!(
         session.evaluate(&format!("{inside}.documentElement.dataset.offline ?? null")).await?,
         json!(null)

@@ -194,8 +194,8 @@ async fn note_with_a_question_shows_no_cluster() -> Result<()> {
     let site = HeldSite::start().await?;
     for (address, selector) in [
         ("/#/lesson/quiz", ".without-stage .quiz"),
-        ("/#/lesson/quiz?present", ".hall .quiz"),
-        ("/#/lesson/quiz/1?present", ".hall-band"),
+        ("/#/lesson/quiz?present", ".presentation .quiz"),
+        ("/#/lesson/quiz/1?present", ".presentation-band"),
     ] {
         site.open(address, "h1").await?;
         site.release(selector).await?;

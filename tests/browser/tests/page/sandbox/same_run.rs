@@ -1,7 +1,7 @@
 //! Checks that a seed gives the same run natively and in the browser, by comparing the status text at each step.
 
 use anyhow::Result;
-use paxoscope::scene::{View, spoken};
+use paxoscope::scene::{View, description};
 use paxoscope::share::default_cluster;
 use paxoscope::sim::{History, RandomSchedule};
 use paxoscope::text::Terms;
@@ -19,7 +19,7 @@ fn sentences() -> Vec<String> {
     while sentences.len() < STEPS {
         let Some(event) = schedule.next(history.world()) else { break };
         history.act(&event).expect("the scheduler picks an enabled event");
-        sentences.push(spoken(&View::of(&history, Terms::Standard)));
+        sentences.push(description(&View::of(&history, Terms::Standard)));
     }
     sentences
 }

@@ -29,7 +29,7 @@ async fn click_in_frame(session: &Session) -> Result<()> {
         document.querySelector('iframe').contentWindow.addEventListener('click', afterClick, true);";
     session.client.execute(WATCH, Vec::new()).await?;
     session.client.enter_frame(0).await?;
-    session.wait_for(".hall").await?.click().await?;
+    session.wait_for(".presentation").await?.click().await?;
     session.client.enter_parent_frame().await?;
     // Firefox fires no focus event here.
     let signal = if session.browser == Browser::Firefox { "isClickHandled" } else { "hasKeys" };
@@ -55,7 +55,7 @@ async fn drive_deck(path: &str) -> Result<()> {
     let wait_for_step = async |step: &str| {
         session
             .wait_until(&format!(
-                "{frame}.querySelector('.hall-dots .visually-hidden')?.textContent.startsWith('{step} / ')"
+                "{frame}.querySelector('.presentation-dots .visually-hidden')?.textContent.startsWith('{step} / ')"
             ))
             .await
             .with_context(|| format!("step {step}"))
@@ -78,7 +78,7 @@ async fn drive_deck(path: &str) -> Result<()> {
     session.press("ArrowRight").await?;
     session
         .wait_until(&format!(
-            "!document.querySelector('iframe[data-src]') || !{frame}.querySelector('.hall-dots')"
+            "!document.querySelector('iframe[data-src]') || !{frame}.querySelector('.presentation-dots')"
         ))
         .await?;
     session.press("ArrowLeft").await?;
@@ -118,12 +118,12 @@ const RESOURCE: &str = "<div class='resourcecontent resourcegeneral'>
 async fn cross_origin_host_drives_the_frame_and_receives_each_step() -> Result<()> {
     let session = drive_from_host(RESOURCE).await?;
     session.client.enter_frame(0).await?;
-    session.wait_for(".hall").await?;
+    session.wait_for(".presentation").await?;
     ensure!(
         session.evaluate("document.querySelector('.banner, .side, .transport') === null").await? == true,
         "a frame should have no banner, sidebar or transport"
     );
-    let link = "document.querySelector('.hall-tools a').href.endsWith('#/lesson/duel/0')";
+    let link = "document.querySelector('.presentation-tools a').href.endsWith('#/lesson/duel/0')";
     ensure!(session.evaluate(link).await? == true, "the new-window link should open the current step");
     Ok(())
 }
@@ -185,7 +185,11 @@ async fn mode_is_selected_by_parameter_name_only() -> Result<()> {
         ] {
             page.open(&page.server.url(&format!("/?{query}#/lesson/duel/1"))).await?;
             page.wait_for(".card").await?;
-            assert_eq!(page.holds("document.querySelector('.hall')").await?, is_presenting, "{query}");
+            assert_eq!(
+                page.holds("document.querySelector('.presentation')").await?,
+                is_presenting,
+                "{query}"
+            );
         }
         Ok(())
     })

@@ -358,7 +358,7 @@ async fn knowledge_view_greys_out_events_outside_the_causal_past() -> Result<()>
         let last_known = "[...document.querySelectorAll('.card-heard')].map(words => words.textContent)";
         assert_eq!(page.list(last_known).await?, ["prepare (1,A)", "unknown", "unknown", "unknown", "unknown"]);
         ensure!(page.holds("!document.querySelector('.pill:not([data-unknown=true])')").await?);
-        ensure!(page.holds("document.querySelectorAll('.board [data-unknown=true]').length > 0").await?);
+        ensure!(page.holds("document.querySelectorAll('.diagram [data-unknown=true]').length > 0").await?);
         for part in [".arrow", ".row.message"] {
             let is_grey = format!("!document.querySelector('{part}:not([data-unknown=true])')");
             ensure!(page.holds(&is_grey).await?, "{part}: the node cannot know whether a message is still in flight");

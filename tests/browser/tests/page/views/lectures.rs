@@ -62,7 +62,7 @@ async fn build(page: &Visit) -> Result<String> {
 
 /// Presses Page Down to the end, and lets both phones vote whenever they can. Returns the headings on the way.
 async fn give(screen: &Session, phones: &[Session; 2]) -> Result<Vec<String>> {
-    const STATE: &str = "['.hall h1', '.hall-place', '.class-count'].map(it => document.querySelector(it)?.textContent ?? '')";
+    const STATE: &str = "['.presentation h1', '.presentation-place', '.class-count'].map(it => document.querySelector(it)?.textContent ?? '')";
     let mut headings = Vec::new();
     for _ in 0..80 {
         let [heading, counter, votes]: [String; 3] = serde_json::from_value(screen.evaluate(STATE).await?)?;

@@ -10,7 +10,7 @@ pub mod projector;
 pub mod slides;
 pub mod spacetime;
 mod acting;
-mod board;
+mod diagram;
 mod by_hand;
 mod calm;
 mod time;

@@ -180,7 +180,7 @@ async fn stage_keeps_its_height_when_presentation_toggles() -> Result<()> {
 async fn stage_keeps_its_height_while_the_page_lags_behind_the_presentation_styles() -> Result<()> {
     const HEIGHT_WITH_OTHER_STYLES: &str = "(() => {
         const styles = document.documentElement.dataset;
-        const toggle = () => styles.hall ? delete styles.hall : styles.hall = 'on';
+        const toggle = () => styles.presentation ? delete styles.presentation : styles.presentation = 'on';
         toggle();
         const height = document.querySelector('.canvas').clientHeight;
         toggle();
@@ -190,7 +190,7 @@ async fn stage_keeps_its_height_while_the_page_lags_behind_the_presentation_styl
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         for viewport in [DESKTOP, PHONE] {
             page.resize(viewport).await?;
-            for (key, shown) in [("f", "main.hall .card"), ("Escape", "main.overview .card")] {
+            for (key, shown) in [("f", "main.presentation .card"), ("Escape", "main.overview .card")] {
                 page.key(key).await?;
                 page.wait_for(shown).await?;
                 let height = page.evaluate(HEIGHT_WITH_OTHER_STYLES).await?;

@@ -9,44 +9,52 @@ use paxoscope_browser::{Session, Viewport};
 use crate::support::{DESKTOP, PHONE, Visit, visit};
 
 async fn position(page: &Visit) -> Result<String> {
-    page.eval_text("document.querySelector('.hall-dots .visually-hidden, .hall-place').textContent").await
+    page.eval_text(
+        "document.querySelector('.presentation-dots .visually-hidden, .presentation-place').textContent",
+    )
+    .await
 }
 
 #[tokio::test]
 async fn remote_steps_through_a_presentation() -> Result<()> {
     visit("#/lesson/duel/0", async |page| {
         page.key("f").await?;
-        page.wait_for(".hall").await?;
+        page.wait_for(".presentation").await?;
         page.wait_until("document.fullscreenElement").await?;
         ensure!(
             page.holds("!document.querySelector('.banner, .side, .panel')").await?,
             "only the picture should be shown"
         );
-        let is_slim = "document.querySelector('.hall-bar').getBoundingClientRect().height <= innerHeight / 6";
+        let is_slim =
+            "document.querySelector('.presentation-bar').getBoundingClientRect().height <= innerHeight / 6";
         ensure!(page.holds(is_slim).await?, "the story bar is too tall");
         page.keys(&["PageDown", "PageDown", "PageDown", "PageUp"]).await?;
         ensure!(position(page).await? == "2 / 63", "{}", position(page).await?);
         page.key(".").await?;
         ensure!(
-            page.holds("document.querySelector('.hall-blank')").await?,
+            page.holds("document.querySelector('.presentation-blank')").await?,
             "the full stop key should blank the screen"
         );
         page.key("PageDown").await?;
         ensure!(
-            page.holds("!document.querySelector('.hall-blank')").await?,
+            page.holds("!document.querySelector('.presentation-blank')").await?,
             "the step key should restore the screen"
         );
         ensure!(position(page).await? == "2 / 63", "restoring the screen should not take a step");
         page.key("v").await?;
         ensure!(
-            page.holds("document.querySelector('.hall .spacetime') && !document.querySelector('.network')")
-                .await?,
+            page.holds(
+                "document.querySelector('.presentation .spacetime') && !document.querySelector('.network')"
+            )
+            .await?,
             "V should show the diagram"
         );
         page.key("v").await?;
         ensure!(
-            page.holds("document.querySelector('.hall .spacetime') && document.querySelector('.network')")
-                .await?,
+            page.holds(
+                "document.querySelector('.presentation .spacetime') && document.querySelector('.network')"
+            )
+            .await?,
             "a second V should show both views"
         );
         page.key("Escape").await?;
@@ -61,7 +69,7 @@ async fn remote_starts_full_screen_and_reveals_answers_before_stepping() -> Resu
     visit("#/", async |page| {
         // This question is about reasoning, so the run does not reveal its answer.
         page.open(&page.server.url("/?present#/lesson/agents/13")).await?;
-        page.wait_for(".hall").await?;
+        page.wait_for(".presentation").await?;
         page.key("F5").await?;
         page.wait_until("document.fullscreenElement").await?;
         for (key, at, is_revealed) in [
@@ -73,7 +81,7 @@ async fn remote_starts_full_screen_and_reveals_answers_before_stepping() -> Resu
             page.key(key).await?;
             ensure!(position(page).await? == at, "{key}: {}", position(page).await?);
             let shows_answer =
-                "document.querySelector('.hall-question [data-answer=right]')?.textContent.includes('No: one acceptor is not a quorum')";
+                "document.querySelector('.presentation-question [data-answer=right]')?.textContent.includes('No: one acceptor is not a quorum')";
             ensure!(page.holds(shows_answer).await? == is_revealed, "{key}, {at}");
         }
         page.key("Escape").await?;
@@ -90,13 +98,13 @@ async fn presentation_text_meets_the_minimum_font_size() -> Result<()> {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
         page.key("f").await?;
         page.wait_until(
-            "parseFloat(getComputedStyle(document.querySelector('.hall .pill')).fontSize) >= 24 \
-             && parseFloat(getComputedStyle(document.querySelector('.hall .card-line')).fontSize) >= 24",
+            "parseFloat(getComputedStyle(document.querySelector('.presentation .pill')).fontSize) >= 24 \
+             && parseFloat(getComputedStyle(document.querySelector('.presentation .card-line')).fontSize) >= 24",
         )
         .await?;
         page.key("v").await?;
         let size =
-            |of: &str| format!("parseFloat(getComputedStyle(document.querySelector('.hall {of}')).fontSize)");
+            |of: &str| format!("parseFloat(getComputedStyle(document.querySelector('.presentation {of}')).fontSize)");
         page.wait_until(&format!("{} >= 24", size("[data-ink=label]"))).await.context("the diagram")?;
         // Both views are smaller when side by side.
         page.key("v").await?;
@@ -175,7 +183,7 @@ fn longest_stories() -> Vec<String> {
         state.handle(Navigation::Go(Route::Lesson { slug: entry.slug.to_owned(), stop: 0 }));
         let Page::Lesson(lesson) = &state.page else { panic!("{} is not a lesson", entry.slug) };
         let mut lesson = lesson.clone();
-        for stop in 0..=lesson.course.last_stop() {
+        for stop in 0..=lesson.played.last_stop() {
             lesson.go(stop);
             if let (story, true) = lesson.story() {
                 let length: usize = story.into_iter().map(|block| block.plain().len()).sum();
@@ -195,7 +203,7 @@ const CLIPPED: &str = "(words => {
     const first = words.firstElementChild.getBoundingClientRect().top;
     const { top, bottom } = words.getBoundingClientRect();
     return Math.max(top - first, last - bottom, words.scrollWidth - words.clientWidth);
-})(document.querySelector('.hall-slide, .hall-words'))";
+})(document.querySelector('.presentation-slide, .presentation-words'))";
 
 /// An audience cannot scroll, so even the longest stories must fit, in a font that the back row can read.
 #[tokio::test]
@@ -214,7 +222,7 @@ async fn whole_story_fits_on_the_slide() -> Result<()> {
                     page.wait_until(&format!("{CLIPPED} <= 1")).await.context(route.clone())?;
                     let fits = "(words => words.scrollHeight <= words.clientHeight \
                         && parseFloat(getComputedStyle(words.firstElementChild).fontSize) >= 0.017 * innerHeight)\
-                        (document.querySelector('.hall-slide, .hall-words'))";
+                        (document.querySelector('.presentation-slide, .presentation-words'))";
                     page.wait_until(fits).await.with_context(|| format!("{route}, {width} px wide"))?;
                 }
             }
@@ -232,7 +240,7 @@ async fn whole_story_can_be_read_in_a_frame() -> Result<()> {
             page.resize(viewport).await?;
             for story in &stories[..2] {
                 page.open(&page.server.url(&format!("/?embed{story}?lang=de"))).await?;
-                page.wait_for(".hall-story").await?;
+                page.wait_for(".presentation-story").await?;
                 page.wait_until(&format!("{CLIPPED} <= 1")).await.context(story.clone())?;
                 page.check_accessibility(&format!("{story} in a frame")).await?;
             }
@@ -247,7 +255,7 @@ async fn show_of_hands_survives_a_reload_and_a_key_answers() -> Result<()> {
     visit("#/lesson/duel/0", async |page| {
         page.key("f").await?;
         for _ in 0..30 {
-            if page.holds("document.querySelector('.hall-question')").await? {
+            if page.holds("document.querySelector('.presentation-question')").await? {
                 break;
             }
             page.key("PageDown").await?;
@@ -341,12 +349,12 @@ async fn presentation_survives_a_reload() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         let main_window = page.client.window().await?;
         page.keys(&["f", "v", "v"]).await?;
-        page.wait_for(".hall[data-view=both]").await?;
+        page.wait_for(".presentation[data-view=both]").await?;
         page.key("s").await?;
         let speaker = other_window(page, &main_window).await?;
         page.client.switch_to_window(main_window.clone()).await?;
         page.reload().await?;
-        page.wait_for(".hall[data-view=both]").await?;
+        page.wait_for(".presentation[data-view=both]").await?;
         page.key("PageDown").await?;
         page.client.switch_to_window(speaker).await?;
         page.wait_until("document.getElementById('place')?.textContent === '4 / 63'").await?;
@@ -364,7 +372,7 @@ async fn presentation_survives_a_reload() -> Result<()> {
 async fn toolbar_buttons_report_their_pressed_state() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         page.key("f").await?;
-        let pressed = "[...document.querySelectorAll('.hall-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
+        let pressed = "[...document.querySelectorAll('.presentation-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
         assert_eq!(page.eval_text(pressed).await?, "- - false true false false - - - false false false -");
         page.keys(&["i", "b"]).await?;
         assert_eq!(page.eval_text(pressed).await?, "- - false true false false - - - false true true -");
@@ -390,11 +398,11 @@ pub async fn other_window(page: &Session, main_window: &WindowHandle) -> Result<
 async fn lesson_figure_replaces_the_stage() -> Result<()> {
     visit("#/lesson/quorums/1", async |page| {
         page.key("f").await?;
-        let is_tall = "document.querySelector('.hall-figure svg')?.getBoundingClientRect().height > 300";
+        let is_tall = "document.querySelector('.presentation-figure svg')?.getBoundingClientRect().height > 300";
         page.wait_until(is_tall).await?;
-        ensure!(page.holds("!document.querySelector('.hall .card')").await?);
+        ensure!(page.holds("!document.querySelector('.presentation .card')").await?);
         page.key("End").await?;
-        page.wait_until("document.querySelector('.hall .card') && !document.querySelector('.hall-figure')")
+        page.wait_until("document.querySelector('.presentation .card') && !document.querySelector('.presentation-figure')")
             .await
     })
     .await

@@ -44,7 +44,7 @@ async fn stage_keeps_its_size_through_questions() -> Result<()> {
 
 #[tokio::test]
 async fn log_lesson_has_20_px_text_and_a_narrow_grid() -> Result<()> {
-    const MEASURE: &str = "['.card', '.hall-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))
+    const MEASURE: &str = "['.card', '.presentation-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))
         .concat(document.querySelector('.grid').clientWidth / innerWidth)";
     first_visit("#/lesson/pmmc-store/3", async |page| {
         page.resize(PROJECTOR).await?;
@@ -81,8 +81,9 @@ async fn long_commands_get_fewer_slots_in_a_grid_of_the_same_size() -> Result<()
 
 #[tokio::test]
 async fn toolbar_costs_and_full_state_appear_only_on_request() -> Result<()> {
-    const TOOLS: &str = "[...document.querySelectorAll('.hall-tools button')].map(button => button.title)";
-    const TOOLS_OPACITY: &str = "getComputedStyle(document.querySelector('.hall-tools')).opacity";
+    const TOOLS: &str =
+        "[...document.querySelectorAll('.presentation-tools button')].map(button => button.title)";
+    const TOOLS_OPACITY: &str = "getComputedStyle(document.querySelector('.presentation-tools')).opacity";
     first_visit("#/sandbox?protocol=multi-paxos", async |page| {
         page.resize(PROJECTOR).await?;
         page.key("f").await?;

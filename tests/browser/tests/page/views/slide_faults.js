@@ -32,7 +32,7 @@ export function slideFaults() {
     if (isForScreenReader || clips.some((clip) => clip.width < 3)) continue;
     const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM().a : 1;
     const size = element.closest("sub, sup") ? Infinity : scale * parseFloat(getComputedStyle(element).fontSize);
-    const isMain = element.closest(".hall-story, .card") !== null;
+    const isMain = element.closest(".presentation-story, .card") !== null;
     range.selectNodeContents(node);
     for (const box of range.getClientRects()) {
       // A line's box is slightly higher than its letters.

@@ -36,12 +36,12 @@ async fn present(page: &Visit, route: &str) -> Result<()> {
     page.resize(PROJECTOR).await?;
     page.prefer_reduced_motion().await?;
     page.open(&page.server.url(&format!("/?present{route}"))).await?;
-    page.wait_for(".hall").await?;
+    page.wait_for(".presentation").await?;
     page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await.map(drop)
 }
 
 async fn check_lessons(language: &str, offset: usize) -> Result<()> {
-    const SLIDE: &str = "[location.hash, document.querySelector('.hall')?.innerText]";
+    const SLIDE: &str = "[location.hash, document.querySelector('.presentation')?.innerText]";
     let inspect = format!("[{SLIDE}, {}]", Faults::script());
     first_visit("#/", async |page| {
         present(page, "#/lesson/duel").await?;
@@ -85,13 +85,13 @@ async fn german_slides_read_from_the_back_row() -> Result<()> {
 
 /// Presents each lecture, which is given by its name and language.
 async fn check_lectures(versions: impl IntoIterator<Item = (&str, &str)>) -> Result<()> {
-    const IS_AT_END: &str = "/^(\\d+) . \\1$/.test(document.querySelector('.hall-place').textContent) && !document.querySelector('.hall-more')";
+    const IS_AT_END: &str = "/^(\\d+) . \\1$/.test(document.querySelector('.presentation-place').textContent) && !document.querySelector('.presentation-more')";
     first_visit("#/", async |page| {
         for (name, language) in versions {
             present(page, &format!("#/lecture/{name}?lang={language}")).await?;
             for presses in 0.. {
                 ensure!(presses <= 150, "{name}.{language} takes too many presses");
-                if page.holds("document.querySelector('.hall')").await? {
+                if page.holds("document.querySelector('.presentation')").await? {
                     let faults = Faults::of(page).await?;
                     ensure!(
                         !faults.has("covered") && !faults.has("cut"),
@@ -127,10 +127,10 @@ async fn sweep_finds_each_planted_fault() -> Result<()> {
     first_visit("#/", async |page| {
         present(page, "#/lesson/duel/1").await?;
         for (fault, selector, style) in [
-            ("covered", ".hall-head h1", "translate: 0 1.2em"),
+            ("covered", ".presentation-head h1", "translate: 0 1.2em"),
             ("covered", ".pill-label", "scale: 12"),
-            ("cut", ".hall-story", "height: 0.5em; overflow: hidden"),
-            ("small", ".hall-head h1", "font-size: 15px"),
+            ("cut", ".presentation-story", "height: 0.5em; overflow: hidden"),
+            ("small", ".presentation-head h1", "font-size: 15px"),
             ("smallMain", ".card", "font-size: 18px"),
         ] {
             ensure!(!Faults::of(page).await?.has(fault), "{fault} before the change");

@@ -6,15 +6,15 @@ use paxoscope_browser::Viewport;
 use super::projector::PROJECTOR;
 use crate::support::{PHONE, Visit, first_visit, visit};
 
-const LINES: &str = "document.querySelectorAll('.board-handles polyline')";
+const LINES: &str = "document.querySelectorAll('.diagram-handles polyline')";
 const NOW: &str = "Number(document.querySelector('.time-window').ariaLabel.match(/[0-9]+/)[0])";
 
 async fn open_menu_of_pending(page: &Visit, index: usize) -> Result<()> {
-    let tip = format!("document.querySelectorAll('.board-live[data-target]')[{index}]");
+    let tip = format!("document.querySelectorAll('.diagram-live[data-target]')[{index}]");
     page.wait_until(&tip).await?;
     page.evaluate(&format!("{tip}.dispatchEvent(new MouseEvent('contextmenu', {{ bubbles: true }}))"))
         .await?;
-    page.wait_for(".board .menu").await?;
+    page.wait_for(".diagram .menu").await?;
     page.settle().await
 }
 
@@ -23,7 +23,7 @@ async fn diagram_ends_at_the_current_step_and_leads_to_an_earlier_one() -> Resul
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight", "ArrowRight", "ArrowRight"]).await?;
         page.wait_until(&format!("{LINES}.length === 6")).await?;
-        super::overview::press(page, ".board-handle[data-target=m0]").await?;
+        super::overview::press(page, ".diagram-handle[data-target=m0]").await?;
         page.click_in("Space–time", "button", "Go to this step").await?;
         page.wait_until(&format!("{NOW} === 2 && {LINES}.length === 4")).await?;
         page.key("Control+z").await?;
@@ -90,7 +90,7 @@ async fn hover_highlights_a_message_in_every_view() -> Result<()> {
         page.hover(&row).await?;
         page.wait_until("document.querySelectorAll('[data-target=m2][data-lit=true]').length === 3").await?;
         ensure!(!page.holds("document.querySelector('[data-target=m1][data-lit=true]')").await?);
-        let arrow = page.wait_for(".board-live[data-target=m2]").await?;
+        let arrow = page.wait_for(".diagram-live[data-target=m2]").await?;
         page.hover(&page.wait_for("header a").await?).await?;
         page.wait_until("!document.querySelector('[data-lit=true]')").await?;
         page.hover(&arrow).await?;
@@ -137,7 +137,7 @@ async fn log_lists_every_step_and_jumps_on_click() -> Result<()> {
 #[tokio::test]
 async fn diagram_supports_lane_changes_zoom_and_collapsing() -> Result<()> {
     const NAMES: &str = "[...document.querySelectorAll('.lane-name')].map(name => name.ariaLabel)";
-    const LENGTH: &str = "document.querySelector('.board-handles polyline').getBBox().width";
+    const LENGTH: &str = "document.querySelector('.diagram-handles polyline').getBBox().width";
     visit("#/sandbox", async |page| {
         page.keys(&["1", "ArrowRight"]).await?;
         assert_eq!(page.list(NAMES).await?, ["A", "A₁", "A₂", "A₃", "L", "B"]);
@@ -151,16 +151,17 @@ async fn diagram_supports_lane_changes_zoom_and_collapsing() -> Result<()> {
         page.click_in("Space–time", "button", "Wider steps").await?;
         ensure!(page.evaluate(LENGTH).await?.as_f64() > narrow);
         page.key("g").await?;
-        ensure!(!page.holds("document.querySelector('.board')").await?);
+        ensure!(!page.holds("document.querySelector('.diagram')").await?);
         page.key("g").await?;
-        page.wait_for(".board").await?;
+        page.wait_for(".diagram").await?;
         Ok(())
     })
     .await
 }
 
 const LEFT: &str = "document.querySelector('.time-window').scrollLeft";
-const IS_NOW_VISIBLE: &str = "document.querySelector('.board') && !document.querySelector('.board-later')";
+const IS_NOW_VISIBLE: &str =
+    "document.querySelector('.diagram') && !document.querySelector('.diagram-later')";
 
 /// Plays 400 steps of a duel between two proposers.
 async fn duel(page: &Visit) -> Result<()> {
@@ -268,7 +269,8 @@ async fn zoomed_out_diagram_keeps_its_scroll_position() -> Result<()> {
     .await
 }
 
-const VISIBLE_MENU_BUTTONS: &str = "[...document.querySelectorAll('.board .menu button')].filter(button => {
+const VISIBLE_MENU_BUTTONS: &str =
+    "[...document.querySelectorAll('.diagram .menu button')].filter(button => {
     const { left, right, top, bottom } = button.getBoundingClientRect();
     const corners = [[left + 4, top + 4], [right - 4, bottom - 4]];
     return corners.every(corner => button.contains(document.elementFromPoint(...corner)));
@@ -297,8 +299,8 @@ async fn message_menu_is_scrolled_out_from_behind_the_playback_bar_in_chromium()
     visit("#/sandbox", async |page| {
         page.resize(PHONE).await?;
         page.key("1").await?;
-        page.wait_for(".board-live").await?;
-        page.evaluate("scrollBy(0, document.querySelector('.board-live[data-target]').getBoundingClientRect().top - innerHeight + 90)").await?;
+        page.wait_for(".diagram-live").await?;
+        page.evaluate("scrollBy(0, document.querySelector('.diagram-live[data-target]').getBoundingClientRect().top - innerHeight + 90)").await?;
         open_menu_of_pending(page, 0).await?;
         assert_eq!(page.evaluate(VISIBLE_MENU_BUTTONS).await?, 4);
         Ok(())
@@ -310,7 +312,7 @@ async fn message_menu_is_scrolled_out_from_behind_the_playback_bar_in_chromium()
 async fn long_lane_names_are_whole_on_a_large_projector_in_chromium() -> Result<()> {
     const NAMED_AFTER_CITIES: &str =
         "?present#/run/1ofoQzTtRnJhbmtmdXJ02qbS3M7C4N7ky7FZpcmdpbmlh1KbyyNzK86VRva3lvKjkRSHwLFKLRYpHwA";
-    const WHOLE_NAMES: &str = "[...document.querySelectorAll('.board text')]
+    const WHOLE_NAMES: &str = "[...document.querySelectorAll('.diagram text')]
         .filter(name => name.getBBox().x < 30).map(name => name.textContent)";
     first_visit(NAMED_AFTER_CITIES, async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;

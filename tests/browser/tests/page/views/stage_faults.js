@@ -51,7 +51,7 @@ export function stageFaults(isStart) {
     if (subject && distance(menu, subject) > 14) faults.push("the menu is away from its subject");
   }
   if (document.querySelector(".inspector, .enlarged")) faults.push("the inspector has opened");
-  const caption = document.querySelector(".last-step .why, .hall-words")?.textContent ?? "";
+  const caption = document.querySelector(".last-step .why, .presentation-words")?.textContent ?? "";
   if (caption.trim().split(". ").length > 2) faults.push(`the caption is long: ${caption}`);
   return faults;
 }

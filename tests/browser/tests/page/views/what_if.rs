@@ -19,10 +19,10 @@ async fn slide_is_three_clicks_from_an_answer_and_escape_returns() -> Result<()>
         page.wait_for_hash("#/what-if/adoption=own/lesson/two-proposers/45").await?;
         page.check_light_and_dark("an answer").await?;
         page.key("PageDown").await?;
-        wait_for_text(page, ".hall-band", "although a promise reports").await?;
+        wait_for_text(page, ".presentation-band", "although a promise reports").await?;
         page.key("Escape").await?;
         page.wait_for_hash(SLIDE).await?;
-        page.wait_for(".hall").await.map(drop)
+        page.wait_for(".presentation").await.map(drop)
     })
     .await
 }

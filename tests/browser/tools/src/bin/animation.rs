@@ -1,4 +1,4 @@
-//! Records the README's animation of a duel on the board as an animated PNG: `animation FILE`.
+//! Records the README's animation of a duel on the diagram as an animated PNG: `animation FILE`.
 //!
 //! The page's animations are paused and advanced frame by frame, so the result does not depend on the machine's speed.
 
@@ -28,8 +28,8 @@ const BUTTONS: [&str; 13] = [
     "Deliver: accept (2, bar), in",
 ];
 /// Then that accept is dragged before that prepare, and foo is chosen.
-const ACCEPT: &str = ".board [aria-label^='accept (1, foo), A to A₂']";
-const PREPARE: &str = ".board [aria-label^='prepare 2, B to A₂']";
+const ACCEPT: &str = ".diagram [aria-label^='accept (1, foo), A to A₂']";
+const PREPARE: &str = ".diagram [aria-label^='prepare 2, B to A₂']";
 
 const FRAME_MS: u16 = 50;
 /// The time for which the result of a step stays, and the final result.
@@ -39,7 +39,7 @@ const END_MS: u16 = 3500;
 const PAUSE: &str = "const sheet = new CSSStyleSheet();
     sheet.replaceSync('* { animation-play-state: paused !important; transition: none !important; }');
     document.adoptedStyleSheets = [sheet];";
-const PRESS: &str = "document.querySelector(`.board button[aria-label^='${arguments[0]}']`).click();";
+const PRESS: &str = "document.querySelector(`.diagram button[aria-label^='${arguments[0]}']`).click();";
 /// Advances the animations by one frame, and returns whether the page still moves.
 const ADVANCE: &str = "const [ms, done] = arguments;
     for (const animation of document.getAnimations()) {
@@ -90,7 +90,7 @@ async fn main() -> Result<()> {
     session.drag(&session.wait_for(ACCEPT).await?, left).await?;
     frames.push(capture(&session, 3 * REST_MS).await?);
     session.let_go().await?;
-    session.wait_for(".what-if .board").await?;
+    session.wait_for(".what-if .diagram").await?;
     frames.push(capture(&session, END_MS).await?);
     write(File::create(&path).with_context(|| format!("cannot write {}", path.display()))?, &frames)?;
     println!("{} frames are in {}", frames.len(), path.display());

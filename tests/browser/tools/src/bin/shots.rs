@@ -166,7 +166,7 @@ const SCREENS: &[Screen<'static>] = &[
     },
     Screen { name: "hall", route: "#/lesson/duel/9", steps: &[Step::Press("f")] },
     Screen {
-        name: "hall-both",
+        name: "presentation-both",
         route: "#/lesson/duel/9",
         steps: &[Step::Press("f"), Step::Press("v"), Step::Press("v")],
     },

@@ -5,7 +5,7 @@ use crate::check::raft_outlook::{Outlook, commit_ceiling_among};
 use crate::check::raft_reach::TermTable;
 use crate::lesson::script::expect::claim::facts::{expected, expected_terms, expects_to_lead, is_named};
 use crate::lesson::script::names::means_none;
-use crate::lesson::{Claim, Expectation, Wish};
+use crate::lesson::{Claim, Condition, Expectation};
 use crate::protocol::raft::{Config, EntryId};
 use crate::protocol::{FieldKey, NodeId, Role, saturating_u32};
 use crate::sim::World;
@@ -58,7 +58,7 @@ fn needs_lost_election(world: &World, outlook: &Outlook<'_>, facts: &[Expectatio
 }
 
 fn needs_lost_entry(world: &World, outlook: &Outlook<'_>, fact: &Expectation) -> bool {
-    let Wish::Claim(Claim::ChosenIn(index, names)) = &fact.wish else { return false };
+    let Condition::Claim(Claim::ChosenIn(index, names)) = &fact.condition else { return false };
     let slots = &world.ledger().slots;
     let is_open = slots.page(*index).is_none_or(|page| page.chosen.is_empty());
     is_open

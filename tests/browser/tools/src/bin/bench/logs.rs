@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 use paxoscope::protocol::Setup;
-use paxoscope::protocol::script::{Config, Stage};
+use paxoscope::protocol::script::{Config, LabStage};
 use paxoscope::share::{Run, parse_cluster, write_file, write_link};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
@@ -80,7 +80,7 @@ pub async fn lab(server: &PageServer, title: &str) -> Result<()> {
     let mut paths: Vec<_> = folder.read_dir()?.flatten().map(|entry| entry.path()).collect();
     paths.sort();
     for path in paths.iter().filter(|path| path.extension().is_some_and(|it| it == "rhai")) {
-        let setup = Setup::Script(Config::new(&std::fs::read_to_string(path)?, Stage::Whole));
+        let setup = Setup::Script(Config::new(&std::fs::read_to_string(path)?, LabStage::Whole));
         let link = write_link(&Run::of_line(&History::new(setup.into()), Terms::Standard, None))?;
         let session = Session::start_in(Browser::Chromium).await?;
         session.open(&server.url(&format!("/{link}"))).await?;

@@ -32,7 +32,7 @@ enum Kind {
     Activity(Duration),
     /// The frame rate and the longest frame, over this period.
     Frames(Duration),
-    /// The time to redraw the board while an arrival is dragged.
+    /// The time to redraw the diagram while an arrival is dragged.
     Drag,
     /// The time to first paint, over this many first visits.
     FirstPaint(usize),

@@ -1,0 +1,19 @@
+//! The clock and the warning about unsafe rules, for a diagram that stands in for the stage.
+
+use crate::scene::{Flow, unsafe_rules};
+use crate::ui::components::stage::clock::{Clock, ClockProps};
+use crate::ui::hooks::motion::Motion;
+use yew::prelude::*;
+
+#[component]
+pub fn DiagramBar() -> Html {
+    let Motion { actual, shown, .. } = use_context::<Motion>().expect("the page provides the motion");
+    let rules = shown.view().map(|view| unsafe_rules(view.setup())).unwrap_or_default();
+    let clock = shown.shown_time().and_then(|now| ClockProps::of(&actual, Some(Flow::paused(now))));
+    html! {
+        <div class="diagram-bar">
+            if !rules.is_empty() { <p class="changed-rules">{ rules }</p> }
+            if let Some(clock) = clock { <Clock ..clock /> }
+        </div>
+    }
+}
