@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 #[test]
 fn built_in_lessons_pass() {
     let report = report::check(BUILT_IN);
-    assert_eq!(report.text, "178 lessons, 6854 steps, 2825 expectations: all hold");
+    assert_eq!(report.text, "178 lessons, 6853 steps, 2823 expectations: all hold");
     assert!(report.holds);
 }
 

@@ -30,7 +30,8 @@ const LAYERS: [(&str, &[&str]); 13] = [
 const OUTSIDE: [&str; 2] = ["lib.rs", "main.rs"];
 
 /// Browser crates, which only `ui` and `worker` may use.
-const BROWSER: [&str; 8] = ["yew", "idb", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
+const BROWSER: [&str; 8] =
+    ["yew", "idb", "web_sys", "js_sys", "gloo", "gloo_timers", "gloo_events", "wasm_bindgen"];
 
 /// Clocks, randomness, I/O and logging, which the core may not use.
 const IMPURE: [&str; 7] =

@@ -61,6 +61,9 @@ fn modules_have_no_import_cycles() {
         ("src/check/search", 1),
         ("src/lesson/script", 1),
         ("src/app/checker", 1),
+        ("src/app/class", 1),
+        ("src/app/lecture", 1),
+        ("src/app/what_if", 1),
         ("src/protocol/script/interpreter", 1),
     ] {
         assert_eq!(cyclic_modules(&modules(&[folder]), folder, depth), [""; 0], "{folder}");

@@ -318,7 +318,7 @@ fn lease_and_grants_are_named_bands_with_and_without_time() {
     const CLUSTER: &str = "protocol: textbook-multi-paxos\noperations: Put k x\nreads: lease";
     let by_hand = "C1 asks; deliver request C1 -> S1; deliver every lease; deliver every grant";
     for (timing, script) in
-        [("", by_hand), ("\ndelays: 10\ntimeouts: 2000\nlease: 400", "C1 asks; wait 90 ms")]
+        [("", by_hand), ("\ndelays: 10\ntimeouts: 2000\nlease: 400", "C1 asks; wait 180 ms")]
     {
         let diagram = drawn(&played(&format!("{CLUSTER}{timing}"), script), SLIDE);
         assert_eq!((places(&diagram, "lease").len(), places(&diagram, "grant").len()), (1, 2), "{script}");

@@ -154,3 +154,11 @@ impl fmt::Display for LectureRoute {
         }
     }
 }
+
+/// The slug of an item's lesson starts with this. No lesson of the catalogue has a dot in its slug.
+pub(super) const SLUG_PREFIX: &str = "lecture.";
+
+/// The lectures in `static/lectures/`: our own, and then the decks' from the easiest to the hardest. They are fetched when
+/// they are needed.
+pub const READY_LECTURES: [&str; 8] =
+    ["paxos", "multi-paxos", "raft", "marshall", "javed", "helwer", "meling", "krishnamurthy"];

@@ -1,6 +1,6 @@
 //! *Add to lecture*: turns what is on the screen into an item.
 
-use super::played::describe;
+use super::item::describe;
 use super::{LectureKey, Lectures, Offer};
 use crate::app::construction::BeatView;
 use crate::app::{Context, Effect, LessonPage, Problem, Section};

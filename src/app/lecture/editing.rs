@@ -1,81 +1,20 @@
 //! The outline's changes to a saved lecture. Each one rewrites the source, which is all that is stored.
 
 use super::address::LectureKey;
+use super::edit::{LectureEdit, NewItem, NewPicture, Revision};
 use super::excerpt::Pace;
 use super::item::Material;
 use super::played::PlayedLecture;
 use super::typing::{Field, with_typed_text};
-use super::{ItemView, LectureAction, LectureDialog, Lectures};
+use super::{LectureAction, LectureDialog, Lectures};
 use crate::app::{Context, Effect, Problem};
 use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
-use crate::lesson::pictures::Mention;
 use crate::lesson::{Catalogue, LENGTH_MAX};
 use crate::protocol::saturating_u32;
 use crate::text::say;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 const UNDO_MAX: usize = 100;
-
-/// A change to the selected item, unless it names another.
-#[derive(Clone, Debug, PartialEq)]
-pub enum LectureEdit {
-    Type(Field, String),
-    /// Adds an item after the selected one.
-    Insert(NewItem),
-    Move {
-        from: usize,
-        to: usize,
-    },
-    Remove,
-    /// Shows these parts or steps, counted from 0.
-    Trim(RangeInclusive<usize>),
-    Pace(Pace),
-    View(Option<ItemView>),
-    ToggleOptional,
-    AddQuestion,
-    RemoveQuestion(usize),
-    MarkRight {
-        question: usize,
-        choice: usize,
-    },
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum NewItem {
-    Lesson(&'static str),
-    Slide,
-    Question,
-    Sandbox,
-}
-
-/// A picture that the page has stored under this name.
-#[derive(Clone, Debug, PartialEq)]
-pub struct NewPicture {
-    pub name: String,
-    /// The file's name, after its folders if a folder was dropped.
-    pub file_name: String,
-    /// Whether the browser did not have it before.
-    pub is_new: bool,
-}
-
-impl NewPicture {
-    fn slide(self) -> LectureItem {
-        let title = self.file_name.rsplit('/').next().unwrap_or_default().to_owned();
-        let picture = Mention { address: self.name, title, description: String::new(), range: 0..0 };
-        LectureItem { text: picture.markdown(), ..LectureItem::default() }
-    }
-}
-
-/// A lecture as it was before a change.
-#[derive(Clone, Debug)]
-pub(super) struct Revision {
-    pub id: String,
-    source: Option<Rc<str>>,
-    selected: usize,
-    /// Keystrokes in one field are undone together.
-    field: Option<Field>,
-}
 
 fn blank_question() -> OwnQuestion {
     let choices = vec![OwnChoice { is_right: true, ..OwnChoice::default() }, OwnChoice::default()];

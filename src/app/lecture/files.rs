@@ -1,7 +1,8 @@
 //! Lectures and pictures that come from files: dropped ones, and those of the site's course.
 
 use super::address::{LectureKey, LectureRoute};
-use super::played::{PlayedLecture, describe};
+use super::item::describe;
+use super::played::PlayedLecture;
 use super::{Lectures, NewPicture};
 use crate::app::{Context, Effect, Problem};
 use crate::lesson::lecture::Lecture;

@@ -3,7 +3,6 @@
 use super::ItemView;
 use super::address::{Cue, LectureKey, LectureRoute};
 use super::excerpt::{Excerpt, Pace, cues};
-use super::played::describe;
 use super::reference::{Cited, locate, step_range};
 use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
@@ -395,4 +394,11 @@ fn stepped_section(
         errors: Vec::new(),
         pace: Pace::Normal,
     })
+}
+
+pub(crate) fn describe(error: &LessonError) -> String {
+    say(
+        "lecture-error",
+        &[("line", error.line.to_string().into()), ("message", error.message.as_str().into())],
+    )
 }

@@ -6,6 +6,7 @@
 mod address;
 mod beats;
 mod clips;
+mod edit;
 mod editing;
 mod excerpt;
 mod files;
@@ -18,18 +19,18 @@ mod report;
 mod saved;
 mod single_slide;
 pub(crate) mod sources;
+mod turning;
 mod typing;
 mod views;
 
-pub use address::{Bookmark, LectureKey, LectureRoute};
+pub use address::{Bookmark, LectureKey, LectureRoute, READY_LECTURES};
 pub use clips::Clip;
-pub use editing::{LectureEdit, NewItem, NewPicture};
+pub use edit::{LectureEdit, NewItem, NewPicture};
 pub use excerpt::Pace;
 pub use files::LectureFile;
 pub use played::LectureChecker;
 pub use saved::SavedLectures;
 pub(in crate::app) use single_slide::question_link;
-pub use sources::READY_LECTURES;
 pub use typing::Field;
 pub use views::ItemView;
 
@@ -46,13 +47,11 @@ use crate::lesson::public::SpeakerNotes;
 use crate::protocol::Map;
 use crate::share::{OWN, public_source};
 use crate::text::{current_language, say};
-use editing::Revision;
+use address::SLUG_PREFIX;
+use edit::Revision;
 use played::PlayedLecture;
 use player::Player;
 use std::rc::Rc;
-
-/// The slug of an item's lesson starts with this. No lesson of the catalogue has a dot in its slug.
-const SLUG_PREFIX: &str = "lecture.";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum LectureAction {

@@ -1,7 +1,7 @@
 //! A lecture that is ready to be shown.
 
 use super::address::{Bookmark, LectureKey, LectureRoute};
-use super::item::{Material, PlayedItem};
+use super::item::{Material, PlayedItem, describe};
 use crate::app::LessonCache;
 use crate::app::construction::PlayedBeat;
 use crate::app::lesson::cache::Library;
@@ -155,13 +155,6 @@ impl PlayedLecture {
         Some(&self.items[index + 1])
             .filter(|item| item.error().is_none() && self.language == current_language())
     }
-}
-
-pub(crate) fn describe(error: &LessonError) -> String {
-    say(
-        "lecture-error",
-        &[("line", error.line.to_string().into()), ("message", error.message.as_str().into())],
-    )
 }
 
 fn fault(title: &str, error: LessonError) -> Rc<PlayedItem> {

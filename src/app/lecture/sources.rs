@@ -1,18 +1,13 @@
 //! Where lectures come from: the site's course, our own files, this browser or a link.
 
 use super::Lectures;
-use super::address::{LectureKey, LectureRoute};
+use super::address::{LectureKey, LectureRoute, READY_LECTURES};
 use crate::app::{Context, Section};
 use crate::lesson::Catalogue;
 use crate::lesson::lecture::Located;
 use crate::text::{ENGLISH, current_language, say};
 use crate::tools::drafts;
 use std::rc::Rc;
-
-/// The lectures in `static/lectures/`: our own, and then the decks' from the easiest to the hardest. They are fetched when
-/// they are needed.
-pub const READY_LECTURES: [&str; 8] =
-    ["paxos", "multi-paxos", "raft", "marshall", "javed", "helwer", "meling", "krishnamurthy"];
 
 /// Why there is no source.
 #[derive(Clone, Debug, PartialEq)]

@@ -17,7 +17,9 @@ impl Deck {
         let extension = name.rsplit_once('.').map(|(_, extension)| extension.to_lowercase());
         let content = infer::get(start).map(|kind| kind.extension());
         match (extension.as_deref(), content) {
-            (Some("pdf"), _) | (_, Some("pdf")) => Some(Deck::Pdf),
+            (Some("pdf"), _) => Some(Deck::Pdf),
+            // The library also finds the signature in a text that only mentions it.
+            (_, Some("pdf")) if start.starts_with(b"%") => Some(Deck::Pdf),
             (Some("ppt" | "pptx" | "pptm" | "pps" | "ppsx" | "potx"), _) | (_, Some("pptx")) => {
                 Some(Deck::PowerPoint)
             }

@@ -19,9 +19,9 @@ use super::{
 use crate::app::Route;
 use crate::scene::causes::Why;
 use crate::scene::what_if::{Change, Changes, Topic, not_applicable};
-use crate::share::{Run, write_link};
 use crate::sim::History;
 use crate::text::Terms;
+pub(super) use question::linked;
 use question::{Question, Subject};
 use search::Search;
 use std::rc::Rc;
@@ -98,11 +98,6 @@ struct Detour {
     edited: Vec<Question>,
     /// What the reader has asked about the run that is drawn.
     why: Option<Why>,
-}
-
-/// Returns a history's line, if it fits into a link.
-pub(super) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
-    Some(Box::new(Run::of_line(history, terms, None))).filter(|run| write_link(run).is_ok())
 }
 
 impl WhatIf {

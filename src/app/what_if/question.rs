@@ -1,8 +1,8 @@
 //! A run, the changes that the user has made to it, and the answer.
 
-use super::linked;
 use crate::app::{Page, Route};
 use crate::scene::what_if::{Change, Changes, Past};
+use crate::share::{Run, write_link};
 use crate::sim::replay::Replay;
 use crate::sim::{Event, History};
 use crate::text::Terms;
@@ -163,4 +163,9 @@ impl Question {
         }
         owner.under(changes)
     }
+}
+
+/// Returns a history's line, if it fits into a link.
+pub(in crate::app) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
+    Some(Box::new(Run::of_line(history, terms, None))).filter(|run| write_link(run).is_ok())
 }

@@ -1,7 +1,8 @@
 //! A lecture's outline. For a lecture in this browser, it is also the editor.
 
 use super::{action, item_form, link, pictures, rows};
-use crate::app::lecture::played::{PlayedLecture, describe};
+use crate::app::lecture::item::describe;
+use crate::app::lecture::played::PlayedLecture;
 use crate::app::lecture::{Field, LectureAction, LectureDialog, LectureEdit, LectureKey, NewItem};
 use crate::app::{AppState, Playback, Request};
 use crate::lesson::lecture::SourceLine;
