@@ -240,7 +240,7 @@ fn can_return(state: &AppState) -> bool {
         _ if state.is_in_what_if() || state.player().is_some() && state.shown_lecture().is_none() => true,
         Page::Lesson(page) => !page.follows_script(),
         Page::Sandbox(sandbox) => sandbox.origin.is_some(),
-        _ => false,
+        Page::Section(_) => false,
     }
 }
 

@@ -85,7 +85,7 @@ impl AppState {
             sandbox.origin.get_or_insert_with(|| Rc::new(lesson.clone()));
         }
         self.open_page(page);
-        self.problem = run.and_then(|run| erratum_notice(&run.setup)).map(|notice| Problem::Warning(notice));
+        self.problem = run.and_then(|run| erratum_notice(&run.setup)).map(Problem::Warning);
         if let Some(run) = run.filter(|_| is_consequence) {
             self.watch(run.cursor, run.end);
         }
@@ -162,7 +162,7 @@ impl AppState {
                     }
                 }
             }
-            _ => {}
+            Page::Section(_) => {}
         }
     }
 

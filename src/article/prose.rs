@@ -95,7 +95,7 @@ impl Prose {
                 .class("picture")
                 .optional("src", self.0.address(to).unwrap_or_default())
                 .optional(STORED_PICTURE, if self.0.address(to).is_some() { "" } else { to })
-                .attribute("alt", &Inline::plain(&text.to_vec())),
+                .attribute("alt", &Inline::plain(text)),
             Inline::Break => element("br"),
             Inline::FootnoteMark(number) => element("sup").child(number.to_string()),
         })

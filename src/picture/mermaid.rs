@@ -16,18 +16,18 @@ pub(super) fn mermaid(subject: Subject<'_>, stretch: Stretch, theme: Theme, titl
     let warning = warning(history, terms, stretch.to).map(SequenceLine::SharedNote);
     let steps = sequence(history, terms, stretch).into_iter().chain(warning);
 
-    let mut lines = vec!["sequenceDiagram".to_owned(), format!("title: {}", escape(title))];
-    lines.extend(shown.iter().enumerate().map(participant));
-    lines.extend(steps.filter_map(|line| statement(line, &shown)));
+    let mut statements = vec!["sequenceDiagram".to_owned(), format!("title: {}", escape(title))];
+    statements.extend(shown.iter().enumerate().map(participant));
+    statements.extend(steps.filter_map(|line| statement(line, &shown)));
     let theme = if theme == Theme::Dark { "%%{init: {\"theme\": \"dark\"}}%%\n" } else { "" };
-    format!("{theme}{}\n", lines.join("\n    "))
+    format!("{theme}{}\n", statements.join("\n    "))
 }
 
 /// Returns `None` if the line concerns a hidden node.
 fn statement(line: SequenceLine, shown: &[NodeId]) -> Option<String> {
-    let lane = |node| shown.iter().position(|&other| other == node);
+    let index = |node| shown.iter().position(|&other| other == node);
     Some(match line {
-        SequenceLine::Note(node, text) => format!("Note over n{}: {}", lane(node)?, escape(&text)),
+        SequenceLine::Note(node, text) => format!("Note over n{}: {}", index(node)?, escape(&text)),
         SequenceLine::SharedNote(text) => match shown.len().checked_sub(1)? {
             0 => format!("Note over n0: {}", escape(&text)),
             last => format!("Note over n0,n{last}: {}", escape(&text)),
@@ -38,7 +38,7 @@ fn statement(line: SequenceLine, shown: &[NodeId]) -> Option<String> {
                 Arrow::Lost => "-x",
                 Arrow::InFlight => "--)",
             };
-            format!("n{}{arrow}n{}: {}", lane(from)?, lane(to)?, escape(&label))
+            format!("n{}{arrow}n{}: {}", index(from)?, index(to)?, escape(&label))
         }
     })
 }

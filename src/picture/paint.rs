@@ -94,7 +94,6 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
         Ink::CardLabel => prose("muted", 13.0, false),
         Ink::DownText => prose("warn", 12.0, true),
         Ink::Quiet => prose("muted", 12.0, false),
-        Ink::Active => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
         Ink::Approval => stroked("ok", 2.0),
         Ink::Fresh => Paint { opacity: 0.16, ..filled("accent") },
         Ink::Dot { owner: slot, is_filled, is_needed } => Paint {
@@ -109,7 +108,7 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
         Ink::CellText(state) => cell_text(state),
         Ink::CellOutline(Emphasis::Conflict) => stroked("bad", 2.2),
         Ink::CellOutline(Emphasis::Stale) => Paint { fill: None, ..faded() },
-        Ink::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
+        Ink::Active | Ink::CellOutline(_) => Paint { opacity: 0.4, ..stroked("accent", 6.0) },
         Ink::TokenFill(slot) => filled(slot.map_or(neutral, owner)),
         Ink::TokenOutline(Some(slot)) => framed(owner(slot), 1.5),
         Ink::TokenOutline(None) => framed(neutral, 1.7),

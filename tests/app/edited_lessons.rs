@@ -14,8 +14,7 @@ const NEW: &str = "ask\nIs a promise a vote?\n- Yes\n+ No";
 type Lessons<'a> = &'a [(&'a str, &'a [&'a str])];
 
 fn course(lessons: Lessons<'_>) -> Syllabus {
-    let mut syllabus = Syllabus::default();
-    syllabus.built_in = Some([].into());
+    let mut syllabus = Syllabus { built_in: Some([].into()), ..Syllabus::default() };
     for (slug, questions) in lessons {
         let parts =
             questions.iter().map(|question| format!("\n## Part\n\n```{question}\n= That is why.\n```\n"));

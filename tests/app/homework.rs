@@ -18,11 +18,12 @@ const OTHER_QUESTION: &str =
 const TASK: &str = "\n## Promises\n\n```task\nGet a promise from x.\ngoal: x: promised = (1,A)\nforbid: crash\nhint: Prepare.\n= That is why.\n```\n\n```run\nA prepares\ndeliver prepare A -> x\n```\n";
 
 fn course(parts: &[&str]) -> Syllabus {
-    let mut syllabus = Syllabus::default();
-    syllabus.order = vec!["tea".to_owned()];
-    syllabus.sources = [("tea".to_owned(), HEAD.to_owned() + &parts.concat())].into();
-    syllabus.built_in = Some([].into());
-    syllabus
+    Syllabus {
+        order: vec!["tea".to_owned()],
+        sources: [("tea".to_owned(), HEAD.to_owned() + &parts.concat())].into(),
+        built_in: Some([].into()),
+        ..Syllabus::default()
+    }
 }
 
 fn key(course: Option<Syllabus>) -> AnswerKey {
@@ -238,8 +239,10 @@ fn other_files_are_refused_with_their_cause() {
 fn solutions_of_earlier_tasks_keep_their_points() {
     let mut file = hand_in(&mut at("#/"));
     file["lessons"] = serde_json::from_str(include_str!("../compat/earlier-task-runs.json")).expect("JSON");
-    let mut syllabus = Syllabus::default();
-    syllabus.order = file["lessons"].as_object().expect("lessons").keys().cloned().collect();
+    let syllabus = Syllabus {
+        order: file["lessons"].as_object().expect("lessons").keys().cloned().collect(),
+        ..Syllabus::default()
+    };
     let key = key(Some(syllabus));
     assert_eq!(points(&mark(&key, &file)), (0, 16));
     file["lessons"]["course-gaps"][0]["latest"]["run"].as_array_mut().expect("moves").truncate(3);

@@ -18,7 +18,7 @@ fn serve(queue: &mut InputQueue) -> (Rc<AppState>, usize) {
         match queue.run() {
             QueueOutcome::Show(state) => return (state, messages),
             QueueOutcome::Ask(id, message) => reply(queue, id, &message),
-            _ => panic!("every message has been answered"),
+            QueueOutcome::Wait => panic!("every message has been answered"),
         }
         messages += 1;
     }

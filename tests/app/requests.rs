@@ -262,7 +262,7 @@ fn continuing_an_imported_run_keeps_the_users_own_run() {
 fn run_stored_by_an_earlier_version_is_restored() {
     let before = sandbox();
     let session = before.session().expect("a run");
-    let saved = format!("{}\n{}", first_sandbox().to_string(), write_file(&session.run()));
+    let saved = format!("{}\n{}", first_sandbox(), write_file(&session.run()));
     let mut state = AppState::new(Progress::default());
     state.take_up(&saved);
     assert_eq!((state.kept.latest_run(), state.requests.words()), (None, None));

@@ -13,13 +13,14 @@ fn source(title: &str) -> String {
 
 /// A course of `week1`, the built-in `bank`, and a lesson that replaces the built-in `duel`.
 fn course(built_in: Option<&[&str]>) -> Syllabus {
-    let mut syllabus = Syllabus::default();
-    syllabus.order = ["week1", "bank", "duel"].map(str::to_owned).into();
-    syllabus.sources = [("week1", "Paxos: week 1"), ("duel", "My duel")]
-        .map(|(slug, title)| (slug.to_owned(), source(title)))
-        .into();
-    syllabus.built_in = built_in.map(|slugs| slugs.iter().map(|slug| (*slug).to_owned()).collect());
-    syllabus
+    Syllabus {
+        order: ["week1", "bank", "duel"].map(str::to_owned).into(),
+        sources: [("week1", "Paxos: week 1"), ("duel", "My duel")]
+            .map(|(slug, title)| (slug.to_owned(), source(title)))
+            .into(),
+        built_in: built_in.map(|slugs| slugs.iter().map(|slug| (*slug).to_owned()).collect()),
+        ..Syllabus::default()
+    }
 }
 
 #[test]
@@ -99,8 +100,7 @@ fn address_beyond_a_shortened_lesson_opens_its_end() {
 
 #[test]
 fn note_with_a_question_takes_answers_but_has_no_cluster_to_act_on() {
-    let mut syllabus = Syllabus::default();
-    syllabus.order = vec!["quiz".to_owned()];
+    let mut syllabus = Syllabus { order: vec!["quiz".to_owned()], ..Syllabus::default() };
     let source = "# Quiz\n\n## A\n\nText.\n\n## B\n\n```ask\nWhich?\n+ this\n- that\n= Because.\n```\n";
     syllabus.sources.insert("quiz".to_owned(), source.to_owned());
     let mut state = in_course(syllabus, "#/lesson/quiz");

@@ -31,7 +31,7 @@ fn run_opens_whole() {
     let text = stored("paxoscope.run.1");
     let mut state = AppState::new(Progress::default());
     state.take_up(&text);
-    state.handle(Navigation::Go(first_sandbox().into()));
+    state.handle(Navigation::Go(first_sandbox()));
     assert!(state.session().expect("a run").history.position() > 0);
     assert_eq!(state.to_save(), Some(text));
 }

@@ -8,8 +8,7 @@ use paxoscope::share::public_source;
 use proptest::prelude::*;
 
 fn html(source: &str) -> String {
-    let mut course = Syllabus::default();
-    course.order = vec!["n".to_owned()];
+    let mut course = Syllabus { order: vec!["n".to_owned()], ..Syllabus::default() };
     course.sources.insert("n".to_owned(), source.to_owned());
     Edition::new(Some(course)).articles("n").expect(source).remove(0).html
 }

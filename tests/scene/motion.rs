@@ -59,7 +59,7 @@ fn every_message_leaves_before_it_travels_and_travels_before_its_effect() {
                     phase.start == shown && !phase.messages.iter().any(in_flight),
                     "{slug}: {phase:?}"
                 ),
-                _ => sent.extend(&phase.messages),
+                Reply => sent.extend(&phase.messages),
             }
             assert!(
                 phase.kind == Arrive || phase.shown() == shown,

@@ -267,7 +267,7 @@ impl Checker {
         match page {
             Page::Lesson(_) => Some(Effect::request(Navigation::Explore)),
             Page::Sandbox(_) => None,
-            _ => Some(Effect::go(new_sandbox())),
+            Page::Section(_) => Some(Effect::go(new_sandbox())),
         }
     }
 

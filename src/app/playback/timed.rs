@@ -137,7 +137,7 @@ impl AppState {
             return;
         };
         if waiting.run_to(waiting.now() + duration).is_err() {
-            self.problem = Some(Problem::Refused(say("clock-wait-too-long", &[]).into()));
+            self.problem = Some(Problem::Refused(say("clock-wait-too-long", &[])));
             return;
         }
         let mut events = waiting.events;

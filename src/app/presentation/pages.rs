@@ -263,7 +263,7 @@ mod tests {
     }
 
     fn texts(blocks: Vec<Block>, used: f32) -> Vec<String> {
-        let plain = |page: Vec<Block>| page.iter().map(|block| block.plain()).collect();
+        let plain = |page: Vec<Block>| page.iter().map(Block::plain).collect();
         paginate(blocks, AREA, used).into_iter().map(plain).collect()
     }
 

@@ -85,8 +85,8 @@ struct SlidePlace(Option<MomentId>, Option<(String, usize, bool)>, bool, Option<
 pub(super) fn blocks<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> Vec<Block> {
     blocks
         .into_iter()
+        .filter(|&block| !block.is_picture() && *block != Block::Paragraph(Vec::new()))
         .cloned()
-        .filter(|block| !block.is_picture() && *block != Block::Paragraph(Vec::new()))
         .collect()
 }
 
@@ -430,7 +430,7 @@ impl LessonPage {
     fn has_picture(&self) -> bool {
         let is_new = |(index, item): (usize, &Item)| self.is_news(index) && item.is_picture();
         self.readable().iter().enumerate().any(is_new)
-            || self.stop == 0 && self.played.lesson.intro.iter().any(|block| block.is_picture())
+            || self.stop == 0 && self.played.lesson.intro.iter().any(Block::is_picture)
     }
 
     fn has_only_text(&self) -> bool {
@@ -525,7 +525,7 @@ mod tests {
 
     /// Returns the letters and digits of some blocks, which do not depend on where a page ends.
     fn words<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> String {
-        let text: String = blocks.into_iter().map(|block| block.plain()).collect();
+        let text: String = blocks.into_iter().map(Block::plain).collect();
         text.chars().filter(|c| c.is_alphanumeric()).collect()
     }
 

@@ -59,7 +59,7 @@ impl AppState {
         let Some(world) = self.session().map(|session| session.history.world()) else { return };
         let request = world.new_request(node, text);
         match world.futility(&request) {
-            Some(reason) => self.problem = Some(Problem::Refused(say(reason.key(), &[]).into())),
+            Some(reason) => self.problem = Some(Problem::Refused(say(reason.key(), &[]))),
             None => self.act(&request),
         }
     }

@@ -41,7 +41,7 @@ impl Page {
             Page::Lesson(page) => page.played.run.events.len(),
             Page::Sandbox(sandbox) if sandbox.is_unmodified_import() => return false,
             Page::Sandbox(sandbox) => sandbox.given(),
-            _ => 0,
+            Page::Section(_) => 0,
         };
         session.history.len() - 1 > given || session.history.names().next().is_some()
     }

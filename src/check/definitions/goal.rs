@@ -53,8 +53,8 @@ impl Goal {
     /// Whether the goal depends only on the ledger.
     pub(in crate::check) fn is_ledger_only(&self) -> bool {
         match self {
-            Goal::Chosen(_) => true,
-            Goal::Breaks(
+            Goal::Chosen(_)
+            | Goal::Breaks(
                 Property::ElectionSafety | Property::LeaderCompleteness | Property::StateMachineSafety,
             ) => true,
             Goal::Breaks(property) => matches!(

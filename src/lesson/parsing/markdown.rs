@@ -101,7 +101,7 @@ pub(in crate::lesson) fn parse<'a>(
 pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<Inline> {
     let masked = mask(text.text);
     match &Reader::new(text, &masked, catalogue, &mut Findings::default()).blocks(0)[..] {
-        [Block::Paragraph(content)] if !text.text.starts_with('#') => content.to_vec(),
+        [Block::Paragraph(content)] if !text.text.starts_with('#') => content.clone(),
         _ => vec![Inline::Text(text.text.to_owned())],
     }
 }

@@ -69,8 +69,7 @@ fn facts(expectation: &Expectation) -> &[Expectation] {
 fn exists(start: &World, command: &Command) -> bool {
     let setup = start.setup();
     match command {
-        Command::Multicast(command, _) => exists(start, command),
-        Command::Sending(command, ..) => exists(start, command),
+        Command::Multicast(command, _) | Command::Sending(command, ..) => exists(start, command),
         Command::PrepareNext(node) => setup.has_act(*node, Act::Prepare { round: 1 }),
         Command::Act(node, about, value) => setup.has_act(*node, about.act()) && value.is_sound(),
         Command::Happen(Event::Act(node, act)) => setup.has_act(*node, *act),

@@ -126,14 +126,12 @@ impl Command {
     ) -> Result<Vec<Event>, String> {
         let events = self.bare_events(notation, world)?;
         Ok(match (self, world.time()) {
-            (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) => events,
+            (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) | (_, None) => events,
             (_, Some(now)) => world.all_at(now, events),
-            (_, None) => events,
         })
     }
 
     /// Returns the text of a retry that repeats no request. It runs nonetheless, so that stored lessons still open.
-    #[allow(unused_variables, reason = "depends on the feature")]
     pub(in crate::lesson) fn unmatched_retry(&self, world: &World) -> Option<&str> {
         match self {
             Command::Retry(node, value) => {

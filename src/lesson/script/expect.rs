@@ -83,8 +83,7 @@ impl Expectation {
     fn applies_to(&self, setup: &Setup) -> bool {
         match &self.condition {
             Condition::Property(property, _) => property.applies_to(setup),
-            Condition::Chosen(_) => setup.quorums().is_some(),
-            Condition::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
+            Condition::Chosen(_) | Condition::Claim(Claim::ChosenIn(..)) => setup.quorums().is_some(),
             Condition::Leaders(_) => Property::OneLeader.applies_to(setup),
             _ => true,
         }

@@ -86,7 +86,9 @@ impl Search<'_> {
     fn candidates(&self, command: &Command) -> Vec<Event> {
         match command {
             Command::Move(verb, pattern) => self.near_message(*verb, pattern),
-            Command::MoveEvery(verb, kind) => self.near_kind(*verb, *kind),
+            Command::MoveEvery(verb, kind) | Command::MoveAll(verb, Some((kind, _))) => {
+                self.near_kind(*verb, *kind)
+            }
             Command::Happen(Event::Fire(node, timer)) => self.near_timer(Some(*node), *timer),
             Command::FireEvery(timer) => self.near_timer(None, *timer),
             Command::Happen(Event::Act(node, act)) => self.near_act(*node, *act),
@@ -95,9 +97,7 @@ impl Search<'_> {
             Command::Happen(Event::Request(node, _)) => self.near_act(*node, Act::Ask),
             Command::Happen(Event::Crash(node)) => vec![Event::Restart(*node)],
             Command::Happen(Event::Restart(node)) => vec![Event::Crash(*node)],
-            Command::Multicast(command, _) => self.candidates(command),
-            Command::Sending(command, ..) => self.candidates(command),
-            Command::MoveAll(verb, Some((kind, _))) => self.near_kind(*verb, *kind),
+            Command::Multicast(command, _) | Command::Sending(command, ..) => self.candidates(command),
             _ => Vec::new(),
         }
     }

@@ -75,15 +75,11 @@ impl Proposer {
 
     /// Progress requires a retry with a higher ballot (*Paxos Made Simple* §2.4).
     pub(super) fn on_timer(&mut self, ctx: Context<'_>, timer: Timer, out: &mut Out) {
-        match timer {
-            Timer::Retry => {
-                if let Some(round) = self.next_round(ctx) {
-                    let n = Ballot { round, proposer: ctx.me };
-                    self.prepare(ctx, n, Rule::Retry { n }, out);
-                }
-            }
-            // These timers belong to other protocols.
-            _ => {}
+        if timer == Timer::Retry
+            && let Some(round) = self.next_round(ctx)
+        {
+            let n = Ballot { round, proposer: ctx.me };
+            self.prepare(ctx, n, Rule::Retry { n }, out);
         }
     }
 

@@ -262,8 +262,7 @@ pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json 
         Event::Partition(groups) => {
             ("groups", groups.iter().map(|group| group.iter().map(node).collect::<Json>()).collect())
         }
-        Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal => return json,
-        Event::Wipe(_) => return json,
+        Event::Act(..) | Event::Crash(_) | Event::Restart(_) | Event::Heal | Event::Wipe(_) => return json,
         Event::Clock(event) => match event {
             ClockEvent::Set(timing) => ("timing", json!(timing.changes_from(&Timing::default(), setup))),
             ClockEvent::Wait(duration) => ("duration", json!(format!("{duration} ms"))),

@@ -155,7 +155,7 @@ fn read_ending(bits: &mut BitReader<'_>, run: Run) -> Result<Run, LinkError> {
         names.push((moment, name));
     }
     let unsent = read_unsent(bits, &run)?;
-    let run = Run { names, cursor, end, unsent, ..run };
+    let run = Run { unsent, names, cursor, end, ..run };
     run.check_moments().map_err(LinkError::Run)?;
     Ok(run)
 }

@@ -56,8 +56,7 @@ impl World {
                 refuse_unless(is_set, NotEnabled::TimerNotSet)
             }
             Event::Crash(node) => self.check_up(*node),
-            Event::Restart(node) => self.check_down(*node),
-            Event::Wipe(node) => self.check_down(*node),
+            Event::Restart(node) | Event::Wipe(node) => self.check_down(*node),
             Event::Clock(clock) => {
                 refuse_unless(self.allows_clock_event(clock), NotEnabled::TimerNotSet)?;
                 event.timestamp().map_or(Ok(()), |_| self.check(event.bare()))

@@ -36,7 +36,7 @@ pub fn SectionPage(StateProps { state }: &StateProps) -> Html {
     let content = match section {
         Section::Front => {
             let draft = state.author.drafts().next().map(|(title, source)| (title.to_owned(), source.into()));
-            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab.record().clone()} query={state.search_query.to_owned()} {draft} run={state.kept.latest_run()} /> };
+            return html! { <HomePage progress={state.progress.clone()} scores={state.scores().clone()} lab={state.lab.record().clone()} query={state.search_query.clone()} {draft} run={state.kept.latest_run()} /> };
         }
         Section::Ladder => return construction::deck::ladder(&state.progress, state.construction_places()),
         Section::Glossary(at) => return html! { <super::glossary::GlossaryPage {at} /> },

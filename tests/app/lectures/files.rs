@@ -155,8 +155,10 @@ fn copy_of_a_courses_lecture_keeps_its_pictures_and_links() {
         ("notes.md".to_owned(), Destination::Link("#/lesson/duel".to_owned())),
     ]
     .into();
-    let mut syllabus = Syllabus::default();
-    syllabus.lectures = vec![("week6".to_owned(), lecture("## Map\n\n![A map](fig.svg) [a](notes.md)\n"))];
+    let mut syllabus = Syllabus {
+        lectures: vec![("week6".to_owned(), lecture("## Map\n\n![A map](fig.svg) [a](notes.md)\n"))],
+        ..Syllabus::default()
+    };
     syllabus.files.insert("week6".to_owned(), CourseFile { destinations, ..CourseFile::default() });
     syllabus.addresses.insert("week 6/fig.svg".to_owned(), "paxoscope-picture-1.svg".to_owned());
     let mut state = in_course(syllabus, "#/lectures/week6");

@@ -98,7 +98,7 @@ impl Monkey {
                 .pick(Catalogue::default().scenarios())
                 .map(|scenario| format!("#/start/{}", scenario.slug)),
             2 => self.pick(CHALLENGES.iter()).map(|challenge| Route::Challenge(challenge.key).to_string()),
-            _ => self.pick(Setup::KEYS.into_iter()).map(|key| format!("#/sandbox?protocol={key}")),
+            _ => self.pick(Setup::KEYS).map(|key| format!("#/sandbox?protocol={key}")),
         }
     }
 

@@ -93,16 +93,15 @@ impl Depiction for Config {
             Rule::TakeOver { round } | Rule::Promise { round } | Rule::PromiseWithReport { round } => {
                 Some(Achievement::Promised(*round))
             }
-            Rule::ResendReported { .. } => Some(Achievement::Recovers),
-            Rule::FillGap { .. } => Some(Achievement::Recovers),
+            Rule::ResendReported { .. } | Rule::FillGap { .. } => Some(Achievement::Recovers),
             Rule::StartLeading {} | Rule::Lead { .. } => Some(Achievement::Elected),
             Rule::ExecuteFirst { .. }
             | Rule::ExecuteAlone { .. }
             | Rule::ExecuteOrdered { .. }
             | Rule::ExecuteAfterLearn { .. }
             | Rule::ExecuteLearned { .. }
-            | Rule::ExecuteCommitted { .. } => Some(Achievement::Executed),
-            Rule::ExecuteChosen { .. } => Some(Achievement::Executed),
+            | Rule::ExecuteCommitted { .. }
+            | Rule::ExecuteChosen { .. } => Some(Achievement::Executed),
             Rule::ReadOwnState { .. } | Rule::AnswerUnderLease { .. } => {
                 Some(Achievement::AnswersRead { is_alone: true })
             }
@@ -113,17 +112,18 @@ impl Depiction for Config {
 
     fn refusal(&self, rule: &protocol::Rule) -> Option<Refusal> {
         match <&Rule>::try_from(rule).ok()? {
-            Rule::IgnoreOld { .. } | Rule::IgnorePrepare { .. } => Some(Refusal::Outranked),
-            Rule::IgnoreLearn { .. } => Some(Refusal::Stale),
+            Rule::IgnoreLearn { .. } | Rule::IgnoreOldRound { .. } => Some(Refusal::Stale),
             Rule::LatePromise { .. } => Some(Refusal::Late),
             Rule::KnowOrder { .. } | Rule::KnowRequest { .. } => Some(Refusal::Duplicate),
             Rule::RefuseOrder { .. } => Some(Refusal::Taken),
             Rule::DiscardOrder { .. } => Some(Refusal::OutOfOrder),
-            Rule::IgnoreHeartbeat { .. } | Rule::RefuseToConfirm { .. } => Some(Refusal::Outranked),
+            Rule::IgnoreOld { .. }
+            | Rule::IgnorePrepare { .. }
+            | Rule::IgnoreHeartbeat { .. }
+            | Rule::RefuseToConfirm { .. } => Some(Refusal::Outranked),
             Rule::KnowSlot { .. } | Rule::IgnoreReply { .. } | Rule::IgnoreUnneeded { .. } => {
                 Some(Refusal::Late)
             }
-            Rule::IgnoreOldRound { .. } => Some(Refusal::Stale),
             Rule::KeepGrant { .. } | Rule::KeepLease { .. } | Rule::KeepForgottenGrant { .. } => {
                 Some(Refusal::Explained(Ground::Grant))
             }

@@ -80,7 +80,7 @@ impl Grid {
             parts.extend(lines(
                 Point { y: LINE, ..rect(0, column).centre() },
                 vec![header.clone()],
-                Ink::CardName.into(),
+                Ink::CardName,
             ));
         }
         for (at, row) in self.rows.iter().enumerate() {
@@ -89,7 +89,7 @@ impl Grid {
             parts.extend(lines(
                 rect(at, 0).centre(),
                 fit.trimmed(header.filter(|text| !text.is_empty()).cloned().collect()),
-                Ink::LaneName(row.owner).into(),
+                Ink::LaneName(row.owner),
             ));
             for (column, cell) in (1..).zip(&row.cells) {
                 draw_cell(&mut parts, cell, rect(at, column), row.owner, fit);

@@ -53,7 +53,7 @@ pub async fn make_a_run(page: &Visit) -> Result<()> {
 pub fn same_run() -> app::Session {
     let mut state = AppState::new(Progress::default());
     for action in [
-        Request::Navigation(Navigation::Go(first_sandbox().into())),
+        Request::Navigation(Navigation::Go(first_sandbox())),
         Request::Simulation(Simulation::Choose(1)),
         Request::Playback(Playback::Step),
         Request::Playback(Playback::Step),
