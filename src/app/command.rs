@@ -91,22 +91,22 @@ static COMMANDS: &[Command] = &[
     }),
     command("step-size", &["m"], "M", AppState::shows_cluster, |_, _| LayoutChange::ToggleStepSize.into()),
     command("deliver", &["d"], "D", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Deliver, target).into()
+        Simulation::Apply(Verb::Deliver, target).into()
     }),
     command("drop", &["x"], "X", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Drop, target).into()
+        Simulation::Apply(Verb::Drop, target).into()
     }),
     command("duplicate", &["u"], "U", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Duplicate, target).into()
+        Simulation::Apply(Verb::Duplicate, target).into()
     }),
     command("hold", &["h"], "H", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Hold, target).into()
+        Simulation::Apply(Verb::Hold, target).into()
     }),
     command("crash", &["c"], "C", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Crash, target).into()
+        Simulation::Apply(Verb::Crash, target).into()
     }),
     command("fire", &["t"], "T", AppState::shows_cluster, |target, _| {
-        Simulation::Act(Verb::Fire, target).into()
+        Simulation::Apply(Verb::Fire, target).into()
     }),
     command("undo", &["Ctrl+z"], "Ctrl Z", can_undo, |_, _| Playback::Undo.into()),
     command("redo", &["Ctrl+Shift+z", "Ctrl+y"], "Ctrl Shift Z", can_redo, |_, _| Playback::Redo.into()),

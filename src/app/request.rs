@@ -143,9 +143,9 @@ pub enum Simulation {
     /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
     Choose(usize),
     /// Apply a verb to this target, or else to the selection.
-    Act(Verb, Option<Target>),
+    Apply(Verb, Option<Target>),
     /// Apply a verb to all messages of a label, as a single undo step.
-    ActOnAll(Verb, Vec<MsgId>),
+    ApplyToAll(Verb, Vec<MsgId>),
     /// Deliver or drop these messages as a single undo step.
     Messages(MessageAction, Vec<MsgId>),
     /// Deliver or drop the round of this message, defaulting to the selected or newest message.

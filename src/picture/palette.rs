@@ -99,7 +99,7 @@ mod tests {
 
     #[test]
     fn every_colour_has_six_hex_digits() {
-        let kinds = MessageKind::ALL.map(MessageKind::key);
+        let kinds: Vec<_> = MessageKind::ALL.iter().map(|kind| kind.key()).collect();
         for name in super::super::paint::tokens_used().chain(kinds) {
             for theme in [Theme::Light, Theme::Dark] {
                 assert!(property(TOKENS, name).is_some(), "{name}");
@@ -116,7 +116,8 @@ mod tests {
     #[test]
     fn message_kinds_differ_in_dash_or_corners() {
         let palette = Palette::new(Theme::Light);
-        let looks = MessageKind::ALL.map(|kind| (palette.dash(kind), palette.corners(kind)));
+        let looks: Vec<_> =
+            MessageKind::ALL.iter().map(|&kind| (palette.dash(kind), palette.corners(kind))).collect();
         for (at, look) in looks.iter().enumerate() {
             assert!(!looks[..at].contains(look), "{look:?}");
         }

@@ -13,6 +13,7 @@ use super::{Ballot, NodeId, NodeState, Proposal, Sequence, Value};
     Ord,
     Hash,
     strum::IntoStaticStr,
+    strum::VariantArray,
     serde::Serialize,
     serde::Deserialize,
 )]
@@ -68,31 +69,7 @@ pub enum MessageKind {
 
 impl MessageKind {
     /// Every kind, in the order of the phases.
-    pub const ALL: [MessageKind; 23] = [
-        MessageKind::Prepare,
-        MessageKind::Promise,
-        MessageKind::Accept,
-        MessageKind::Accepted,
-        MessageKind::Success,
-        MessageKind::Reject,
-        MessageKind::Check,
-        MessageKind::Found,
-        MessageKind::CanCommit,
-        MessageKind::Vote,
-        MessageKind::PreCommit,
-        MessageKind::Ack,
-        MessageKind::Commit,
-        MessageKind::Abort,
-        MessageKind::Inquire,
-        MessageKind::State,
-        MessageKind::Heartbeat,
-        MessageKind::Forward,
-        MessageKind::Learn,
-        MessageKind::Request,
-        MessageKind::Reply,
-        MessageKind::Propose,
-        MessageKind::Collect,
-    ];
+    pub const ALL: &[MessageKind] = <Self as strum::VariantArray>::VARIANTS;
 
     /// The kind's key in the text catalogue, in styles and in lessons.
     pub fn key(self) -> &'static str {

@@ -114,7 +114,7 @@ impl Terms {
 
     /// Finds a message kind by its name in these terms, or by its key.
     pub fn kind_named(self, name: &str) -> Option<MessageKind> {
-        MessageKind::ALL.into_iter().find(|&kind| self.kind(kind) == name || kind.key() == name)
+        MessageKind::ALL.iter().copied().find(|&kind| self.kind(kind) == name || kind.key() == name)
     }
 
     /// Finds a field among `of` by its name in these terms, its standard name or its key.

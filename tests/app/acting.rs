@@ -58,7 +58,7 @@ fn crashing_the_leader_during_playback_leads_to_an_election() {
         tick_until(&mut state, |world| !world.leaders().is_empty() && !world.in_flight().is_empty());
         let leader = world(&state).leaders().iter().next().expect("a leader");
         state.handle(ViewChange::Select(Some(Target::Node(leader))));
-        state.handle(Simulation::Act(Verb::Crash, None));
+        state.handle(Simulation::Apply(Verb::Crash, None));
         assert_eq!(state.inspected_node(), None);
         tick_until(&mut state, |world| world.leaders().iter().any(|other| other != leader));
         state.handle(Simulation::Do(Event::Restart(leader)));
@@ -77,7 +77,7 @@ fn playback_waits_at_the_menu_of_a_message_and_goes_on_after_a_drop() {
         let id = oldest(&mut state);
         state.handle(ViewChange::Select(Some(Target::Message(id))));
         assert!(state.waits_for_menu());
-        state.handle(Simulation::Act(Verb::Drop, None));
+        state.handle(Simulation::Apply(Verb::Drop, None));
         assert!(is_playing(&state) && !state.waits_for_menu(), "{address}");
         let id = oldest(&mut state);
         state.handle(Simulation::Messages(MessageAction::Drop, vec![id]));

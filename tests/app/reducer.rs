@@ -341,8 +341,8 @@ fn actions_on_a_node_of_another_run_are_ignored() {
     for action in [
         Request::View(ViewChange::Select(Some(Target::Node(gone)))),
         Request::View(ViewChange::SelectInDiagram(Target::Node(gone))),
-        Request::Simulation(Simulation::Act(Verb::Crash, Some(Target::Node(gone)))),
-        Request::Simulation(Simulation::Act(Verb::Crash, None)),
+        Request::Simulation(Simulation::Apply(Verb::Crash, Some(Target::Node(gone)))),
+        Request::Simulation(Simulation::Apply(Verb::Crash, None)),
         Request::Simulation(Simulation::Do(Event::Crash(gone))),
         Request::View(ViewChange::ShowKnowledge(Some(gone))),
         Request::View(ViewChange::Highlight(Some(Target::Node(gone)))),

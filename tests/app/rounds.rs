@@ -151,8 +151,8 @@ fn every_delivery_has_a_reason_in_every_protocol() {
 fn waiting_client_can_send_its_next_command() {
     for (protocol, second) in [("raft", "m2"), ("textbook-multi-paxos", "m3")] {
         let mut state = opened(&format!("#/sandbox?protocol={protocol}&servers=3"));
-        state.handle(Simulation::Act(Verb::Act, Some(Target::Node(NodeId(3)))));
-        state.handle(Simulation::Act(Verb::Act, Some(Target::Node(NodeId(3)))));
+        state.handle(Simulation::Apply(Verb::Act, Some(Target::Node(NodeId(3)))));
+        state.handle(Simulation::Apply(Verb::Act, Some(Target::Node(NodeId(3)))));
         let link = state.session().expect("a run").link().expect("a short run");
         assert!(opened(&link).describe_step().contains(second), "{protocol}");
     }

@@ -25,8 +25,8 @@ fn press(stop: TourStop) -> Request {
         TourStop::Message(id) | TourStop::Doomed(id) => {
             Request::View(ViewChange::Select(Some(Target::Message(id))))
         }
-        TourStop::Deliver => Request::Simulation(Simulation::Act(Verb::Deliver, None)),
-        TourStop::Drop => Request::Simulation(Simulation::Act(Verb::Drop, None)),
+        TourStop::Deliver => Request::Simulation(Simulation::Apply(Verb::Deliver, None)),
+        TourStop::Drop => Request::Simulation(Simulation::Apply(Verb::Drop, None)),
     }
 }
 

@@ -139,7 +139,7 @@ fn fields_of_every_node() -> Vec<Vec<FieldKey>> {
 fn missing_term_falls_back_to_the_standard_one() {
     for (key, terms) in Terms::ALL {
         assert_eq!((Terms::named(key), terms.key()), (Some(terms), key));
-        for kind in MessageKind::ALL {
+        for &kind in MessageKind::ALL {
             assert_eq!(terms.kind_named(&terms.kind(kind)), Some(kind));
             assert_eq!(terms.kind_named(kind.key()), Some(kind));
         }

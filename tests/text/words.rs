@@ -74,8 +74,8 @@ fn every_rule_has_an_explanation_and_a_source() {
 
 #[test]
 fn every_name_has_a_message() {
-    assert_exactly("kind-", MessageKind::ALL.map(MessageKind::key));
-    assert_exactly("help-kind-", MessageKind::ALL.map(MessageKind::key));
+    assert_exactly("kind-", MessageKind::ALL.iter().map(|kind| kind.key()));
+    assert_exactly("help-kind-", MessageKind::ALL.iter().map(|kind| kind.key()));
     assert_exactly("field-", FieldKey::ALL.map(FieldKey::key).into_iter().chain(["stable"]));
     let phases = [Phase::Idle, Phase::Preparing, Phase::Accepting, Phase::Chosen];
     assert_exactly("phase-", phases.map(Phase::key));

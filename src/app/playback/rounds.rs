@@ -9,11 +9,11 @@ use crate::sim::{Event, MsgId, completion, routine_steps};
 use crate::text::say;
 
 impl AppState {
-    pub(crate) fn apply_fate(&mut self, fate: MessageAction, messages: &[MsgId]) {
+    pub(crate) fn apply_to_messages(&mut self, action: MessageAction, messages: &[MsgId]) {
         if messages.is_empty() {
             return self.show_key_hint(KeyHint::NothingInFlight);
         }
-        self.apply_together(messages.iter().map(|&id| fate.event(id)).collect());
+        self.apply_together(messages.iter().map(|&id| action.event(id)).collect());
     }
 
     pub(crate) fn act_on_all(&mut self, verb: Verb, messages: &[MsgId]) {

@@ -1,4 +1,4 @@
-//! Applies the user's events to the open run, and starts new runs.
+//! Applies the user's events to the open run, in a lesson too, and starts new runs.
 
 use super::guided_duel::{new_cluster, new_sandbox};
 use super::reconfigure::Reconfiguration;
@@ -31,11 +31,11 @@ impl AppState {
             Simulation::Do(event) => self.act(&event),
             Simulation::Submit(node, text) => self.submit(node, &text),
             Simulation::Choose(number) => self.choose(number),
-            Simulation::Act(verb, target) => self.act_on(verb, target),
-            Simulation::ActOnAll(verb, messages) => self.act_on_all(verb, &messages),
-            Simulation::Messages(fate, messages) => self.apply_fate(fate, &messages),
-            Simulation::Round(fate, target) => {
-                self.apply_fate(fate, &self.round_at(target).unwrap_or_default());
+            Simulation::Apply(verb, target) => self.act_on(verb, target),
+            Simulation::ApplyToAll(verb, messages) => self.act_on_all(verb, &messages),
+            Simulation::Messages(action, messages) => self.apply_to_messages(action, &messages),
+            Simulation::Round(action, target) => {
+                self.apply_to_messages(action, &self.round_at(target).unwrap_or_default());
             }
             Simulation::Finish(first) => self.finish(first),
             Simulation::Rebuild(setup) => self.rebuild(setup),

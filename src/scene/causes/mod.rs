@@ -46,7 +46,7 @@ impl Why {
         record.latest(now, |step| record.has_effect(step)).or((now > 0).then_some(now)).map(Why::Step)
     }
 
-    /// The question about a node's latest deed, or about the step that sent a message. Without either, it is the run's.
+    /// The question about a node's latest activity, or about the step that sent a message. Without either, it is the run's.
     pub fn about(history: &History, target: Option<Target>) -> Option<Why> {
         let record = Record::new(history);
         let step = match target {

@@ -20,7 +20,7 @@ const TIMER_WIDTH: f32 = 14.0;
 /// The most slots that a promise's box lists.
 const SLOTS_MAX: usize = 2;
 
-/// The look of a deed's box. A timeout has a sign instead of text.
+/// The look of an activity's box. A timeout has a sign instead of text.
 pub(super) struct Badge {
     pub text: String,
     /// What a promise reports, in a compartment after the text.

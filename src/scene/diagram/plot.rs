@@ -114,7 +114,7 @@ pub(super) struct Plot<'a> {
     pub start: usize,
     /// The last place on each lane.
     lane_ends: Map<NodeId, Place>,
-    /// For each lane, the step in which the newest thing on it began: the sending of a message, or a deed of its own.
+    /// For each lane, the step in which the newest thing on it began: the sending of a message, or an activity of its own.
     newest: Map<NodeId, usize>,
     /// A change to the network concerns all lanes, so nothing later may be drawn before it.
     first_open_column: usize,

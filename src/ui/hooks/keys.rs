@@ -67,7 +67,7 @@ pub fn listen(latest: Rc<RefCell<Rc<Store>>>, act: impl Fn(Request) + 'static) -
 
 /// Extends an action to all messages of its label, unless the user works in a list or the diagram.
 fn with_whole_label(request: Request, state: &Store) -> Request {
-    let Request::Simulation(Simulation::Act(verb, focused)) = request else { return request };
+    let Request::Simulation(Simulation::Apply(verb, focused)) = request else { return request };
     let is_on_stage = dom::find(".canvas:focus-within").is_some() || dom::is_focus_lost();
     let target = focused.or(state.marks().selected).filter(|_| is_on_stage);
     target.map_or(request, |target| act_on_stage(verb, target).into())

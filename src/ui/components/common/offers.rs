@@ -16,7 +16,7 @@ pub fn buttons(offers: &[Offer], class: &'static str) -> Html {
 /// Like [`buttons`], but each acts on all these messages if there are several.
 pub fn buttons_for(messages: &[MsgId], offers: &[Offer], class: &'static str) -> Html {
     let button = |offer: &Offer| {
-        let request = (messages.len() > 1).then(|| Simulation::ActOnAll(offer.verb, messages.to_vec()));
+        let request = (messages.len() > 1).then(|| Simulation::ApplyToAll(offer.verb, messages.to_vec()));
         html! {
             <Move {class} {request} verb={offer.verb} event={offer.event.clone()}>
                 { &offer.label }

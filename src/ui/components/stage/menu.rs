@@ -72,7 +72,7 @@ pub fn act_on_stage(verb: Verb, target: Target) -> Simulation {
     let find = |class| dom::find(&format!(".network .{class}[data-target={}]", target_attribute(target)));
     let messages =
         find("menu").or_else(|| find("pill")).and_then(|element| element.get_attribute("data-messages"));
-    messages.map_or(Simulation::Act(verb, Some(target)), |listed| {
-        Simulation::ActOnAll(verb, parse_messages(&listed))
+    messages.map_or(Simulation::Apply(verb, Some(target)), |listed| {
+        Simulation::ApplyToAll(verb, parse_messages(&listed))
     })
 }
