@@ -1,6 +1,6 @@
 //! The interface between a feature and the root.
 //!
-//! A feature owns its state and never sees an `AppState`. It reads a [`Context`], or borrows the page if its job is to work
+//! A feature owns its state and never sees an `AppState`. It reads a `Context`, or borrows the page if its job is to work
 //! on the run, and asks for everything else with an [`Effect`].
 
 use super::lesson::task::Graded;

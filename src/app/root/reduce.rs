@@ -18,7 +18,7 @@ use crate::text::say;
 use std::rc::Rc;
 
 impl AppState {
-    /// Handles a request. One that fails sets a [`Problem`](crate::app::Problem) and changes nothing else.
+    /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
     pub fn handle(&mut self, request: impl Into<Request>) {
         self.handle_from(Source::Program, request.into());
     }

@@ -28,13 +28,13 @@ fn run(options: &ServeOptions) -> Result<()> {
 fn server_options(options: &ServeOptions) -> Result<serve::Options> {
     let host = options.host.as_deref().map(serve::parse_host).transpose();
     let public_url = options.public_url.as_deref().map(str::parse).transpose();
-    let mut server = serve::Options::default();
-    server.port = options.port;
-    server.no_open = options.no_open;
-    server.poll = options.poll;
-    server.class = options.class;
-    server.host = host.context("--host")?;
-    server.public_url = public_url.map_err(anyhow::Error::msg).context("--public-url")?;
-    server.server_key.clone_from(&options.server_key);
-    Ok(server)
+    Ok(serve::Options {
+        port: options.port,
+        no_open: options.no_open,
+        poll: options.poll,
+        class: options.class,
+        host: host.context("--host")?,
+        public_url: public_url.map_err(anyhow::Error::msg).context("--public-url")?,
+        server_key: options.server_key.clone(),
+    })
 }
