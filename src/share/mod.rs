@@ -25,6 +25,7 @@ pub(crate) use address::{
 pub use address::{language_of, with_heading, with_language};
 pub use errors::file_warning;
 pub use errors::{shortened, too_large_words};
+pub(crate) use file::encoding::Decoder;
 pub use file::encoding::{EncodingError, decode_text, peek_text};
 pub use file::json::NotJson;
 pub use file::lint::ignored_settings;

@@ -95,7 +95,7 @@ impl<'a> Selection<'a> {
             .map_err(|error| left_out(Reason::Doubtful(format!("{error:#}"))))?;
         // Even in another encoding, a file shows whether it is private, and whether it is a note.
         let decoded = decode_text(&bytes);
-        let source = peek_text(&bytes).into_owned();
+        let source = peek_text(&bytes);
         let (source, pictures) =
             if is_lecture(&source) { unbundle(&source) } else { (source, Pictures::new()) };
         let front_matter = FrontMatter::read(&source);

@@ -6,8 +6,7 @@
 use super::backup::Backup;
 use crate::lesson::is_lecture;
 use crate::lesson::pictures::{BUNDLE_MAX, Pictures, names, unbundle};
-use crate::share::EncodingError;
-use encoding_rs::{Decoder, UTF_8};
+use crate::share::{Decoder, EncodingError};
 use std::collections::BTreeSet;
 
 /// The most text besides the pictures. A browser stores about a tenth of this.
@@ -32,6 +31,7 @@ pub enum UnpackError {
 }
 
 /// Separates a file into its text and its pictures.
+#[derive(Default)]
 pub struct Unpacker {
     decoder: Decoder,
     text: String,
@@ -41,19 +41,11 @@ pub struct Unpacker {
     seen: BTreeSet<String>,
 }
 
-impl Default for Unpacker {
-    fn default() -> Self {
-        let (text, unread, seen) = Default::default();
-        Unpacker { decoder: UTF_8.new_decoder(), text, unread, is_in_lectures: false, seen }
-    }
-}
-
 impl Unpacker {
     /// Reads the next piece, and returns the pictures that are new in it.
     pub fn push(&mut self, bytes: &[u8], is_last: bool) -> Result<Pictures, UnpackError> {
-        let room = self.decoder.max_utf8_buffer_length(bytes.len()).ok_or(UnpackError::TooLarge)?;
-        self.unread.reserve(room);
-        let (_, _, is_malformed) = self.decoder.decode_to_string(bytes, &mut self.unread, is_last);
+        let (text, is_malformed) = self.decoder.push(bytes, is_last);
+        self.unread += &text;
         EncodingError::check(&self.unread, is_malformed).map_err(|error| {
             UnpackError::Encoding(EncodingError { line: self.text.matches('\n').count() + error.line })
         })?;
