@@ -284,6 +284,8 @@ fn every_lesson_trace_reopens_without_its_events_in_ci() {
                         .as_object_mut()
                         .expect("an object")
                         .retain(|key, _| key != "#meta" && key != "action");
+                    // Without its clock, a run may set the same timers in another order.
+                    state["timers"]["#set"].as_array_mut().expect("a set").sort_by_key(ToString::to_string);
                 }
                 states.dedup();
             }
