@@ -19,5 +19,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: tests/javascript/package.json
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test --full --keep-going

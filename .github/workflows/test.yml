@@ -14,7 +14,7 @@ permissions:
 jobs:
   test:
     name: ${{ matrix.name }}
-    # This image includes Chrome, chromedriver, Firefox and npm.
+    # This image includes Chrome, chromedriver and Firefox.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
@@ -37,6 +37,9 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - run: rustup toolchain install
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: tests/javascript/package.json
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.name }}

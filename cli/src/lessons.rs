@@ -118,7 +118,7 @@ fn missing_pictures(name: &str, source: &str, bundled: &pictures::Pictures) -> V
 /// deliberately and explain it.
 fn warnings(name: &str, source: &str) -> Vec<String> {
     let lesson = parse(name, source).ok();
-    let warnings = lesson.map(|lesson| warnings_of(&lesson.setup)).unwrap_or_default();
+    let warnings = lesson.map_or_default(|lesson| warnings_of(&lesson.setup));
     let line_warnings = paxoscope::lesson::warnings(source)
         .into_iter()
         .map(|warning| format!("{name}:{}:{}: warning: {}\n", warning.line, warning.column, warning.message));

@@ -130,7 +130,7 @@ fn play_into_csv(
         {
             let finished =
                 if ending == Ending::NothingToMeasure { String::new() } else { time.is_some().to_string() };
-            let time = time.map(|time| time.to_string()).unwrap_or_default();
+            let time = time.map_or_default(|time| time.to_string());
             csv.write_record([label, &seed.to_string(), &finished, &time, &messages.to_string()])?;
         }
     }

@@ -25,7 +25,7 @@ pub struct ArticleFile {
 impl Edition {
     /// Covers every lesson that a site lists.
     pub fn new(course: Option<Syllabus>) -> Self {
-        let catalogue = course.map(Catalogue::new).unwrap_or_default();
+        let catalogue = course.map_or_default(Catalogue::new);
         Edition { catalogue, slugs: catalogue.lessons().map(|entry| entry.slug).collect() }
     }
 

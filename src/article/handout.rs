@@ -118,7 +118,7 @@ impl Handout {
         self.add_pictures(state);
         self.latest = Some(state.clone());
         if is_asking {
-            self.withheld = Some((item, part)).filter(|_| self.answers == Answers::Omitted);
+            self.withheld = (self.answers == Answers::Omitted).then_some((item, part));
             self.end_idea();
         }
     }

@@ -144,8 +144,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
             protocol(&beat.rules),
         ];
     }
-    let own =
-        state.page.shown_lesson().map(|page| new_pictures(Prose(state.catalogue), page)).unwrap_or_default();
+    let own = state.page.shown_lesson().map_or_default(|page| new_pictures(Prose(state.catalogue), page));
     let view = View { hidden: layout.idle, is_secret: state.keeps_secret(), ..session.view() };
     let table = || {
         let window = GridWindow { is_one_line: false, ..layout.grid?.1.window() };

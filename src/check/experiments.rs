@@ -103,7 +103,7 @@ impl Bounds {
     /// Raises the bounds so that every rule that is switched off in `setup` can make a difference.
     #[must_use]
     pub fn exercising(mut self, setup: &Setup) -> Bounds {
-        let usual = Setup::usual(setup.key()).map(|usual| usual.all_settings()).unwrap_or_default();
+        let usual = Setup::usual(setup.key()).map_or_default(|usual| usual.all_settings());
         // A proposer without a value never proposes.
         let proposers = setup.proposers().count().min(setup.cluster().values().len());
         let proposers = saturating_u32(proposers).max(1);

@@ -191,7 +191,7 @@ impl Pen {
             Anchor::Middle => " text-anchor=\"middle\"",
             Anchor::End => " text-anchor=\"end\"",
         };
-        let face = paint.type_face.map(|face| self.face(face)).unwrap_or_default();
+        let face = paint.type_face.map_or_default(|face| self.face(face));
         let (x, y) = (number(at.x), number(at.y));
         self.line(&format!("<text x=\"{x}\" y=\"{y}\"{anchor}{face}{style}>{}</text>", escaped(text)));
     }

@@ -196,10 +196,10 @@ impl Pen {
         }
         if let Some(stroke) = paint.stroke {
             style.push(format!("draw={}, line width={}pt", self.colour(stroke), self.measure(paint.width)));
-            let pairs: Vec<String> = paint
-                .dash
-                .chunks_exact(2)
-                .map(|pair| format!("on {}pt off {}pt", self.measure(pair[0]), self.measure(pair[1])))
+            let (dashes, _) = paint.dash.as_chunks();
+            let pairs: Vec<String> = dashes
+                .iter()
+                .map(|&[on, off]| format!("on {}pt off {}pt", self.measure(on), self.measure(off)))
                 .collect();
             if !pairs.is_empty() {
                 style.push(format!("dash pattern={}", pairs.join(" ")));

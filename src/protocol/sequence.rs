@@ -35,7 +35,7 @@ impl Sequence {
     pub(crate) fn then_command(&self, value: Value, id: Option<RequestId>) -> Sequence {
         let length = self.len() + 1;
         let digest = mix(self.digest(), &value);
-        let members = self.0.as_ref().map(|link| link.members.clone()).unwrap_or_default();
+        let members = self.0.as_ref().map_or_default(|link| link.members.clone());
         let members = members.insert((value.clone(), id));
         Sequence(Some(Rc::new(Link { value, before: self.clone(), length, digest, members })))
     }

@@ -70,7 +70,7 @@ impl Setup {
     /// The settings to pass to [`super::Cluster::set`] to rebuild this cluster from the default one. Omitting defaults
     /// keeps URLs and links short.
     pub fn telling_settings(&self) -> Vec<(&'static str, String)> {
-        let usual = Setup::usual(self.key()).map(|usual| usual.cluster().settings()).unwrap_or_default();
+        let usual = Setup::usual(self.key()).map_or_default(|usual| usual.cluster().settings());
         self.cluster().settings().into_iter().filter(|setting| !usual.contains(setting)).collect()
     }
 

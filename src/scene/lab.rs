@@ -35,7 +35,7 @@ pub fn failure_view(requirement: Requirement, history: &History) -> FailureView 
     let wrong = at(diagnosis.step);
     let lines = match &diagnosis.mistake {
         Mistake::Error(error) => error.line.into_iter().collect(),
-        _ => wrong.before.zip(wrong.step).map(|(before, step)| lines_run(before, step)).unwrap_or_default(),
+        _ => wrong.before.zip(wrong.step).map_or_default(|(before, step)| lines_run(before, step)),
     };
     let headline = headline(requirement, end.world);
     let mut sentence = sentence(&diagnosis, &end.notation());
@@ -91,7 +91,7 @@ fn headline(requirement: Requirement, end: &World) -> String {
         ("first", text(ledger.chosen_value())),
         ("second", text(chosen().find(|value| Some(*value) != ledger.chosen_value()))),
         ("stray", text(chosen().find(|value| !ledger.proposed.contains(value)))),
-        ("node", unchosen.map(|decision| notation.node(decision.node)).unwrap_or_default().into()),
+        ("node", unchosen.map_or_default(|decision| notation.node(decision.node)).into()),
         ("decided", text(unchosen.map(|decision| &decision.value))),
         ("down", end.down().len().into()),
         ("of", acceptor_count(&notation).into()),

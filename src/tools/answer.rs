@@ -64,7 +64,7 @@ pub fn answer(request: &str) -> Option<String> {
 fn perform(task: &WorkerRequest<'_>) -> Result<String, String> {
     match task {
         // A text that is too long for a QR code gets an empty reply.
-        WorkerRequest::Code(text) => Ok(Qr::of(text).map(|code| code.write()).unwrap_or_default()),
+        WorkerRequest::Code(text) => Ok(Qr::of(text).map_or_default(|code| code.write())),
         WorkerRequest::Write(writing, run) => {
             let run = &unpack(run)?;
             Ok(match writing {

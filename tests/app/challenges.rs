@@ -27,7 +27,7 @@ fn serve(state: &mut AppState) -> Vec<Event> {
     let Some(Reply::Done(_, report)) = parse_reply(&reply) else { panic!("{reply}") };
     act(state, CheckAction::Report(id, report.into()));
     let run = parse_packed(SearchReport::parse(report).expect("a report").1);
-    run.map(|run| run.line().expect("a line").into_iter().cloned().collect()).unwrap_or_default()
+    run.map_or_default(|run| run.line().expect("a line").into_iter().cloned().collect())
 }
 
 /// Returns the active challenge.

@@ -337,7 +337,7 @@ fn experiment_sets_its_cluster_bounds_and_goal() {
         assert_eq!(**session.history.world().setup(), setup, "{}", experiment.key);
         assert!(state.checker.is_open);
         assert_eq!(state.checker.bounds, experiment.bounds(), "{}", experiment.key);
-        let goal = experiment.goal().map(|goal| goal.write()).unwrap_or_default();
+        let goal = experiment.goal().map_or_default(|goal| goal.write());
         assert_eq!(state.checker.goal, goal, "{}", experiment.key);
     }
 }

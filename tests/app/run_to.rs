@@ -33,7 +33,7 @@ fn stop(state: &AppState) -> usize {
 }
 
 fn problem_text(state: &AppState) -> String {
-    state.problem.as_ref().map(Problem::words).unwrap_or_default()
+    state.problem.as_ref().map_or_default(Problem::words)
 }
 
 #[test]
@@ -243,7 +243,7 @@ fn invalid_predicate_is_explained() {
         .expect("valid input")
         .words(&Notation { setup: &Setup::Synod(two()), terms: Terms::Standard });
     assert_eq!(holds, "A.state = idle");
-    assert!(history(&state).world().node(paxoscope::protocol::NodeId(1)).phase() == Phase::Preparing);
+    assert_eq!(history(&state).world().node(paxoscope::protocol::NodeId(1)).phase(), Phase::Preparing);
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn assert_given(settings: &str, states: &[&str]) {
     let lines =
         ["given", "expect"].iter().flat_map(|word| states.iter().map(move |it| format!("{word} {it}")));
     let history = played(settings, &lines.collect::<Vec<_>>().join("; "));
-    assert!(history.world().in_flight().is_empty());
+    assert_eq!(history.world().in_flight(), []);
 }
 
 #[test]

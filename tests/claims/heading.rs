@@ -123,7 +123,7 @@ impl Runs {
         let arrivals: Vec<usize> =
             receivers.iter().flat_map(|&node| messages.deliveries(changed, node)).collect();
         let reaches_all = receivers.iter().all(|&node| !messages.deliveries(changed, node).is_empty());
-        let place = Some(receivers.first().copied()).filter(|_| receivers.len() == 1).flatten();
+        let place = receivers.first().copied().filter(|_| receivers.len() == 1);
         reaches_all
             && (["after all", "as well", "at another time"].contains(&moment) && !arrivals.is_empty()
                 || arrivals.iter().any(|&position| self.is_at(position, moment, place)))

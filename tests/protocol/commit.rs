@@ -62,7 +62,7 @@ fn unanimous_yes_commits() {
     assert_eq!(kinds(run.step.as_ref().expect("a step")), "commit commit");
     assert_eq!(run.rules("C>P1 commit"), "obey-decision");
     run.play(&["C>P2 commit"]).is("P1", "state=COMMIT; log=COMMIT").is("P2", "state=COMMIT");
-    assert!(run.world.timers().is_empty());
+    assert_eq!(run.world.timers(), []);
     run.assert_safe();
 }
 

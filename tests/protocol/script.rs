@@ -22,7 +22,7 @@ fn play(source: &str, stage: LabStage, steps: usize) -> History {
 }
 
 fn error_of(source: &str, stage: LabStage) -> String {
-    first_error(play(source, stage, 30).world()).map(|(_, error)| script_error(error)).unwrap_or_default()
+    first_error(play(source, stage, 30).world()).map_or_default(|(_, error)| script_error(error))
 }
 
 /// Returns the reference with these statements in line 8, in `on_prepare`.

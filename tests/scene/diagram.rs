@@ -540,7 +540,7 @@ fn marks_the_adopted_report_and_the_value_that_a_vote_replaces() {
     let script = format!("{BALLOT}; deliver accept A -> X; {second}; {third}");
     let adopted =
         |diagram: &Diagram| ["highest: adopted", "adopted"].map(|text| places(diagram, text)).concat();
-    assert!(adopted(&whole(&played(DUEL, &script))).is_empty());
+    assert_eq!(adopted(&whole(&played(DUEL, &script))), []);
     let diagram = whole(&played(DUEL, &format!("{script}; A sends accept; deliver accept 3 A -> X")));
     let distance = |report: &str| (places(&diagram, report)[0].y - adopted(&diagram)[0].y).abs();
     assert!(distance("had (2, bar)") <= distance("had (1, foo)"));

@@ -84,7 +84,7 @@ fn each_action_highlights_its_definition_and_evaluates_conjuncts() {
 #[test]
 fn unavailable_actions_are_listed_with_a_reason() {
     let mut history = History::new(Rc::new(default_cluster()));
-    assert!(sheet(&history).idle.is_empty());
+    assert_eq!(sheet(&history).idle, []);
     take(&mut history, "Phase1a(");
     let lost = history.world().in_flight()[0].id;
     history.act(&Event::Drop(lost)).expect("the message is in flight");

@@ -22,7 +22,7 @@ fn table_uses_the_lessons_terms() {
     assert_eq!(table.groups[1].nodes.len(), 3);
     let verbs =
         |line: &paxoscope::scene::MessageLine| line.offers.iter().map(|offer| offer.verb).collect::<Vec<_>>();
-    assert!(!table.messages.is_empty());
+    assert_ne!(table.messages, []);
     for line in &table.messages {
         assert_eq!(
             verbs(line),

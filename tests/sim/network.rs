@@ -228,7 +228,7 @@ fn timeout_makes_a_proposer_prepare_again() {
 fn proposer_cancels_its_timer_once_a_value_is_chosen() {
     let mut run = Run::new(two());
     run.phase1("A", 1, ALL).phase2("A", "top mid");
-    assert!(run.world.timers().is_empty());
+    assert_eq!(run.world.timers(), []);
 }
 
 #[test]
@@ -250,7 +250,7 @@ fn eager_mode_sends_accept_and_success_at_once() {
 #[test]
 fn eager_mode_does_not_prepare_automatically() {
     let run = Run::new(Config { eager: true, ..two() });
-    assert!(run.world.in_flight().is_empty());
+    assert_eq!(run.world.in_flight(), []);
     assert_eq!(run.world.acts(run.node("A")).len(), 1);
 }
 
@@ -258,7 +258,7 @@ fn eager_mode_does_not_prepare_automatically() {
 fn proposer_without_a_value_waits_for_a_request() {
     let config = crate::common::cluster(&[("A", "")], &["top"], &[]);
     let mut run = Run::new(config);
-    assert!(run.world.acts(run.node("A")).is_empty());
+    assert_eq!(run.world.acts(run.node("A")), []);
     assert_eq!(run.rules("ask A foo"), "want");
     run.phase1("A", 1, "top").phase2("A", "top");
     assert_eq!(run.chosen(), "foo");

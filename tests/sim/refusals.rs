@@ -160,7 +160,7 @@ fn rounds_stop_at_the_maximum() {
     let mut run = Run::new(Config { rejections: paxoscope::protocol::synod::Rejections::Answered, ..two() });
     run.phase1("A", Config::ROUND_MAX, ALL).play(&["B prepares 2"]).every("B>*");
     run.every("*>B").play(&["fire B"]).is("B", "number=(2,B)");
-    assert!(run.world.acts(run.node("B")).is_empty());
+    assert_eq!(run.world.acts(run.node("B")), []);
 }
 
 fn with(change: impl FnOnce(&mut Config)) -> Config {

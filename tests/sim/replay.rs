@@ -143,7 +143,7 @@ fn assert_value_learned(schedule: &Schedule, config: &Config, steps: usize) {
     for learner in &config.learners {
         run.is(learner, &format!("learned={chosen}"));
     }
-    assert!(!chosen.is_empty());
+    assert_ne!(chosen, "");
 }
 
 #[test]

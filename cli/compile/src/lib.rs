@@ -30,8 +30,7 @@ pub struct Compilation {
 impl Compilation {
     /// Prepares to compile the repository at `root`, with `target` as Cargo's target directory.
     pub fn new(root: &Path, target: &Path, profile: Profile) -> Result<Self> {
-        let toolchain =
-            env::var("RUSTUP_TOOLCHAIN").map(|name| format!(" --toolchain {name}")).unwrap_or_default();
+        let toolchain = env::var("RUSTUP_TOOLCHAIN").map_or_default(|name| format!(" --toolchain {name}"));
         ensure!(
             has_target(root)?,
             "the WebAssembly target is missing; add it with: rustup target add {TARGET}{toolchain}"

@@ -57,7 +57,7 @@ impl Diagnostic {
 
 impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let position = self.position.map(|(line, column)| format!(":{line}:{column}")).unwrap_or_default();
+        let position = self.position.map_or_default(|(line, column)| format!(":{line}:{column}"));
         let label = match self.severity {
             Severity::Error => "",
             Severity::Warning => "warning: ",
@@ -70,5 +70,5 @@ impl fmt::Display for Diagnostic {
 /// Returns a sentence that suggests the name closest to a misspelt one, or an empty string.
 pub fn suggestion<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String {
     let nearest = spelling::suggestion(name, known, Tolerance::Loose);
-    nearest.map(|other| format!(" Did you mean \"{other}\"?")).unwrap_or_default()
+    nearest.map_or_default(|other| format!(" Did you mean \"{other}\"?"))
 }

@@ -23,7 +23,7 @@ pub fn list(folder: &Path, diagnostics: &mut Vec<Diagnostic>) -> Result<Vec<Stri
         let entry = match entry {
             Err(error) if error.depth() > 0 => {
                 let name = error.path().unwrap_or(folder).display().to_string();
-                let cause = error.io_error().map(ToString::to_string).unwrap_or_default();
+                let cause = error.io_error().map_or_default(ToString::to_string);
                 let message = format!("This folder cannot be read, so its lessons are missing: {cause}.");
                 diagnostics.push(Diagnostic::new(Severity::Warning, &name, message));
                 continue;

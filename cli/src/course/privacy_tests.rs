@@ -511,7 +511,7 @@ fn link_does_not_publish_a_private_file_of_the_course() {
 fn privacy_flags_are_read_as_yaml() {
     for flag in ["published: off", "published: false #later", "draft: !!bool true", "<<: {private: yes}"] {
         let (course, _) = publish(&[("a.md", &format!("---\n{flag}\n---\nSECRET"))]);
-        assert!(course.order.is_empty());
+        assert_eq!(course.order, [] as [std::string::String; 0]);
     }
 }
 

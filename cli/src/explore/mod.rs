@@ -227,7 +227,7 @@ impl Exploration<'_> {
     fn finder(&self) -> Result<Finder> {
         let Problem { bounds, goals, preset, .. } = &self.problem;
         let root = self.root();
-        self.line(&preset.as_ref().map(preset_words).unwrap_or_default());
+        self.line(&preset.as_ref().map_or_default(preset_words));
         self.line(&changed_rules(root.setup()));
         self.line(&clock_assumption(root.setup()));
         if bounds.partitions > 0 && !Bounds::can_split(root.setup()) {

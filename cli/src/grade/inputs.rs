@@ -69,7 +69,7 @@ pub fn read(inputs: &[PathBuf], others: &[&Path], visit: Visit<'_>) {
     }
 }
 
-fn walk(input: &Path) -> impl Iterator<Item = walkdir::Result<walkdir::DirEntry>> {
+fn walk(input: &Path) -> impl Iterator<Item = Result<walkdir::DirEntry, walkdir::Error>> {
     let entries = WalkDir::new(input).follow_links(true).sort_by_file_name().into_iter();
     entries.filter_entry(|entry| entry.depth() == 0 || !is_system_file(&entry.file_name().to_string_lossy()))
 }

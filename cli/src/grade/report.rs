@@ -24,7 +24,7 @@ pub fn points(value: f64) -> String {
 
 impl Results {
     fn scores(&self, row: &Row) -> [Option<usize>; 4] {
-        row.work.as_ref().map(|work| work.scores(&self.verdicts)).unwrap_or_default()
+        row.work.as_ref().map_or_default(|work| work.scores(&self.verdicts))
     }
 
     /// The total, if the course has weights.
@@ -83,9 +83,7 @@ impl Results {
         let cells = |row: &Row| {
             let number = row.student.as_ref().map(|student| student.number.clone());
             let mut cells = vec![row.name().unwrap_or_default(), number.unwrap_or_default()];
-            cells.extend(
-                self.scores(row).map(|score| score.map(|points| points.to_string()).unwrap_or_default()),
-            );
+            cells.extend(self.scores(row).map(|score| score.map_or_default(|points| points.to_string())));
             cells.extend([row.problems.join("; "), self.notes(row).join("; "), row.path.clone()]);
             if let Some(work) = &row.work {
                 cells.push(work.created.clone());
@@ -97,7 +95,7 @@ impl Results {
                 );
             }
             cells.resize(details_end, String::new());
-            cells.push(row.uploader.as_ref().map(Uploader::label).unwrap_or_default());
+            cells.push(row.uploader.as_ref().map_or_default(Uploader::label));
             cells.push(if row.counts() { "yes" } else { "no" }.to_owned());
             cells.extend(self.weights.map(|_| self.total(row).filter(|_| row.counts()).unwrap_or_default()));
             cells

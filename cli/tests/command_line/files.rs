@@ -22,7 +22,7 @@ fn export_in_place(contents: &str, format: &str) -> Result<(String, String)> {
 #[test]
 fn json_export_keeps_the_whole_tree() -> Result<()> {
     let output = paxoscope(&["export", "../tests/cases/run-branches.json", "--json", "-"]);
-    assert!(output.stderr.is_empty());
+    assert_eq!(output.stderr, b"");
     assert_eq!(
         parse_file(&String::from_utf8(output.stdout)?).expect("a run"),
         parse_file(BRANCHES).expect("a run")

@@ -45,7 +45,7 @@ impl Search {
 
     pub fn finds(&self, entry: Entry, deck: Option<&Deck>) -> Option<Found> {
         let (title, by) = deck.map_or(("", ""), |deck| (deck.title, deck.by));
-        let keywords = deck.map(|_| say("search-deck-words", &[])).unwrap_or_default();
+        let keywords = deck.map_or_default(|_| say("search-deck-words", &[]));
         let shown: Vec<_> =
             [entry.title, entry.summary, entry.chapter, title, by].into_iter().chain(entry.fails()).collect();
         let shown = normalized(&format!("{} {keywords}", shown.join(" ")));

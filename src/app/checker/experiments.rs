@@ -19,7 +19,7 @@ impl Checker {
         let effect = self.start_over(experiment.start().ok()?);
         self.experiment = Some(experiment);
         self.bounds = experiment.bounds();
-        self.goal = experiment.goal().map(|goal| goal.write()).unwrap_or_default();
+        self.goal = experiment.goal().map_or_default(|goal| goal.write());
         Some(effect)
     }
 

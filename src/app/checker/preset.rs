@@ -52,7 +52,7 @@ pub fn preset_words(preset: &Preset) -> String {
 }
 
 fn goal_key(preset: &Preset) -> String {
-    preset.goal.as_ref().map(Goal::write).unwrap_or_default()
+    preset.goal.as_ref().map_or_default(Goal::write)
 }
 
 impl Checker {

@@ -104,7 +104,7 @@ pub enum Caveat {
 impl AnswerKey {
     /// Plays the lessons of a course, or those of Learn Paxos. An error comes with its lesson's slug.
     pub fn new(course: Option<Syllabus>) -> Result<Self, (&'static str, LessonError)> {
-        let catalogue = course.map(Catalogue::new).unwrap_or_default();
+        let catalogue = course.map_or_default(Catalogue::new);
         let mut lessons = Vec::new();
         for entry in catalogue.homework() {
             lessons.extend(KeyLesson::play(catalogue, entry).map_err(|error| (entry.slug, error))?);

@@ -93,7 +93,7 @@ impl Responses {
     }
 
     fn in_lesson(&self, slug: &str) -> &[Response] {
-        self.0.get(slug).map(Vec::as_slice).unwrap_or_default()
+        self.0.get(slug).map_or_default(Vec::as_slice)
     }
 
     pub(crate) fn get(&self, slug: &str, item: ItemId) -> Option<&Response> {
@@ -156,7 +156,7 @@ impl PlayedLesson {
                 options: question.choices.iter().map(|choice| Inline::plain(&choice.text)).collect(),
             },
             item => Wording {
-                text: item.task().map(|task| Inline::plain(&task.text)).unwrap_or_default(),
+                text: item.task().map_or_default(|task| Inline::plain(&task.text)),
                 options: Vec::new(),
             },
         }

@@ -127,9 +127,8 @@ impl Lab {
         let is_current =
             self.editor(page).is_some_and(|editor| editor.typed.program() == editor.running.program());
         let Some(group) = group.filter(|_| is_current) else { return Vec::new() };
-        let lines = |at: usize| {
-            group.step_at(at).map(|step| lines_run(group.world_at(at - 1), step)).unwrap_or_default()
-        };
+        let lines =
+            |at: usize| group.step_at(at).map_or_default(|step| lines_run(group.world_at(at - 1), step));
         let mut lines: Vec<u32> = (group.start() + 1..=group.end()).flat_map(lines).collect();
         lines.sort_unstable();
         lines.dedup();

@@ -66,7 +66,7 @@ impl Context<'_> {
                 Ok(item(&session.history.world().setup().label(), subject, &link))
             }
             (_, _, None) => {
-                let section = self.page.section().map(|section| section.at_step(0)).unwrap_or_default();
+                let section = self.page.section().map_or_default(|section| section.at_step(0));
                 let subject = if clip == Clip::Measurement { Subject::Simulate } else { Subject::Compare };
                 Ok(item(&section.title(), subject, &section.address()))
             }

@@ -157,7 +157,7 @@ impl PlayedItem {
             Material::Text | Material::Missing => say("lecture-kind-slide", &[]),
             Material::Question => say("lecture-kind-question", &[]),
             Material::Sandbox => say("lecture-kind-sandbox", &[]),
-            Material::Beat => self.beat().map(|beat| beat.stage().name.to_owned()).unwrap_or_default(),
+            Material::Beat => self.beat().map_or_default(|beat| beat.stage().name.to_owned()),
             Material::Comparison(..) => say("compare-title", &[]),
             Material::Measurement => say("lecture-kind-measurement", &[]),
             Material::Run(steps, _) => {

@@ -245,10 +245,7 @@ pub struct LectureChecker {
 impl LectureChecker {
     /// The lectures may refer to the lessons of this course.
     pub fn new(course: Option<Syllabus>) -> Self {
-        LectureChecker {
-            catalogue: course.map(Catalogue::new).unwrap_or_default(),
-            cache: LessonCache::default(),
-        }
+        LectureChecker { catalogue: course.map_or_default(Catalogue::new), cache: LessonCache::default() }
     }
 
     /// Returns a description of the lecture's length, or its errors.

@@ -48,7 +48,7 @@ impl SavedLectures {
     /// Replaces or removes a lecture.
     pub(super) fn set(&mut self, id: &str, source: Option<&str>) {
         let before = self.list().iter().find(|lecture| lecture.id == id).map_or("", |lecture| lecture.entry);
-        let entry = source.map(|source| Drafts::storable(&format!("{id}\n{source}"))).unwrap_or_default();
+        let entry = source.map_or_default(|source| Drafts::storable(&format!("{id}\n{source}")));
         self.0 = Drafts::parse(&self.0).replace(before, &entry).write().into();
     }
 

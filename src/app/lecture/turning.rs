@@ -37,7 +37,7 @@ impl Lectures {
 
     /// Starts a lecture, or replaces the running one by its translation.
     pub(in crate::app) fn start(&mut self, lecture: Rc<PlayedLecture>, place: Bookmark) -> Vec<Effect> {
-        let mut pages = self.player.take().map(|player| player.pages).unwrap_or_default();
+        let mut pages = self.player.take().map_or_default(|player| player.pages);
         pages.resize(lecture.items.len(), None);
         self.player = Some(Player { lecture, place, pages });
         self.show_bookmark(place)

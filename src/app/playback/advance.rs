@@ -110,8 +110,7 @@ impl AppState {
         self.view()
             .filter(|_| self.shows_cluster())
             .zip(self.step_group())
-            .map(|(view, group)| scene::summary(&view, &group))
-            .unwrap_or_default()
+            .map_or_default(|(view, group)| scene::summary(&view, &group))
     }
 
     /// Returns the transition from an earlier state of the application to this one. It is empty unless this state has taken

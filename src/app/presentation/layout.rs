@@ -259,7 +259,7 @@ impl Inputs {
         let band_width = body.width - BAND_PADDING.width;
         let band_heights =
             lesson.map_or(BandHeights::ONE_STEP, |page| BandHeights::of_part(page, band_width));
-        let idle = lesson.map(LessonPage::idle_nodes).unwrap_or_default();
+        let idle = lesson.map_or_default(LessonPage::idle_nodes);
         let view = View { hidden: self.hidden, ..View::of(history, self.terms) };
         let has_round_bar = lesson.is_none_or(LessonPage::part_has_task);
         let has_notice = !unsafe_rules(view.setup()).is_empty();

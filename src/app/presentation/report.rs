@@ -259,7 +259,7 @@ impl AppState {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number")]
             "goto" => {
                 let step = at.filter(|at| *at >= 0.0 && at.fract() == 0.0)? as usize;
-                let slides = self.player().map(|player| player.lecture.slides()).unwrap_or_default();
+                let slides = self.player().map_or_default(|player| player.lecture.slides());
                 let slide = slides.get(step).or(slides.last());
                 Some(slide.map_or(Jump::Seek(step).into(), |&place| LectureAction::Go(place).into()))
             }

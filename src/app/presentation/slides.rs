@@ -125,7 +125,7 @@ impl AppState {
             Some((view, group)) => {
                 let skipped = self.session().and_then(|session| self.what_if.skipped_at(&session.history));
                 let limit = scene::SENTENCES_MAX - usize::from(skipped.is_some());
-                let skipped = skipped.map(|text| format!(" {text}")).unwrap_or_default();
+                let skipped = skipped.map_or_default(|text| format!(" {text}"));
                 scene::caption(&view, &group, limit, &|text| fits(&format!("{text}{skipped}"), area))
                     + &skipped
             }
@@ -352,7 +352,7 @@ impl AppState {
         if !page.is_revealed(item) {
             let (columns, height) = cards::open_question(question, width);
             let earlier = page.displaced_answer(item).filter(|_| self.presentation.is_on);
-            let pages = earlier.map(|answer| paginate(vec![answer], layout.band, 0.0)).unwrap_or_default();
+            let pages = earlier.map_or_default(|answer| paginate(vec![answer], layout.band, 0.0));
             let answer = pages.into_iter().map(|feedback| Slide { feedback, ..Slide::default() });
             return answer
                 .chain(self.card_slides(page, item, (SlideCard::Question(item, columns), height), layout))

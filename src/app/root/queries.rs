@@ -100,7 +100,7 @@ impl AppState {
 
     /// The order in which options are shown. Those of the question under review are shuffled, so that none keeps its place.
     pub fn option_order(&self) -> OptionOrder {
-        self.studied().map(Studied::option_order).unwrap_or_default()
+        self.studied().map_or_default(Studied::option_order)
     }
 
     /// Whether the student is at a question or task that counts, and has neither tried nor skipped it.

@@ -118,7 +118,7 @@ impl LessonPage {
         let Item::Ask(question) = self.part().items.get(item)? else { return None };
         let mistake = self.mistake(item)?;
         let consequence = &question.choices[mistake].consequence;
-        let supposed = Some(mistake).filter(|_| self.answer(item) != Some(mistake));
+        let supposed = (self.answer(item) != Some(mistake)).then_some(mistake);
         (!consequence.text.is_empty()).then_some((supposed, consequence))
     }
 }
@@ -179,7 +179,7 @@ impl Feedback {
         let quote = |key, choice| say(key, &[quoted(&text(choice))]);
         Feedback {
             mistake: given.map(|given| quote("quiz-wrong", given)),
-            solution: right.map(|right| quote("quiz-shown", right)).unwrap_or_default(),
+            solution: right.map_or_default(|right| quote("quiz-shown", right)),
         }
     }
 

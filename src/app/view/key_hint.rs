@@ -32,7 +32,7 @@ impl KeyHint {
     pub fn text(self) -> String {
         let about = |key, id| {
             let command = commands().iter().find(|command| command.id == id);
-            let (name, keys) = command.map(|command| (command.label(), command.shown)).unwrap_or_default();
+            let (name, keys) = command.map_or_default(|command| (command.label(), command.shown));
             say(key, &[("command", name.into()), ("key", keys.into())])
         };
         match self {

@@ -118,7 +118,7 @@ impl Question {
 
     /// All changes that are in force, oldest first, each with the question that made it.
     fn in_force(&self) -> Vec<(&Question, &Change)> {
-        let mut all = self.subject.earlier.as_ref().map(Question::in_force).unwrap_or_default();
+        let mut all = self.subject.earlier.as_ref().map_or_default(Question::in_force);
         let is_reset = |old: &Change| {
             matches!(old, Change::Settings(_))
                 && self.past.changes.iter().any(|new| new.replaces(old) && old.replaces(new))

@@ -49,7 +49,7 @@ impl WhatIf {
         let list = |topic: Topic| {
             topic.options(&question.subject.run, question.subject.terms, &question.past.changes)
         };
-        let options = topic.map(list).unwrap_or_default();
+        let options = topic.map_or_default(list);
         let answer = if topic.is_none() { question.past.answer() } else { None };
         Some(WhatIfView {
             title: self.title().unwrap_or_else(|| say("command-what-if", &[])),

@@ -56,7 +56,7 @@ pub(crate) fn with_late_replies(root: &World, goals: &[Goal], rng: &mut SeededRn
 }
 
 fn acceptors(world: &World) -> Vec<NodeId> {
-    world.setup().quorums().map(|quorums| quorums.voters.iter().collect()).unwrap_or_default()
+    world.setup().quorums().map_or_default(|quorums| quorums.voters.iter().collect())
 }
 
 /// Plays ballots whose values alternate if they can. Only the last gets a majority. All replies stay in flight.

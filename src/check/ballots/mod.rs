@@ -77,7 +77,7 @@ struct ClusterSearch {
 impl BallotSearch {
     /// Returns the clusters that the search covers for these rules. There are none for a protocol without ballots.
     pub(crate) fn clusters(setup: &Setup) -> Vec<Setup> {
-        checks(setup).ballots.map(BallotDriver::clusters).unwrap_or_default()
+        checks(setup).ballots.map_or_default(BallotDriver::clusters)
     }
 
     /// The number of ballots that are covered on a cluster.

@@ -57,7 +57,7 @@ impl SearchRun {
     /// Delivers a request of this kind to an acceptor, if one is in flight. Returns the replies to the proposer.
     pub(super) fn ask(&mut self, kind: MessageKind, acceptor: NodeId, start: &Start) -> Vec<MsgId> {
         let request = self.waiting(kind, acceptor).map(|packet| packet.id);
-        let sent = request.map(|id| self.deliver(id, start)).unwrap_or_default();
+        let sent = request.map_or_default(|id| self.deliver(id, start));
         sent.iter().filter(|packet| packet.to == start.proposer).map(|packet| packet.id).collect()
     }
 

@@ -27,7 +27,7 @@ impl Summary {
         let driver = driver(world.setup());
         Summary {
             nodes: setup.nodes().map(|node| driver.signature(world, node)).collect(),
-            acceptors: setup.quorums().map(|quorums| quorums.voters).unwrap_or_default(),
+            acceptors: setup.quorums().map_or_default(|quorums| quorums.voters),
             chosen: chosen(world),
             symmetry,
         }

@@ -70,7 +70,7 @@ impl NeededQuorum {
     fn voters(self, world: &World) -> NodeSet {
         match self {
             NeededQuorum::Among(members) => members(world),
-            _ => world.current_quorums().map(|quorums| quorums.voters).unwrap_or_default(),
+            _ => world.current_quorums().map_or_default(|quorums| quorums.voters),
         }
     }
 

@@ -84,7 +84,7 @@ impl Constants {
 
     /// The number of bits needed to store any value or the absence of one.
     pub(super) fn value_bits(&self) -> u32 {
-        u32::BITS - self.values.leading_zeros()
+        self.values.bit_width()
     }
 
     /// Returns the offset of an acceptor's bits.

@@ -104,7 +104,7 @@ impl Steps {
         }
         for acceptor in 0..c.acceptors {
             let [promises, voted] = self.column(state, acceptor);
-            let highest = u32::BITS - (promises | voted).leading_zeros();
+            let highest = (promises | voted).bit_width();
             for ballot in members(begun & bits_from(highest)) {
                 visit(Action::Phase1b { acceptor, ballot }, state | W::ONE << (c.column(acceptor) + ballot));
             }
@@ -129,7 +129,7 @@ impl Steps {
         for &quorum in self.quorums.iter().filter(|&&quorum| quorum & !promised == 0) {
             let votes_of = |acceptor: u32| self.column(state, acceptor)[1] & mask(ballot);
             let votes = members(quorum).fold(0, |votes, acceptor| votes | votes_of(acceptor));
-            let highest = u32::BITS - votes.leading_zeros();
+            let highest = votes.bit_width();
             if highest == 0 || self.broken == Broken::FreeChoice {
                 (0..c.values).for_each(|value| visit(Action::Phase2a { ballot, value }, next(value)));
                 continue;

@@ -23,7 +23,7 @@ impl LectureItem {
         let remarks: Vec<String> =
             time.into_iter().chain(self.is_optional.then(|| OPTIONAL.to_owned())).collect();
         let remarks = if remarks.is_empty() { String::new() } else { format!(" ({})", remarks.join(", ")) };
-        let number = self.number.map(|number| format!(" {{#{number}}}")).unwrap_or_default();
+        let number = self.number.map_or_default(|number| format!(" {{#{number}}}"));
         format!("{}{remarks}{number}", self.title)
     }
 }

@@ -114,7 +114,7 @@ fn choice(
         [] => Consequence::default(),
         _ => Consequence {
             text: answer.consequence.read(block, catalogue)?,
-            change: trial.as_ref().map(|trial| trial.change.clone()).unwrap_or_default(),
+            change: trial.as_ref().map_or_default(|trial| trial.change.clone()),
             trial,
             address: String::new(),
         },

@@ -97,7 +97,7 @@ fn read_stored(
     };
     let current = read(slug, source, catalogue, cluster, warnings);
     let holds = |lesson: &Lesson| run_stored(lesson).is_ok();
-    let mut readings = current.as_ref().map(earlier_readings).unwrap_or_default();
+    let mut readings = current.as_ref().map_or_default(earlier_readings);
     if released.is_empty() && readings.is_empty() {
         return current;
     }

@@ -117,7 +117,7 @@ pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) ->
     let known = entries.values.values().map(|(key, value)| entry_line(key.text, *value)).collect();
     let timing = timing_keys.into_iter().filter_map(|key| entries.take_timing(key)).collect();
     let title = entries.get("title").map(|title| title.text.to_owned()).or_else(|| structure::title(&body));
-    let summary = entries.get("summary").map(|summary| summary.text.to_owned()).unwrap_or_default();
+    let summary = entries.get("summary").map_or_default(|summary| summary.text.to_owned());
     let setup = match default_setup {
         None if is_note => Lesson::placeholder_setup(),
         None => Setup::Synod(entries.config()?),

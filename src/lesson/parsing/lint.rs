@@ -88,7 +88,7 @@ pub(super) fn script(setup: &Setup, block: Span<'_>) -> Vec<LessonError> {
                 to.is("to") && receivers.items().any(|name| setup.node_named(name.text).is_some());
             return (!names_receivers).then(|| wanted.quoting_error("lesson-asks-value"));
         }
-        value(Some(wanted).filter(|_| verb.is("wants"))?)
+        value(verb.is("wants").then_some(wanted)?)
     };
     block.lines().filter_map(check).collect()
 }

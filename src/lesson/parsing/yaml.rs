@@ -269,7 +269,7 @@ fn node<'a>(mut name: Option<&'a str>, fields: &'a [Entry]) -> Option<String> {
         }
     }
     let clause = |word, text: Option<&str>| {
-        text.filter(|value| !value.is_empty()).map(|value| format!(" {word} {value}")).unwrap_or_default()
+        text.filter(|value| !value.is_empty()).map_or_default(|value| format!(" {word} {value}"))
     };
     Some([name?, &clause("wants", wants), &clause("from", from)].concat())
 }

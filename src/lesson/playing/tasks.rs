@@ -55,6 +55,6 @@ fn check_solution(
             }
         }
     }
-    let why = unmet(&world).map(|error| error.message).unwrap_or_default();
+    let why = unmet(&world).map_or_default(|error| error.message);
     Err(task.place.error("lesson-task-unsolved", &[("why", why.into())]))
 }

@@ -171,7 +171,7 @@ impl Trial {
         let mut events = Vec::new();
         let mut why = String::new();
         for moment in history.line().iter().map(|id| history.moment(*id)) {
-            let steps = moment.step.as_deref().map(std::slice::from_ref).unwrap_or_default();
+            let steps = moment.step.as_deref().map_or_default(std::slice::from_ref);
             events.extend(steps.iter().map(|step| step.event.clone()));
             if events.len() <= asked {
                 continue;

@@ -62,7 +62,7 @@ fn public_lecture(source: &str, notes: SpeakerNotes) -> Lecture {
     let mut lecture = Lecture::parse(source).unwrap_or_default();
     lecture.title = without_comments(&lecture.title);
     lecture.summary = without_comments(&lecture.summary);
-    lecture.other_keys = lecture.terms.map(|terms| format!("terms: {}\n", terms.key())).unwrap_or_default();
+    lecture.other_keys = lecture.terms.map_or_default(|terms| format!("terms: {}\n", terms.key()));
     if notes == SpeakerNotes::Omitted {
         lecture.guide.clear();
     }

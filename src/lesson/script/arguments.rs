@@ -131,8 +131,8 @@ fn spellings(notation: &Notation<'_>, packet: &Packet) -> Vec<Vec<String>> {
         &with_owner,
     ];
     let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
-    let value = value.map(ToString::to_string).unwrap_or_default();
-    let slot = message.slot().map(|slot| slot.to_string()).unwrap_or_default();
+    let value = value.map_or_default(ToString::to_string);
+    let slot = message.slot().map_or_default(|slot| slot.to_string());
     // Raft's calls have further numbers after the term.
     let facts = message.details().into_iter().skip(1).flat_map(|detail| detail.facts);
     let numbers = facts

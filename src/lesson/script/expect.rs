@@ -262,10 +262,8 @@ impl Evidence<'_> {
         let values: Set<_> = self.world.ledger().all_chosen().map(|proposal| &proposal.value).collect();
         let chosen: Set<String> = values.iter().map(|value| normalized(value.as_str())).collect();
         // A single value may contain commas, as `1,000` does, or be written in quotes, as `"none"` must be.
-        let written = text
-            .split_once('=')
-            .map(|(_, values)| normalized(values.trim_start_matches('=')))
-            .unwrap_or_default();
+        let written =
+            text.split_once('=').map_or_default(|(_, values)| normalized(values.trim_start_matches('=')));
         let is_whole =
             chosen.len() == 1 && !expected.is_empty() && chosen.contains(written.trim_matches('"'));
         if expected.is_empty() && chosen.contains("none") {

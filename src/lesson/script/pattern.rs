@@ -84,7 +84,7 @@ impl Pattern {
 
     fn has_arguments(&self, notation: &Notation<'_>, packet: &Packet) -> bool {
         let Some(text) = &self.request else { return false };
-        let round = self.number.map(|number| format!("{} ", number.round)).unwrap_or_default();
+        let round = self.number.map_or_default(|number| format!("{} ", number.round));
         Pattern { request: None, ..*self }.has_fields(&packet.message)
             && Arguments::parse(notation, self.kind, &format!("{round}{text}")).describe(notation, packet)
     }
@@ -285,7 +285,7 @@ pub(in crate::lesson) fn describe(notation: &Notation<'_>, world: &World, packet
     let to = notation.setup.name(packet.to);
     let text = format!("{copy}{} {from} -> {to}", in_english(|| notation.message(&packet.message)));
     let patterns = parse(notation, Span::within(&text, 0..text.len())).unwrap_or_default();
-    let matching = patterns.first().map(|pattern| pattern.find_in(notation, world)).unwrap_or_default();
+    let matching = patterns.first().map_or_default(|pattern| pattern.find_in(notation, world));
     match matching.iter().position(|other| other.id == packet.id) {
         Some(index) if matching.len() > 1 => format!("{} {text}", format_ordinal(index + 1)),
         _ => text,

@@ -200,7 +200,7 @@ impl Rehearsal<'_> {
                 self.matches[line].push(identity.clone());
             }
         }
-        self.held.extend(Some(identity).filter(|_| is_awaited));
+        self.held.extend(is_awaited.then_some(identity));
         is_awaited
     }
 

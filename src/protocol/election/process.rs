@@ -23,7 +23,7 @@ impl Process {
     /// Returns the initial state of each process.
     pub fn start(config: &Config) -> Vec<Process> {
         let process = |server| {
-            let server = Some(server).filter(|_| config.drives == Drives::Paxos);
+            let server = (config.drives == Drives::Paxos).then_some(server);
             Process { leads: false, silence: 0, server }
         };
         synod::Node::start(&config.paxos).into_iter().map(process).collect()
@@ -105,7 +105,7 @@ impl Actor for Process {
     type Rule = Rule;
 
     fn acts(&self, ctx: Context<'_>) -> Vec<Act> {
-        self.leader().map(|server| server.acts(paxos(ctx))).unwrap_or_default()
+        self.leader().map_or_default(|server| server.acts(paxos(ctx)))
     }
 
     fn allows(&self, ctx: Context<'_>, act: Act) -> bool {

@@ -43,7 +43,7 @@ impl Server {
     /// The servers known to have voted for a slot in a round.
     pub(super) fn voters(&self, slot: u32, round: Ballot) -> NodeSet {
         let mut tallies = self.learns.get(slot).into_iter().flatten();
-        tallies.find(|tally| tally.round == round).map(|tally| tally.by).unwrap_or_default()
+        tallies.find(|tally| tally.round == round).map_or_default(|tally| tally.by)
     }
 
     /// The number of [`Server::voters`] besides this server.

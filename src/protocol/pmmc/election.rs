@@ -44,7 +44,7 @@ impl Leader {
             self.run(ctx, out);
         } else if !ctx.config.elects_per_slot && (!is_first || self.is_ballot_used) {
             // The other leaders wait for the first one, which waits only after it has failed once.
-            self.seen = self.seen.or(Some(self.ballot).filter(|_| self.is_ballot_used));
+            self.seen = self.seen.or(self.is_ballot_used.then_some(self.ballot));
             self.rival.watches = Some(ctx.me);
             out.set_timer(Timer::Detector);
         }

@@ -156,7 +156,7 @@ impl Config {
         };
         settings
             .extend(Choice::VARIANTS.iter().filter(is_written).map(|&choice| self.written_choice(choice)));
-        let count = |quorum: Option<u32>| quorum.map(|need| need.to_string()).unwrap_or_default();
+        let count = |quorum: Option<u32>| quorum.map_or_default(|need| need.to_string());
         settings.push(("promise-quorum", count(self.promise_quorum)));
         settings.push(("accept-quorum", count(self.accept_quorum)));
         settings

@@ -40,7 +40,7 @@ impl Scout {
         config: &Config,
         out: &mut Out,
     ) {
-        let by = Some(from).filter(|_| config.answers == Answers::Command);
+        let by = (config.answers == Answers::Command).then_some(from);
         for (slot, vote) in accepted.highest() {
             if by.is_some() || config.adoption == Adoption::MostFrequent {
                 self.told.push((slot, vote.command.clone(), by));

@@ -107,7 +107,7 @@ impl Node {
             }
             _ => return Vec::new(),
         };
-        self.react(context.config, input).map(|reaction| reaction.lines.clone()).unwrap_or_default()
+        self.react(context.config, input).map_or_default(|reaction| reaction.lines.clone())
     }
 
     /// Tries the inputs with which a ballot from this round up can first reach the node. Returns a fingerprint of what the

@@ -71,12 +71,12 @@ impl Program {
 
     /// The fields that are probably misspelt where they are assigned.
     pub fn misspellings(&self) -> &[Misspelling] {
-        self.script().map(Script::misspellings).unwrap_or_default()
+        self.script().map_or_default(Script::misspellings)
     }
 
     /// The changes that go to a copy of the state.
     pub(crate) fn lost_changes(&self) -> &[LostChange] {
-        self.script().map(Script::lost_changes).unwrap_or_default()
+        self.script().map_or_default(Script::lost_changes)
     }
 
     /// Returns a program that sends the same messages but has fewer states, because it clears the fields that only
@@ -103,9 +103,9 @@ impl Program {
 
     /// Returns a map's fields in the order of the literal that resembles it most. Any others follow by name.
     pub(super) fn in_source_order<'a>(&self, map: &'a BTreeMap<String, Data>) -> Vec<(&'a String, &'a Data)> {
-        let literals = self.script().map(Script::literals).unwrap_or_default();
+        let literals = self.script().map_or_default(Script::literals);
         let shared = |keys: &&Vec<String>| keys.iter().filter(|key| map.contains_key(*key)).count();
-        let keys = literals.iter().rev().max_by_key(shared).map(Vec::as_slice).unwrap_or_default();
+        let keys = literals.iter().rev().max_by_key(shared).map_or_default(Vec::as_slice);
         let mut fields: Vec<_> = map.iter().collect();
         fields.sort_by_cached_key(|(name, _)| keys.iter().position(|key| key == *name).unwrap_or(keys.len()));
         fields

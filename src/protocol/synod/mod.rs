@@ -80,7 +80,7 @@ impl Node {
 
     /// The allowed steps that [`Actor::acts`] does not list.
     pub(crate) fn optional_acts(&self, context: Context<'_>) -> Vec<Act> {
-        self.proposer().map(|proposer| proposer.optional_acts(context)).unwrap_or_default()
+        self.proposer().map_or_default(|proposer| proposer.optional_acts(context))
     }
 
     fn proposer_mut(&mut self) -> Option<&mut Proposer> {
@@ -104,7 +104,7 @@ impl Actor for Node {
     type Rule = Rule;
 
     fn acts(&self, context: Context<'_>) -> Vec<Act> {
-        self.proposer().map(|proposer| proposer.acts(context)).unwrap_or_default()
+        self.proposer().map_or_default(|proposer| proposer.acts(context))
     }
 
     fn allows(&self, context: Context<'_>, act: Act) -> bool {

@@ -218,9 +218,6 @@ impl<'a> Tracer<'a> {
     /// Returns " in slot 2", or nothing.
     pub(super) fn in_slot(&self, slot: Option<u32>) -> Arg {
         let words = slot.filter(|_| self.goes_to_origin()).map(|slot| self.notation.slot(slot));
-        words
-            .map(|slot| format!(" {}", say("cause-in-slot", &[("slot", slot.into())])))
-            .unwrap_or_default()
-            .into()
+        words.map_or_default(|slot| format!(" {}", say("cause-in-slot", &[("slot", slot.into())]))).into()
     }
 }

@@ -150,14 +150,14 @@ impl RoundRows {
         let setup = view.setup();
         let notation = view.notation();
         let has_chip = |node: &NodeId| !matches!(setup.role(*node), Role::Proposer | Role::Client);
-        let packets_of = |round: Option<RoundId>| round.map(|id| pending_in(history, id)).unwrap_or_default();
+        let packets_of = |round: Option<RoundId>| round.map_or_default(|id| pending_in(history, id));
         let row_view = |&row: &Row| {
             let packets = packets_of(row.shown);
             let chip = |node| (notation.node(node), messages_of_chip(&packets, node));
             let waiting = self.waiting(row);
             let next = packets_of(waiting.first().map(|round| round.id));
             RoundRow {
-                owner: row.owner.map(|owner| notation.node(owner)).unwrap_or_default(),
+                owner: row.owner.map_or_default(|owner| notation.node(owner)),
                 hue: row.owner.and_then(|owner| node_slot(setup, owner)),
                 label: short_round_name(view, &packets, LABEL_WIDTH),
                 messages: packets.iter().map(|packet| packet.id).collect(),

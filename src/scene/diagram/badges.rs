@@ -70,8 +70,7 @@ impl Wording<'_> {
             }
             Activity::Accepted { vote, ballot, .. } => self.vote(vote, *ballot),
             Activity::Refused { .. } => {
-                let text =
-                    record.consumed(stop.step).map(|packet| self.subject_of(packet)).unwrap_or_default();
+                let text = record.consumed(stop.step).map_or_default(|packet| self.subject_of(packet));
                 Badge::new(text, Tone::Ink, DiagramInk::Refusal)
             }
             Activity::Answered(text) => {

@@ -156,7 +156,7 @@ impl<'a> Wording<'a> {
     pub fn message(&self, packet: &Packet) -> Heading {
         let notation = self.view.notation();
         let message = &packet.message;
-        let ballot = message.ballot().map(|ballot| self.ballot(ballot)).unwrap_or_default();
+        let ballot = message.ballot().map_or_default(|ballot| self.ballot(ballot));
         let detail = match (proposal_of(packet), message.slot()) {
             _ if matches!(message.content(), Content::Report(..)) => ballot,
             _ if matches!(message.content(), Content::Nothing) => String::new(),

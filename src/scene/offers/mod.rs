@@ -272,7 +272,7 @@ fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
         | Act::Resend { .. }
         | Act::Execute { .. }
         | Act::Reply { .. } => {
-            let value = command.as_ref().map(ToString::to_string).unwrap_or_default();
+            let value = command.as_ref().map_or_default(ToString::to_string);
             view.terms.say(&format!("offer-{}", act_key(act)), &[("value", value.into())])
         }
         Act::Prepare { round } => {

@@ -39,7 +39,7 @@ struct Application {
 }
 
 pub fn algorithm(run: Option<(View<'_>, StepGroup<'_>)>) -> Vec<SheetLine> {
-    let applied = run.map(|(view, steps)| last_round(&view, &steps)).unwrap_or_default();
+    let applied = run.map_or_default(|(view, steps)| last_round(&view, &steps));
     let line = |code: CodeLine| {
         let own: Vec<&Application> =
             applied.iter().filter(|application| code.implements(&application.key)).collect();

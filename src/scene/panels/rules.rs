@@ -45,9 +45,9 @@ impl CodeLine {
 /// Returns the running protocol's rules, or `None` if it has no pseudo-code.
 pub fn rule_sheet(view: &View<'_>) -> Option<RuleSheet> {
     let (new, base) = pseudocode_for(view.setup())?;
-    let old = base.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
+    let old = base.and_then(section).map_or_default(|(lines, _)| lines);
     let applied: Vec<&str> =
-        view.step.map(|step| step.rules.iter().map(|(_, rule)| rule.key()).collect()).unwrap_or_default();
+        view.step.map_or_default(|step| step.rules.iter().map(|(_, rule)| rule.key()).collect());
     let rows = side_by_side(&old, &new).into_iter().map(|(old, new)| RuleRow {
         old: old.map(|line| line.text),
         new: new.map(|line| line.text),
@@ -69,7 +69,7 @@ pub(crate) fn base_protocol(key: &str) -> Option<&'static str> {
 /// Returns the lines added (`true`) and removed (`false`) relative to the base protocol, in order.
 pub(crate) fn changed_lines(key: &str) -> Vec<(&'static str, bool)> {
     let Some((new, base)) = section(key) else { return Vec::new() };
-    let old = base.and_then(section).map(|(lines, _)| lines).unwrap_or_default();
+    let old = base.and_then(section).map_or_default(|(lines, _)| lines);
     let changed = |row: (Option<CodeLine>, Option<CodeLine>)| match row {
         (Some(line), None) => Some((line.text, false)),
         (None, Some(line)) => Some((line.text, true)),
@@ -90,7 +90,7 @@ fn pseudocode_for(setup: &Setup) -> Option<(Vec<CodeLine>, Option<&'static str>)
 
 /// Returns the lines of a section of the pseudo-code file. Empty if the section is missing or the file has not loaded.
 pub(crate) fn lines_of(key: &str) -> Vec<&'static str> {
-    section(key).map(|(lines, _)| lines.into_iter().map(|line| line.text).collect()).unwrap_or_default()
+    section(key).map_or_default(|(lines, _)| lines.into_iter().map(|line| line.text).collect())
 }
 
 /// Returns a protocol's pseudo-code and its base protocol.

@@ -108,7 +108,7 @@ pub fn safety(view: &View<'_>) -> Safety {
         no_prospects: no_prospects(view),
         chosen_words,
         leaders_words: view.setup().cluster().elects().then(|| leaders_summary(view)),
-        quorum_words: quorums.map(quorum_summary).unwrap_or_default(),
+        quorum_words: quorums.map_or_default(quorum_summary),
         may_miss: quorums.is_some_and(|quorums| !quorums.meet()),
         standstill: standstill(view),
         meeting: quorum_intersection(view),
@@ -303,7 +303,7 @@ fn slot_violation_text(notation: &Notation<'_>, breach: &SlotBreach) -> String {
 /// Describes a reply that fits no linearization: its client, command and result.
 fn no_order_text(view: &View<'_>, place: usize) -> String {
     let Some(call) = view.world.ledger().calls.get(place) else { return String::new() };
-    let result = call.answer.as_ref().map(|(result, _)| result.to_string()).unwrap_or_default();
+    let result = call.answer.as_ref().map_or_default(|(result, _)| result.to_string());
     let args = [
         ("client", Arg::from(view.notation().node(call.client))),
         ("command", call.command.as_str().into()),

@@ -145,7 +145,7 @@ fn node_line(view: &View<'_>, node: NodeId) -> String {
     let card = card(&View { before: None, ..*view }, node);
     let mut parts = vec![if card.is_down { say("card-down", &[]) } else { card.headline }];
     for line in card.lines.into_iter().filter(|line| line.dots.is_none()) {
-        let value = line.value.map(|value| value.text).unwrap_or_default();
+        let value = line.value.map_or_default(|value| value.text);
         parts.push(format!("{} {} {value}", line.label, line.text).trim().to_owned());
     }
     parts.retain(|part| !part.is_empty());

@@ -115,7 +115,7 @@ impl Past {
 
     /// Words one of the changes, as the replay has played it.
     pub fn clause(&self, change: &Change) -> String {
-        self.heading().map(|heading| heading.clause(change)).unwrap_or_default()
+        self.heading().map_or_default(|heading| heading.clause(change))
     }
 
     pub fn answer(&self) -> Option<Answer> {

@@ -158,7 +158,7 @@ pub fn write_cluster(setup: &Setup) -> String {
         return ["protocol=", &format_settings(setup, escaped)].concat();
     };
     let proposer = |proposer: &ProposerConfig| {
-        let wants = proposer.wants.as_ref().map(Value::as_str).unwrap_or_default();
+        let wants = proposer.wants.as_ref().map_or_default(Value::as_str);
         format!("{}:{}", escaped(wants), proposer.first)
     };
     let proposers: Vec<String> = config.proposers.iter().map(proposer).collect();

@@ -43,7 +43,7 @@ impl BitWriter {
     /// take `order + 1` bits.
     pub fn number(&mut self, number: u64, order: u32) {
         let shifted = u128::from(number) + (1 << order);
-        let width = u128::BITS - shifted.leading_zeros();
+        let width = shifted.bit_width();
         for _ in order + 1..width {
             self.bit(false);
         }
@@ -196,7 +196,7 @@ impl<'a> BitReader<'a> {
 
 /// Returns the number of bits needed for any number below `bound`.
 fn width(bound: usize) -> u32 {
-    usize::BITS - bound.saturating_sub(1).leading_zeros()
+    bound.saturating_sub(1).bit_width()
 }
 
 /// Computes the 24-bit CRC of `OpenPGP` (RFC 4880 §6.1). It detects every burst error of up to 24 bits, and misses one

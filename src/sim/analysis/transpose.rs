@@ -33,7 +33,7 @@ pub fn transpose(history: &History, setup: &Rc<Setup>) -> Transposed {
             Some(_) if step.is_unsent() => other.mark_unsent(other.cursor()),
             Some(_) => {
                 let done = other.moment(other.cursor()).step.clone();
-                pairs.add(&sent(step), &done.as_deref().map(sent).unwrap_or_default());
+                pairs.add(&sent(step), &done.as_deref().map_or_default(sent));
             }
             None => refused.push(position),
         }

@@ -151,7 +151,7 @@ impl Ledger {
         if let Some(slot) = choice.slot {
             let votes =
                 self.slots.page(slot).and_then(|page| page.votes.iter().find(|vote| vote.0 == *proposal));
-            return votes.map(|(_, nodes)| *nodes).unwrap_or_default();
+            return votes.map_or_default(|(_, nodes)| *nodes);
         }
         let ballot = setup.numbering().canonical(proposal.ballot);
         let canonical = Proposal { ballot, value: proposal.value.clone() };

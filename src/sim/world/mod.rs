@@ -167,8 +167,7 @@ impl World {
         self.node(id)
             .script()
             .zip(self.setup.script())
-            .map(|(node, config)| node.variables(config))
-            .unwrap_or_default()
+            .map_or_default(|(node, config)| node.variables(config))
     }
 
     /// Whether a node is down.

@@ -129,9 +129,8 @@ pub fn StudentForm(StudentProps { student, label, on_submit }: &StudentProps) ->
         let on_submit = on_submit.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            let [name, number] = fields
-                .each_ref()
-                .map(|field| field.cast().as_ref().map(HtmlInputElement::value).unwrap_or_default());
+            let [name, number] =
+                fields.each_ref().map(|field| field.cast().as_ref().map_or_default(HtmlInputElement::value));
             dispatch.dispatch(CourseAction::Identify(Student::new(&name, &number)));
             on_submit.emit(());
         }

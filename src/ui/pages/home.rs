@@ -164,7 +164,7 @@ fn first_links(dispatch: &Dispatch, record: Record<'_>) -> Html {
 
 fn course_link(course: &SyllabusView) -> Html {
     let label = if course.is_begun { "home-course-continue" } else { "home-course-start" };
-    course.next.as_ref().map(|route| link("button solid", route, say(label, &[]))).unwrap_or_default()
+    course.next.as_ref().map_or_default(|route| link("button solid", route, say(label, &[])))
 }
 
 /// Renders the way back to the open lesson, the latest draft and the latest sandbox run.
@@ -194,7 +194,7 @@ fn search(dispatch: &Dispatch, results: Option<&Home>, query: &str) -> Html {
     let typing = dispatch.clone();
     let oninput = move |event: InputEvent| {
         let field = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
-        typing.dispatch(ViewChange::Search(field.map(|field| field.value()).unwrap_or_default()));
+        typing.dispatch(ViewChange::Search(field.map_or_default(|field| field.value())));
     };
     let first = results
         .and_then(|search| search.ranked(site_catalogue(), query).first().copied())

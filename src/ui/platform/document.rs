@@ -9,7 +9,7 @@ thread_local! {
     static CATALOGUE: Catalogue = {
         let block = super::dom::find("script#course");
         let json = block.and_then(|block| block.text_content()).unwrap_or_default();
-        serde_json::from_str(&json).map(Catalogue::new).unwrap_or_default()
+        serde_json::from_str(&json).map_or_default(Catalogue::new)
     };
 }
 

@@ -63,7 +63,7 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
         let read = Promise::new(&mut |resolve, reject| {
             _ = reader.read_entries_with_callback_and_callback(&resolve, &reject);
         });
-        let batch: Array = JsFuture::from(read).await.map(JsCast::unchecked_into).unwrap_or_default();
+        let batch: Array = JsFuture::from(read).await.map_or_default(JsCast::unchecked_into);
         if batch.length() == 0 {
             return children;
         }

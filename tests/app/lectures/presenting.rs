@@ -45,7 +45,7 @@ fn range_opens_in_its_own_state_without_motion() {
     let events =
         |state: &AppState| -> Vec<_> { state.session().expect("a run").history.events().cloned().collect() };
     assert_eq!(events(&state), events(&at("#/lesson/duel/8")));
-    assert!(state.transition_from(&before).phases.is_empty());
+    assert_eq!(state.transition_from(&before).phases, []);
     assert_eq!(report(&state).story, "A already has its promises.");
     assert_eq!(report(&state).notes[0], "Take bets.");
     assert!(

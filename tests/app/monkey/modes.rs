@@ -115,8 +115,7 @@ fn leaving_what_if_restores_the_page_whatever_happened_in_it() {
 }
 
 fn votes(state: &AppState) -> u64 {
-    let class: Value =
-        state.saved_class(0).map(|json| serde_json::from_str(&json).expect("JSON")).unwrap_or_default();
+    let class: Value = state.saved_class(0).map_or_default(|json| serde_json::from_str(&json).expect("JSON"));
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let rounds = list(&class["questions"]).into_iter().flat_map(|question| list(&question["rounds"]));
     rounds

@@ -76,7 +76,7 @@ impl Session {
 
 fn violation(json: &Value) -> Violation {
     let text = |key: &str| json[key].as_str().unwrap_or_default().to_owned();
-    let nodes = json["nodes"].as_array().map(Vec::as_slice).unwrap_or_default();
+    let nodes = json["nodes"].as_array().map_or_default(Vec::as_slice);
     let elements = nodes.iter().map(|node| node["target"][0].as_str().unwrap_or("?").to_owned()).collect();
     Violation { rule: text("id"), impact: text("impact"), help: text("help"), elements }
 }

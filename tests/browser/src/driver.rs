@@ -308,7 +308,7 @@ fn kill_process(id: u64) {
 
 fn wait_for_port(port: &Receiver<u16>, driver: &Driver) -> Result<u16> {
     port.recv_timeout(Duration::from_secs(30)).ok().with_context(|| {
-        let lines = driver.lines.lock().map(|lines| lines.join("\n")).unwrap_or_default();
+        let lines = driver.lines.lock().map_or_default(|lines| lines.join("\n"));
         format!("the driver did not report its port; its output was:\n{lines}")
     })
 }

@@ -80,7 +80,7 @@ fn full_window_blocks_further_proposals() {
         apply(&mut world, &Event::Request(first, Value::new(value)));
     }
     assert_eq!((replica(&world, 0).slot_in, replica(&world, 0).requests.len()), (3, 1));
-    assert!(world.acts(first).is_empty());
+    assert_eq!(world.acts(first), []);
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn no_value_is_chosen_unless_proposed() {
     for round in 2..20 {
         run.phase1("A", round, ALL).play(&["crash A", "restart A"]);
     }
-    assert!(run.world.ledger().proposed.is_empty());
+    assert_eq!(run.world.ledger().proposed, []);
     assert_eq!(run.chosen(), "");
     run.is("l1", "learned=none");
 }

@@ -125,10 +125,7 @@ mod tests {
         let new = course("B", b"new")?;
         new.write(folder.path())?;
         assert_eq!(Site::read(folder.path())?.0, new.0);
-        assert!(
-            new.text("offline.js")?
-                .contains(&new.digests().get(INDEX).map(Value::to_string).unwrap_or_default())
-        );
+        assert!(new.text("offline.js")?.contains(&new.digests().get(INDEX).map_or_default(Value::to_string)));
         Ok(())
     }
 }

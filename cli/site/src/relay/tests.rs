@@ -144,7 +144,7 @@ async fn other_keys_and_late_updates_leave_a_room_alone() {
     let relay = Client::new();
     relay.update(1, 5, poll(5, "open")).await;
     relay.vote(1, 1, 5, 1).await;
-    assert!(choices(&relay.update(2, 9, poll(5, "closed")).await.body).is_empty());
+    assert_eq!(choices(&relay.update(2, 9, poll(5, "closed")).await.body), [] as [u64; 0]);
     relay.update(1, 4, Value::Null).await;
     assert_eq!(
         relay.wait(1, 1, None).await.body,
@@ -328,7 +328,7 @@ fn students_page_uses_the_colours_of_the_main_page() {
     let tokens = include_str!("../../../../static/styles/tokens.css");
     let styles = include_str!("../../../../static/class/join.css");
     let colours: Vec<&str> = styles.split(": #").skip(1).map(|rest| &rest[..6]).collect();
-    assert!(!colours.is_empty());
+    assert_ne!(colours, [] as [&str; 0]);
     for colour in colours {
         assert!(tokens.contains(colour), "#{colour} is not in tokens.css");
     }

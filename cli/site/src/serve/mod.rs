@@ -136,7 +136,7 @@ impl Server {
     /// Serves without printing anything. Dropping the future closes every connection.
     pub async fn serve(&self) -> Result<()> {
         let editions = Arc::clone(&self.editions);
-        let lecturer = self.class.as_ref().map(|class| class.lecturer.clone()).unwrap_or_default();
+        let lecturer = self.class.as_ref().map_or_default(|class| class.lecturer.clone());
         let file = move |request: Parts| {
             let editions = editions.lock().expect("no holder panics");
             let private = editions.private.as_ref().filter(|_| lecturer.has_sent(&request));

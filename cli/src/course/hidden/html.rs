@@ -205,7 +205,7 @@ fn subject(body: &str, elements: &[Range<usize>], list: Range<usize>) -> Range<u
 
 /// Reads `.class #id key="value"`.
 pub fn attribute_list(written: &str) -> Attributes {
-    let mut attributes = Tag::at(&format!("<x {written}>"), 0).map(|tag| tag.attributes).unwrap_or_default();
+    let mut attributes = Tag::at(&format!("<x {written}>"), 0).map_or_default(|tag| tag.attributes);
     for name in attributes.keys().cloned().collect::<Vec<_>>() {
         if let Some(id) = name.strip_prefix('#') {
             attributes.insert("id".to_owned(), id.to_owned());

@@ -36,7 +36,7 @@ impl CsvFile {
         };
         let count_titles =
             |&separator: &u8| reader(separator).records().next().and_then(Result::ok).map(|row| row.len());
-        let separator = [b':', b'\t', b';', b','].into_iter().max_by_key(count_titles).unwrap_or(b',');
+        let separator = b":\t;,".iter().copied().max_by_key(count_titles).unwrap_or(b',');
         let rows = reader(separator).into_records().map(|row| Ok(row?.iter().map(str::to_owned).collect()));
         let mut rows: Vec<Vec<String>> = rows.collect::<Result<_>>()?;
         rows.retain(|row| row.iter().any(|cell| !cell.trim().is_empty()));

@@ -177,7 +177,7 @@ fn moodle_worksheet(sheet: &CsvFile, title: Option<&str>) -> Result<Layout> {
     };
     let students = sheet.rows.iter().enumerate().skip(1).map(|(index, row)| Enrolled {
         row: index,
-        name: name.map(|name| row[name].clone()).unwrap_or_default(),
+        name: name.map_or_default(|name| row[name].clone()),
         // The identifier is "Participant 123".
         id: Some((System::Moodle, row[0].chars().filter(char::is_ascii_digit).collect())),
         numbers: row[identity.clone()].to_vec(),

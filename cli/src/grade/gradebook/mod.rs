@@ -167,7 +167,7 @@ impl Gradebook {
                     tally.entries.push(entry);
                 }
                 _ => {
-                    let total = total.map(|total| format!(" (would be {total})")).unwrap_or_default();
+                    let total = total.map_or_default(|total| format!(" (would be {total})"));
                     tally.doubtful.push(format!("{label}{total}: {}", file.problems.join("; ")));
                 }
             }

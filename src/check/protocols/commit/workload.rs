@@ -34,7 +34,7 @@ impl Workload for Config {
         match event {
             _ if !self.has_termination() => true,
             Event::Fire(id, _) => {
-                let awaited = node(world, *id).map(|node| node.awaited(self, *id)).unwrap_or_default();
+                let awaited = node(world, *id).map_or_default(|node| node.awaited(self, *id));
                 awaited.iter().all(|other| operational(world, other).is_none())
             }
             Event::Drop(id) => {

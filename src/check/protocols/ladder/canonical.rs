@@ -107,7 +107,7 @@ fn voters(world: &World, message: &Message) -> NodeSet {
     let page = world.ledger().slots.page(*slot);
     let mut votes = page.into_iter().flat_map(|page| &page.votes);
     let own = votes.find(|(proposal, _)| proposal.ballot == *round && proposal.value == request.value);
-    own.map(|(_, nodes)| *nodes).unwrap_or_default()
+    own.map_or_default(|(_, nodes)| *nodes)
 }
 
 /// Returns the ballot renaming for a state. A server advances from its current round in strides of the cluster size.

@@ -35,7 +35,7 @@ pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
 /// The members of the first slot that no running server has executed, except those that have retired.
 fn current_members(world: &World) -> NodeSet {
     let Setup::Ladder(config) = &**world.setup() else { return NodeSet::default() };
-    let members = world.current_quorums().map(|quorums| quorums.voters).unwrap_or_default();
+    let members = world.current_quorums().map_or_default(|quorums| quorums.voters);
     members.intersection(config.active_servers(world).map(|(id, _)| id).collect())
 }
 

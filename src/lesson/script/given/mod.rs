@@ -85,7 +85,7 @@ fn assignments<'a>(
     lists: impl IntoIterator<Item = Span<'a>>,
     error: &'static str,
 ) -> Result<Vec<(usize, FieldKey, Span<'a>)>, LessonError> {
-    let acceptors = notation.setup.quorums().map(|quorums| quorums.voters).unwrap_or_default();
+    let acceptors = notation.setup.quorums().map_or_default(|quorums| quorums.voters);
     let mut stated: Vec<(usize, FieldKey, Span<'a>)> = Vec::new();
     for state in lists.into_iter().flat_map(|list| list.split(';')).filter(|state| !state.text.is_empty()) {
         let invalid = || state.quoting_error(error);

@@ -265,7 +265,7 @@ impl Config {
     /// Returns the settings that the deck's rungs lack, and the rules that are switched off.
     pub(in crate::protocol::ladder) fn textbook_settings(&self) -> Vec<(&'static str, String)> {
         let options = self.textbook();
-        let size = |quorum: Option<u32>| quorum.map(|count| count.to_string()).unwrap_or_default();
+        let size = |quorum: Option<u32>| quorum.map_or_default(|count| count.to_string());
         let mut settings = vec![
             ("promise-quorum", size(options.promise_quorum)),
             ("accept-quorum", size(options.accept_quorum)),

@@ -91,7 +91,6 @@ fn reject_unordered_comparisons(engine: &mut Engine, tracer: &Tracer) {
 
 fn trace_lines(engine: &mut Engine, tracer: &Tracer) {
     let tracer = tracer.clone();
-    #[expect(deprecated, reason = "Rhai marks its debugger as volatile in this way")]
     engine.register_debugger(
         |_, debugger| debugger,
         move |context, event, node, _, position| {

@@ -165,9 +165,8 @@ impl Pen<'_> {
         let is_original_request = arrow.leg == Leg::Arrive && arrow.packet.copy_of.is_none();
         if !home.has_arrows() {
             let centre = point(f32::midpoint(home.arrive, home.reply), y);
-            return Some(centre).filter(|_| {
-                is_original_request && self.canvas.placer.is_free(Rect::around(centre, 1.0, 1.0))
-            });
+            let is_free = self.canvas.placer.is_free(Rect::around(centre, 1.0, 1.0));
+            return (is_original_request && is_free).then_some(centre);
         }
         let start = self.start(arrow)?;
         let last_step = if let Delivery::Lost { step } = arrow.delivery { step } else { layout.steps.to };

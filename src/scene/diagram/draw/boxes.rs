@@ -84,7 +84,7 @@ impl Pen<'_> {
                 Some(Activity::Accepted { slot, .. }) => Why::Value { step: stop.step, slot },
                 _ => Why::Step(stop.step),
             };
-            let text = layout.wording.badge(stop).map(|badge| badge.text).unwrap_or_default();
+            let text = layout.wording.badge(stop).map_or_default(|badge| badge.text);
             self.ask(why, rect, &format!("{}: {text}", layout.wording.view.notation().node(stop.node)));
         }
     }

@@ -39,7 +39,7 @@ impl<'a> Layout<'a> {
     pub(super) fn by_round(story: &'a Story<'a>, window: Window, focus: &Focus) -> Self {
         let now = story.history.position();
         let steps = Stretch { from: now.saturating_sub(STEPS_MAX).next_multiple_of(STRIDE), to: now };
-        let round = round_start(story).map(|start| causes_of_round(story, start)).unwrap_or_default();
+        let round = round_start(story).map_or_default(|start| causes_of_round(story, start));
         let mut causes = focus.all();
         causes.extend(&round);
         causes.extend(&round.of_background(story.history));

@@ -40,7 +40,7 @@ impl<'a> Layout<'a> {
             Layout::whole(&story, window).outline()
         };
         let own = outline(&plan.whole);
-        let twin = plan.twin.as_ref().map(outline).unwrap_or_default();
+        let twin = plan.twin.as_ref().map_or_default(outline);
         let runs = if plan.follows_twin { [twin, own] } else { [own, twin] };
         let anchors = align(&runs[0].subjects, &runs[1].subjects);
         let mut layout = Layout::whole(story, window);

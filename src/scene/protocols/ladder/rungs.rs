@@ -73,7 +73,7 @@ const SLIDES_AND_SAFETY: [(&str, bool); Rung::ALL.len()] = [
 pub fn rungs() -> Vec<RungRow> {
     let rows = Rung::ALL.into_iter().zip(SLIDES_AND_SAFETY).enumerate();
     rows.map(|(place, ((key, rung), (slides, is_safe)))| {
-        let before = base_protocol(key).map(Parts::of).unwrap_or_default();
+        let before = base_protocol(key).map_or_default(Parts::of);
         let parts = Parts::of(key).without(&before);
         let code = changed_lines(key).into_iter().map(|(text, is_new)| CodeChange { text, is_new });
         RungRow {

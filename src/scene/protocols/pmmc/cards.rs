@@ -16,7 +16,7 @@ pub(super) fn pvalues_shown(setup: &Setup) -> u8 {
 impl CardBuilder<'_> {
     /// Returns the lines for a replica's next slots and its application state.
     pub(crate) fn log_lines(&self) -> Vec<Line> {
-        let number = |key| self.field(key).map(|value| self.view.notation().value(value)).unwrap_or_default();
+        let number = |key| self.field(key).map_or_default(|value| self.view.notation().value(value));
         let text = say(
             "card-slots",
             &[("in", number(FieldKey::SlotIn).into()), ("out", number(FieldKey::SlotOut).into())],

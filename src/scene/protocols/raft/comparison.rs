@@ -30,7 +30,7 @@ impl Comparison {
         let last = used.max(*COLUMNS.start());
         let slots: Vec<u32> = ((last + 1).saturating_sub(*COLUMNS.end()).max(1)..=last).collect();
         let latest_cut = moves.iter().rfind(|action| matches!(action, Move::Split(_) | Move::Heal));
-        let apart = latest_cut.map(|cut| cut.servers()).unwrap_or_default();
+        let apart = latest_cut.map_or_default(|cut| cut.servers());
         let mut grids = sides.each_ref().map(|side| grid(side, moves, &slots, apart));
         fit_into_palette(&mut grids);
         Comparison { grids, differences: differences(&sides, moves), apart, sides }

@@ -97,7 +97,7 @@ impl Table<'_> {
     }
 
     fn roles(&self, record: &Record, node: NodeId) -> Vec<String> {
-        self.argument.as_ref().map(|argument| argument.roles(record, node)).unwrap_or_default()
+        self.argument.as_ref().map_or_default(|argument| argument.roles(record, node))
     }
 
     fn cell(&self, record: &Record, node: NodeId, is_chosen: bool) -> GridCell {
@@ -117,7 +117,7 @@ impl Table<'_> {
             plain(CellState::Closed, step_that_made(self.history, |world| is_closed(world, record, node)))
         } else {
             let lines = vec![self.view.notation().say("cell-promised", &[])];
-            promised.map(|&step| GridCell { lines, ..plain(CellState::Promised, step) }).unwrap_or_default()
+            promised.map_or_default(|&step| GridCell { lines, ..plain(CellState::Promised, step) })
         }
     }
 

@@ -181,7 +181,7 @@ impl Prover<'_> {
     fn step(&self, lemma: Lemma, record: &Record, finding: Finding, evidence: Vec<Evidence>) -> ProofStep {
         let notation = self.view.notation();
         let value = |record: &Record| Arg::from(record.value.as_ref().map_or("", Value::as_str));
-        let nodes = evidence.first().map(|cells| cells.nodes).unwrap_or_default();
+        let nodes = evidence.first().map_or_default(|cells| cells.nodes);
         let mut args = vec![
             ("chosen", notation.ballot(self.chosen.ballot).into()),
             ("value", value(self.chosen)),

@@ -136,8 +136,7 @@ impl Cells<'_> {
             note: held
                 .ballot
                 .filter(|_| state != CellState::Executed)
-                .map(|ballot| self.ballot_note(ballot))
-                .unwrap_or_default(),
+                .map_or_default(|ballot| self.ballot_note(ballot)),
             votes: None,
             step: Some(step_that_made(self.history, |world| {
                 self.shown_entry(world, node, slot).as_ref() == Some(&held)
@@ -267,7 +266,7 @@ impl Cells<'_> {
     }
 
     pub fn ballot_note(&self, ballot: Ballot) -> String {
-        self.ballot(ballot).map(|_| self.view.notation().ballot(ballot)).unwrap_or_default()
+        self.ballot(ballot).map_or_default(|_| self.view.notation().ballot(ballot))
     }
 
     pub fn pill(&self, command: &Value) -> ValuePill {

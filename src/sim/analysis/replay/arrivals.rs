@@ -187,8 +187,7 @@ impl Replayer<'_> {
 
     /// Without a cut or a crash of the original, the messages that were lost to it arrive at once, and are answered.
     pub(super) fn deliver_spared(&mut self, original: &Step) {
-        let sent =
-            self.replay.history.current().step.as_ref().map(|step| step.sent.clone()).unwrap_or_default();
+        let sent = self.replay.history.current().step.as_ref().map_or_default(|step| step.sent.clone());
         if matches!(original.event, Event::Deliver(_)) && original.place().is_none() {
             return self.deliver_new_answers(&sent);
         }

@@ -132,7 +132,7 @@ impl Replayer<'_> {
         self.conditions.omitted.iter().any(|omitted| {
             let Event::Act(own_node, own_act) = &omitted.event else { return false };
             let sends_same = || {
-                let sent = self.world().step(event).map(|(_, step)| step.sent).unwrap_or_default();
+                let sent = self.world().step(event).map_or_default(|(_, step)| step.sent);
                 sent.iter().any(|packet| packet.message == omitted.sent[0].message)
             };
             self.counterparts.node(*own_node) == Some(*node)

@@ -43,7 +43,7 @@ pub fn GridView(GridProps { run, format, slot }: &GridProps) -> Html {
         selected: selected.and_then(|(of, ballot)| (of == run).then_some(ballot)),
         first: page.and_then(|(at, first)| (at == (run, cursor)).then_some(first)),
         slot: *slot,
-        ..format.map(|fixed| fixed.window()).unwrap_or_default()
+        ..format.map_or_default(|fixed| fixed.window())
     };
     let grid = match format {
         Some(fixed) => fixed.table(&session.history, &view, window),

@@ -85,10 +85,10 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
                 { for session.compared().map(|(a, b)| pair(session, a, b)) }
             </div>
         },
-        TimeTab::Rules => scene::rule_sheet(&session.view()).as_ref().map(rules_page).unwrap_or_default(),
-        TimeTab::Spec => scene::spec_sheet(history, session.terms)
-            .map(|sheet| spec_page(dispatch, &sheet))
-            .unwrap_or_default(),
+        TimeTab::Rules => scene::rule_sheet(&session.view()).as_ref().map_or_default(rules_page),
+        TimeTab::Spec => {
+            scene::spec_sheet(history, session.terms).map_or_default(|sheet| spec_page(dispatch, &sheet))
+        }
         TimeTab::Ladder => html! { <NeighbourRung session={Rc::new(session.clone())} time={*time} /> },
     }
 }

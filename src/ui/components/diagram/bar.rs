@@ -8,7 +8,7 @@ use yew::prelude::*;
 #[component]
 pub fn DiagramBar() -> Html {
     let Motion { actual, shown, .. } = use_context::<Motion>().expect("the page provides the motion");
-    let rules = shown.view().map(|view| unsafe_rules(view.setup())).unwrap_or_default();
+    let rules = shown.view().map_or_default(|view| unsafe_rules(view.setup()));
     let clock = shown.shown_time().and_then(|now| ClockProps::of(&actual, Some(Flow::paused(now))));
     html! {
         <div class="diagram-bar">

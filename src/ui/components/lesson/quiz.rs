@@ -110,7 +110,7 @@ fn paragraphs(feedback: Feedback, consequence: Html, explanation: Html) -> Vec<(
 /// Renders a prediction question. The feedback on a wrong answer explains what would have had to be different.
 pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met, bars: Vec<Bar>) -> Html {
     let asked = &guess.prediction;
-    let missed = guess.mistake().map(|choice| asked.answers[choice].missed.as_str()).unwrap_or_default();
+    let missed = guess.mistake().map_or_default(|choice| asked.answers[choice].missed.as_str());
     let why = || {
         let watch = guess.consequence.as_ref().filter(|_| !missed.is_empty()).map(|address| {
             html! { <>{ " " }<a href={address.clone()}>{ localized("quiz-watch") }</a></> }
@@ -152,11 +152,11 @@ fn card(card: Card) -> Html {
             <p class="quiz-question">{ card.text }</p>
             for (index, (text, onclick)) in card.answers.into_iter().enumerate() {
                 <button type="button" aria-disabled={is_closed.then_some("true")} aria-pressed={(given == Some(index)).then_some("true")}
-                    data-answer={mark(index)} onclick={Some(onclick).filter(|_| !is_closed)}>
+                    data-answer={mark(index)} onclick={(!is_closed).then_some(onclick)}>
                     { leaf("kbd", "", index + 1) }
                     { leaf("span", "", text) }
                     { for card.bars.get(index).copied().map(bar) }
-                    { mark(index).map(mark_icon).unwrap_or_default() }
+                    { mark(index).map_or_default(mark_icon) }
                 </button>
             }
             for (introduction, text) in card.why.into_iter().filter(|_| is_told) {

@@ -74,7 +74,7 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
                 if let Err(message) = &built {
                     <p class="error">{ message }{ " " }{ localized("cluster-not-applied") }</p>
                 }
-                for message in built.as_ref().map(warnings_of).unwrap_or_default() {
+                for message in built.as_ref().map_or_default(warnings_of) {
                     <p class="warning">{ message }</p>
                 }
             </div>

@@ -155,5 +155,5 @@ struct JoinCodeProps {
 /// A component, so that the code is encoded once and not with every count.
 #[component]
 fn JoinCode(JoinCodeProps { link }: &JoinCodeProps) -> Html {
-    Qr::of(link).as_ref().map(qr_html).unwrap_or_default()
+    Qr::of(link).as_ref().map_or_default(qr_html)
 }

@@ -5,7 +5,7 @@ use crate::ui::platform::document::site_catalogue;
 use yew::prelude::*;
 
 pub fn diagnostics() -> Html {
-    let lines = site_catalogue().syllabus().map(|syllabus| &syllabus.diagnostics[..]).unwrap_or_default();
+    let lines = site_catalogue().syllabus().map_or_default(|syllabus| &syllabus.diagnostics[..]);
     html! {
         if !lines.is_empty() {
             <details class="diagnostics" open=true>

@@ -176,8 +176,7 @@ fn lessons(dispatch: &Dispatch, state: &AppState, query: &UseStateHandle<String>
         move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let onsubmit = found
         .first()
-        .map(|entry| send(dispatch, insert(entry)))
-        .unwrap_or_default()
+        .map_or_default(|entry| send(dispatch, insert(entry)))
         .reform(|event: SubmitEvent| event.prevent_default());
     let nothing_found = found.is_empty().then(|| say("search-nothing", &[("text", query.trim().into())]));
     html! {

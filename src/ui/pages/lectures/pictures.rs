@@ -14,7 +14,7 @@ use crate::ui::store::Dispatch;
 use yew::prelude::*;
 
 fn of_item(lecture: &PlayedLecture, item: usize) -> Vec<Mention> {
-    lecture.written(item).map(|written| mentions(&written.text)).unwrap_or_default()
+    lecture.written(item).map_or_default(|written| mentions(&written.text))
 }
 
 pub fn add_button(dispatch: &Dispatch) -> Html {

@@ -38,7 +38,7 @@ pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {
 /// Renders a task, or a question with a count of hands for each answer.
 fn card(dispatch: &Dispatch, state: &AppState, card: SlideCard) -> Html {
     let met = Met::all();
-    let bars = state.class().map(|class| class.bars()).unwrap_or_default();
+    let bars = state.class().map_or_default(|class| class.bars());
     // The bars already show the counts.
     let is_charted = !bars.is_empty();
     let (content, item, counts, columns) = match (card, &state.guess, state.page.shown_lesson()) {

@@ -78,8 +78,7 @@ fn head(
     let safety = state
         .view()
         .filter(|_| backdrop != Backdrop::Nothing && state.shows_cluster())
-        .map(|view| scene::safety(&view))
-        .unwrap_or_default();
+        .map_or_default(|view| scene::safety(&view));
     let knowledge = state.session().and_then(Session::knowledge);
     // The stage and the diagram name the unsafe rules themselves.
     let has_diagram = backdrop == Backdrop::Picture && state.presentation.has_diagram();

@@ -14,9 +14,7 @@ pub fn RaftProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
     let tables = use_memo(seed, |&seed| raft_problems(seed));
     let problem = |table: &TermTable| {
         let length = table.logs.iter().map(Vec::len).max().unwrap_or(0);
-        let row = |log: &Vec<u32>| {
-            (0..length).map(|at| log.get(at).map(u32::to_string).unwrap_or_default()).collect()
-        };
+        let row = |log: &Vec<u32>| (0..length).map(|at| log.get(at).map_or_default(u32::to_string)).collect();
         html! { <li>{ server_table(&table.logs.iter().map(row).collect::<Vec<_>>(), |index| index.to_string()) }</li> }
     };
     let solution = |table: &TermTable| {

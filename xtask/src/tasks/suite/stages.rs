@@ -148,7 +148,8 @@ fn format(suite: &mut Suite) -> Result<()> {
 
 fn lint_javascript(suite: &mut Suite) -> Result<()> {
     let (npm, folder) = (system::NPM.require()?, suite.workspace.root.join("tests/javascript"));
-    run(Command::new(&npm).current_dir(&folder).args(["ci", "--no-audit", "--no-fund", "--ignore-scripts"]))?;
+    let install = ["ci", "--engine-strict", "--no-audit", "--no-fund", "--ignore-scripts"];
+    run(Command::new(&npm).current_dir(&folder).args(install))?;
     run(Command::new(&npm).current_dir(&folder).args(["run", "lint"]))
 }
 

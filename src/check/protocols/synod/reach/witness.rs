@@ -85,8 +85,7 @@ impl Player {
         planned: Option<&PlannedBallot>,
         promisers: &[usize],
     ) -> Option<()> {
-        let (quorum, voters) =
-            planned.map(|planned| (&planned.quorum[..], &planned.voters[..])).unwrap_or_default();
+        let (quorum, voters) = planned.map_or_default(|planned| (&planned.quorum[..], &planned.voters[..]));
         // A proposer needs some value to prepare, even if it never sends it.
         let value = planned
             .map(|planned| &planned.vote.value)

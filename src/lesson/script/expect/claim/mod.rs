@@ -193,7 +193,7 @@ fn possible_voters(world: &World, number: Number) -> NodeSet {
         config.switches.promises == Promises::Kept && !config.switches.promised.is_volatile()
     };
     let is_binding = matches!(&**world.setup(), Setup::Synod(config) if binds(config));
-    let voters = world.setup().quorums().map(|quorums| quorums.voters).unwrap_or_default();
+    let voters = world.setup().quorums().map_or_default(|quorums| quorums.voters);
     let unbound =
         voters.iter().filter(|&node| !is_binding || !world.node(node).promised().is_some_and(is_higher));
     cast.flat_map(|(_, nodes)| nodes.iter()).chain(unbound).collect()
