@@ -67,6 +67,7 @@ pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
 pub use page::{Page, Sandbox};
 pub use playback::branches::RunsAction;
+pub use playback::duel::DuelAnswer;
 pub use playback::goal::Goal;
 pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
 pub use playback::session::Session;

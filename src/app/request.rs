@@ -110,8 +110,8 @@ pub enum Playback {
     Redo,
     /// Set the scheduler.
     SetSchedule(Schedule),
-    /// Make the two proposers keep preempting each other.
-    KeepDuelling,
+    /// Keep up a duel, or end it.
+    Duel(crate::app::DuelAnswer),
 }
 
 /// A move along the current branch or lesson. It pauses playback.

@@ -4,7 +4,7 @@ use super::Palette;
 use crate::protocol::MessageKind;
 use crate::scene::diagram::{DiagramInk, Glow, Tone};
 use crate::scene::typesetting::Weight;
-use crate::scene::{CellState, Emphasis, Ink, Part};
+use crate::scene::{CellState, Emphasis, Ink, Part, PieceKind, Tint};
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -101,6 +101,18 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
             dash: if is_needed || is_filled { Vec::new() } else { vec![1.2, 1.8] },
             ..stroked(owner(slot), 1.5)
         },
+        Ink::Piece(kind, tint) => piece_paint(kind, tint_colour(tint)),
+        Ink::PieceText { kind, tint, font_size } => {
+            let is_on_value = matches!(tint, Tint::Value(_));
+            let colour = match kind {
+                PieceKind::Ghost | PieceKind::Abandoned => "muted",
+                _ if is_on_value => "value-ink",
+                _ => tint_colour(tint),
+            };
+            prose(colour, font_size.into(), kind != PieceKind::Caption)
+        }
+        Ink::Star => filled("value-ink"),
+        Ink::Ribbon(tint) => Paint { opacity: 0.5, ..filled(tint_colour(tint)) },
         Ink::Wire => stroked("line", 1.5),
         Ink::WireCut => Paint { dash: vec![3.0, 7.0], ..stroked("warn", 1.5) },
         Ink::Diagram(ink) => diagram_paint(ink),
@@ -120,6 +132,29 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
         Ink::Curve(index) => Paint { dash: CURVE_DASHES[index % 4].to_vec(), ..stroked(owner(index), 2.5) },
         Ink::CurveText(index) => prose(owner(index), 15.0, true),
         Ink::AxisText => prose("muted", 14.0, false),
+    }
+}
+
+fn tint_colour(tint: Tint) -> &'static str {
+    match tint {
+        Tint::Neutral => "muted",
+        Tint::Owner(slot) => owner(slot),
+        Tint::Value(slot) => value(slot),
+        Tint::Chosen => "ok",
+        Tint::Fault => "bad",
+    }
+}
+
+fn piece_paint(kind: PieceKind, colour: &'static str) -> Paint {
+    match kind {
+        PieceKind::Closed => filled("hair"),
+        PieceKind::Promise => Paint { opacity: 0.14, ..filled(colour) },
+        PieceKind::Bar | PieceKind::Vote | PieceKind::Proposal | PieceKind::Report => filled(colour),
+        PieceKind::Ghost | PieceKind::Abandoned => Paint { dash: vec![2.5, 2.0], ..framed(colour, 1.8) },
+        PieceKind::Learned | PieceKind::Winner => Paint { fill: Some(colour), ..stroked("ink", 2.0) },
+        PieceKind::EmptySeat => Paint { dash: vec![3.0, 2.5], ..stroked(colour, 1.0) },
+        PieceKind::PromiseSeat | PieceKind::VoteSeat => framed(colour, 1.5),
+        PieceKind::Outline | PieceKind::Caption | PieceKind::Note => stroked(colour, 2.2),
     }
 }
 

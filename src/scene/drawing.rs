@@ -3,7 +3,7 @@
 //! The page styles them with CSS and the exporters with a style table, so every output shows the same content.
 
 use super::stage::place::{Point, Rect};
-use super::{CellState, Emphasis, Size};
+use super::{CellState, Emphasis, PieceKind, Size, Tint};
 use crate::protocol::MessageKind;
 
 /// A drawing, in CSS pixels.
@@ -117,6 +117,14 @@ pub enum Ink {
         /// Whether the reply is needed for a quorum.
         is_needed: bool,
     },
+    /// A piece of the stage.
+    Piece(PieceKind, Tint),
+    /// The text on a piece.
+    PieceText { kind: PieceKind, tint: Tint, font_size: u8 },
+    /// The mark of the report that wins.
+    Star,
+    /// The way of an adopted value.
+    Ribbon(Tint),
     /// Secondary text.
     Quiet,
     /// A link.

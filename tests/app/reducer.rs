@@ -309,7 +309,7 @@ fn exploring_keeps_past_steps_and_drops_the_script() {
 #[test]
 fn duel_can_be_continued_from_its_lesson() {
     let mut state = opened("#/lesson/duel/4");
-    state.handle(Playback::KeepDuelling);
+    state.handle(Playback::Duel(paxoscope::app::DuelAnswer::KeepDuelling));
     assert!(state.session().expect("a run").is_playing);
     (0..300).for_each(|_| state.handle(Playback::Tick));
     let world = state.session().expect("a run").history.world();
@@ -353,5 +353,44 @@ fn actions_on_a_node_of_another_run_are_ignored() {
         let session = state.session().expect("a run");
         assert_eq!((session.selection, session.knower, steps(&state)), (None, None, 0));
         assert!(session.lanes.all(session.history.world().setup()).iter().all(|(_, is_shown)| *is_shown));
+    }
+}
+
+#[test]
+fn next_keeps_up_the_guided_duel_and_each_answer_ends_it_in_its_own_way() {
+    use paxoscope::app::DuelAnswer;
+    use paxoscope::protocol::Phase;
+    let answers =
+        [(DuelAnswer::BackOff, "y", Phase::Chosen), (DuelAnswer::OneRetries, "x", Phase::Accepting)];
+    for (answer, value, rival_phase) in answers {
+        let mut state = crate::common::student::at("#/");
+        state.handle(Simulation::GuidedDuel);
+        assert!(!state.is_duelling());
+        let ballot =
+            |state: &AppState| state.view().expect("a run").world.node(NodeId(1)).last_ballot(NodeId(1));
+        for _ in 0..100 {
+            if ballot(&state).is_none_or(|ballot| ballot.round < 4) {
+                state.handle(Playback::Step);
+            }
+        }
+        assert!(state.is_duelling() && ballot(&state).is_some_and(|ballot| ballot.round == 4));
+        state.handle(Playback::Duel(answer));
+        for _ in 0..100 {
+            if state.session().is_some_and(|session| session.is_playing) {
+                state.handle(Playback::Tick);
+            }
+        }
+        let world = state.view().expect("a run").world;
+        assert_eq!(
+            world.ledger().chosen_value().map(paxoscope::protocol::Value::as_str),
+            Some(value),
+            "{answer:?}"
+        );
+        assert_eq!(
+            [0, 1].map(|node| world.node(NodeId(node)).phase()),
+            [Phase::Chosen, rival_phase],
+            "{answer:?}"
+        );
+        assert!(!state.is_duelling());
     }
 }

@@ -3,7 +3,9 @@
 use crate::common::lessons::{for_every_step, played};
 use crate::common::stage::{DUEL, LAPTOP, after, layout};
 use paxoscope::protocol::{Act, MessageKind, NodeId};
-use paxoscope::scene::{Medium, NodeLayout, Severity, Size, StageLayout, StepGroup, View, card_offers};
+use paxoscope::scene::{
+    Medium, NodeLayout, PieceKind, Severity, Size, StageLayout, StepGroup, View, card_offers,
+};
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
 
@@ -12,14 +14,20 @@ const SPLIT: &str = "A prepares 1; deliver prepare A -> X, Y; deliver promise X,
     B prepares 2; deliver prepare B -> Y, Z; deliver promise Y, Z -> B; B sends accept; deliver accept B -> Y; \
     A prepares 3; deliver prepare 3 A -> X, Y, Z";
 
-/// Formats a card's reports, with a star on the winners.
+fn texts(node: &NodeLayout, kinds: &[PieceKind]) -> Vec<String> {
+    let pieces = node.pieces.iter().filter(|piece| kinds.contains(&piece.kind));
+    pieces
+        .map(|piece| format!("{}{}", piece.text, if piece.kind == PieceKind::Winner { " *" } else { "" }))
+        .collect()
+}
+
+/// Formats a proposer's reports, with a star on the winner.
 fn reports(node: &NodeLayout) -> Vec<String> {
-    let text = |report: &paxoscope::scene::ReportLine| {
-        let value = report.line.value.as_ref().map_or("", |value| &value.text);
-        let words = [&*report.line.label, &report.line.text, value, if report.wins { "*" } else { "" }];
-        words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-    };
-    node.reports.iter().map(text).collect()
+    texts(node, &[PieceKind::Report, PieceKind::Winner])
+}
+
+fn seats(node: &NodeLayout) -> Vec<String> {
+    texts(node, &[PieceKind::PromiseSeat, PieceKind::EmptySeat])
 }
 
 fn buttons(history: &History, node: u8) -> Vec<String> {
@@ -30,29 +38,30 @@ fn buttons(history: &History, node: u8) -> Vec<String> {
 }
 
 #[test]
-fn proposer_shows_its_highest_report_and_whether_it_wins() {
+fn proposer_shows_its_reports_and_which_one_wins() {
     let first = after(DUEL, &format!("{SPLIT}; deliver promise X -> A"));
-    assert_eq!(reports(&first.nodes[0]), ["X voted (1, foo)"], "no report wins before there is a quorum");
-    assert_eq!(first.nodes[0].card.lines[1].text, "1/2");
+    assert_eq!(reports(&first.nodes[0]), ["(1, foo)"], "no report wins before there is a quorum");
+    assert_eq!(seats(&first.nodes[0]), ["X", ""]);
     let script = format!("{SPLIT}; deliver promise X, Z, Y -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y voted (2, bar) *"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["(1, foo)", "(2, bar) *"]);
     assert_eq!(buttons(&played(DUEL, &script), 0), ["Propose bar"]);
 }
 
 #[test]
-fn equal_reports_share_a_line() {
+fn only_one_of_equal_reports_has_the_star() {
     let script = format!(
         "{SPLIT}; deliver accept B -> Z; A prepares 5; deliver prepare 5 A -> Y, Z; deliver promise Y, Z -> A"
     );
     let script = script.replace("deliver prepare 3 A -> X, Y, Z; ", "");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["Y, Z voted (2, bar) *"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["(2, bar) *", "(2, bar)"]);
 }
 
 #[test]
 fn winner_follows_the_adoption_rule_in_force() {
-    for (rule, expected, button) in
-        [("first", ["X voted (1, foo) *"], "Propose foo"), ("own", ["Y voted (2, bar)"], "Propose foo")]
-    {
+    for (rule, expected, button) in [
+        ("first", ["(1, foo) *", "(2, bar)"], "Propose foo"),
+        ("own", ["(1, foo)", "(2, bar)"], "Propose foo"),
+    ] {
         let (settings, script) =
             (format!("{DUEL}\nadoption: {rule}"), format!("{SPLIT}; deliver promise X, Y -> A"));
         assert_eq!(reports(&after(&settings, &script).nodes[0]), expected);
@@ -64,7 +73,7 @@ fn winner_follows_the_adoption_rule_in_force() {
 fn reports_exclude_duplicates_and_earlier_ballots() {
     let script =
         format!("{SPLIT}; duplicate promise X -> A; deliver promise X -> A; deliver copy promise X -> A");
-    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["X voted (1, foo)"]);
+    assert_eq!(reports(&after(DUEL, &script).nodes[0]), ["(1, foo)"]);
     assert_eq!(reports(&after(DUEL, &format!("{script}; A prepares 5")).nodes[0]), Vec::<String>::new());
 }
 
@@ -73,28 +82,24 @@ fn open_question_does_not_pick_the_highest_of_two_reports() {
     let history = played(DUEL, &format!("{SPLIT}; deliver promise X, Y -> A"));
     let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
     let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
-    assert_eq!(reports(&stage.nodes[0]), [""; 0]);
+    assert_eq!(reports(&stage.nodes[0]), ["(1, foo)", "(2, bar)"]);
+    assert_eq!(texts(&stage.nodes[0], &[PieceKind::Proposal, PieceKind::Abandoned]), ["foo"]);
+    assert!(stage.ribbons.is_empty() && stage.remarks.is_empty());
     assert_eq!(card_offers(&view, NodeId(0)), []);
 }
 
 #[test]
 fn open_question_hides_how_many_replies_are_needed() {
-    for (senders, count) in [("X", "1"), ("X, Y", "2")] {
+    for senders in ["X", "X, Y"] {
         let history =
             played(DUEL, &format!("A prepares 1; deliver every prepare; deliver promise {senders} -> A"));
         let view = View { is_secret: true, ..View::of(&history, Terms::Standard) };
         let stage = StageLayout::new(&view, &StepGroup::last(&history), LAPTOP, Medium::Screen);
-        let card = format!("{:?}", stage.nodes[0]);
-        assert!(
-            card.contains(&format!("label: \"promises\", text: \"{count}\""))
-                && !card.contains("need: 2")
-                && !card.contains("/2"),
-            "{card}"
-        );
+        assert_eq!(seats(&stage.nodes[0]).join(", "), senders);
     }
 }
 
-/// Compares the card with what the simulator then does, in every protocol that has reports.
+/// Compares the card with what the simulator then does, in every protocol that has a log and reports.
 #[test]
 fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
     let mut protocols = std::collections::BTreeSet::new();
@@ -139,7 +144,7 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
             }
         }
     });
-    assert!(protocols.len() >= 3, "{protocols:?}");
+    assert!(protocols.len() >= 2, "{protocols:?}");
 }
 
 #[test]

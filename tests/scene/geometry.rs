@@ -89,6 +89,6 @@ fn partition_has_a_region_per_side_and_a_cut_link_has_none() {
     assert_eq!(regions("cut A - X"), []);
     let sides = regions("partition A X | B Y Z");
     assert_eq!(sides[0].nodes, [NodeId(0), NodeId(2)]);
-    assert_eq!((sides.len(), sides[1].cells.len()), (2, 3));
-    assert!(!sides[1].borders.is_empty());
+    assert_eq!((sides.len(), sides[1].nodes.len()), (2, 3));
+    assert_ne!(sides[1].borders, []);
 }

@@ -1,11 +1,13 @@
 //! View models.
 
+mod ballots;
 mod cards;
 mod causes;
 mod marks;
 pub mod diagram;
 mod exhibits;
 mod figures;
+mod gestures;
 mod knowledge;
 mod ladder;
 mod motion;

@@ -3,8 +3,10 @@
 use crate::common::lessons::{for_every_step, played};
 use crate::common::stage::{DUEL, LAPTOP, after, layout};
 use paxoscope::protocol::NodeId;
-use paxoscope::scene::PhaseKind::{Arrive, Reply, Travel};
-use paxoscope::scene::{Effect, PhaseKind, Point, StepGroup, TokenState, Transition, View, summary};
+use paxoscope::scene::PhaseKind::{Adopt, Arrive, Reply, Travel};
+use paxoscope::scene::{
+    Cue, Effect, PhaseKind, PieceKind, Point, StepGroup, TokenState, Transition, View, summary,
+};
 use paxoscope::sim::{History, MsgId};
 use paxoscope::text::Terms;
 
@@ -59,6 +61,7 @@ fn every_message_leaves_before_it_travels_and_travels_before_its_effect() {
                     phase.start == shown && !phase.messages.iter().any(in_flight),
                     "{slug}: {phase:?}"
                 ),
+                Adopt => assert!(phase.messages.is_empty(), "{slug}: {phase:?}"),
                 Reply => sent.extend(&phase.messages),
             }
             assert!(
@@ -77,14 +80,15 @@ fn every_message_leaves_before_it_travels_and_travels_before_its_effect() {
 fn cards_keep_their_state_while_the_round_travels() {
     let (before, next) = (after(DUEL, "A prepares 1"), layout(&played(DUEL, PREPARED), 1, LAPTOP));
     let stage = before.travelling(&next, &[MsgId(0), MsgId(1), MsgId(2)]);
-    let promised = |stage: &paxoscope::scene::StageLayout| -> Vec<(String, bool)> {
-        stage.nodes[2..5]
-            .iter()
-            .map(|it| (it.card.lines[0].text.clone(), it.card.lines[0].is_changed))
+    let promised = |stage: &paxoscope::scene::StageLayout| -> Vec<(String, Cue)> {
+        let pieces = stage.nodes.iter().flat_map(|node| &node.pieces);
+        pieces
+            .filter(|piece| piece.kind == PieceKind::Promise)
+            .map(|piece| (piece.text.clone(), piece.cue))
             .collect()
     };
-    assert_eq!(promised(&stage), vec![("none".to_owned(), false); 3]);
-    assert_eq!(promised(&next), vec![("1".to_owned(), true); 3]);
+    assert_eq!(promised(&stage), []);
+    assert_eq!(promised(&next), vec![("1".to_owned(), Cue::Appear); 3]);
     assert_eq!(stage.tokens.len(), 3, "no reply exists yet");
     for (token, waiting) in stage.tokens.iter().zip(&before.tokens) {
         assert_eq!(token.start, Some(waiting.at));
@@ -112,16 +116,65 @@ fn duplicate_splits_from_its_original() {
 }
 
 #[test]
-fn faults_timeouts_and_choices_each_have_an_effect() {
+fn faults_and_timeouts_each_have_an_effect() {
     let effects = |script: &str| -> Vec<(NodeId, Effect)> {
         after(DUEL, script).nodes.iter().filter_map(|it| Some((it.card.node, it.effect?))).collect()
     };
     assert_eq!(effects("crash X"), [(NodeId(2), Effect::Crash)]);
     assert_eq!(effects("crash X; restart X"), [(NodeId(2), Effect::Restart)]);
     assert_eq!(effects("A prepares 1; fire retry A"), [(NodeId(0), Effect::Timeout)]);
-    let chosen = format!("{PROMISED}; A sends accept; deliver accept A -> X, Z");
-    assert_eq!(effects(&chosen), [(NodeId(2), Effect::Quorum(0)), (NodeId(4), Effect::Quorum(0))]);
-    assert_eq!(effects(&format!("{chosen}; deliver accept A -> Y")), []);
+}
+
+#[test]
+fn status_follows_the_state_and_the_adopted_value() {
+    let script = format!(
+        "{PROMISED}; A sends accept; deliver accept A -> X; B prepares 2; deliver prepare B -> X, Y; deliver promise X, Y -> B"
+    );
+    let history = played(DUEL, &script);
+    let last = history.position();
+    let transition = Transition::of(&StepGroup::last(&history));
+    let phases: Vec<_> =
+        transition.phases.iter().map(|phase| (phase.kind, phase.shown(), phase.told())).collect();
+    assert_eq!(phases, [(Travel, last - 1, last - 1), (Arrive, last, last - 1), (Adopt, last, last - 1)]);
+
+    let stage = after(DUEL, &script);
+    let piece = |node: usize, kind| {
+        stage.nodes[node].pieces.iter().find(|piece| piece.kind == kind).expect("a piece")
+    };
+    let adopted = piece(1, PieceKind::Proposal);
+    let Cue::Travel(from) = adopted.cue else { panic!("{adopted:?}") };
+    assert_eq!(adopted.text, "foo");
+    assert!(distance(from, piece(2, PieceKind::Vote).rect.centre()) < 1.0);
+    assert_eq!(
+        (&*piece(1, PieceKind::Abandoned).text, piece(1, PieceKind::Abandoned).cue),
+        ("bar", Cue::Yield)
+    );
+}
+
+#[test]
+fn refused_message_bounces_off_the_bar_and_stays() {
+    let stage = after(DUEL, "A prepares 1; B prepares 2; deliver prepare B -> X; deliver prepare A -> X");
+    let token = stage.tokens.iter().find(|token| token.state == TokenState::Refused).expect("a token");
+    let bar = stage.nodes[2].pieces.iter().find(|piece| piece.kind == PieceKind::Bar).expect("a bar");
+    let landing = token.landing.expect("a landing");
+    assert_eq!(bar.cue, Cue::Block);
+    assert!((landing.x + token.rect(stage.unit).width / 2.0 - bar.rect.x).abs() < 1.0);
+    assert!(token.at.x < landing.x);
+}
+
+#[test]
+fn crash_drops_only_what_is_not_on_disk() {
+    let fallen = |settings: &str, node: &str| -> Vec<PieceKind> {
+        let stage = after(settings, &format!("{PROMISED}; crash {node}"));
+        let pieces = stage.nodes.iter().flat_map(|node| &node.pieces);
+        pieces
+            .filter(|piece| piece.cue == Cue::Fall && piece.kind != PieceKind::Caption)
+            .map(|piece| piece.kind)
+            .collect()
+    };
+    assert_eq!(fallen(DUEL, "A"), [PieceKind::PromiseSeat; 3]);
+    assert_eq!(fallen(DUEL, "X"), []);
+    assert!(fallen(&format!("{DUEL}\nkeep-promise: no"), "X").contains(&PieceKind::Bar));
 }
 
 fn told(history: &History, start: usize) -> String {

@@ -22,22 +22,21 @@ fn value_keeps_its_colour_when_others_are_proposed() {
     assert_eq!((slot(&run, "zebra"), slot(&run, "ant"), slot(&run, "foo")), (2, 3, 0));
 }
 
-/// Returns the values on all cards at a lesson stop, on a stage of this width.
+/// Returns the votes in all rows at a lesson stop, on a stage of this width.
 fn values(route: &str, width: f32) -> Vec<String> {
     let mut state = AppState::new(Progress::default());
     state.handle(Navigation::Arrive(route.to_owned()));
     let cards = last(&state.session().expect(route).history, Size { width, height: 800.0 }).nodes;
-    let lines = cards.into_iter().flat_map(|placed| placed.card.lines);
-    lines.filter_map(|line| Some(line.value?.text)).collect()
+    let votes = cards.into_iter().flat_map(|placed| placed.pieces);
+    votes.filter(|piece| piece.kind == paxoscope::scene::PieceKind::Vote).map(|piece| piece.text).collect()
 }
 
 #[test]
-fn long_values_are_abbreviated_on_cards() {
-    let wide = values("#/lesson/converge/38", 1440.0);
-    assert_eq!(wide, [vec!["((2,S₁), W $20)"; 2], vec!["((4,S₅), D $10)"; 5]].concat());
-    assert_eq!(values("#/lesson/two-proposers/20", 1440.0), ["((8,A), foo)"; 2]);
-    let narrow = values("#/lesson/converge/38", 390.0);
-    assert_eq!(narrow[..3], ["W $20", "(2,S₁), W $20", "(4,S₅), D $10"]);
+fn long_values_are_abbreviated_on_discs() {
+    for width in [1440.0, 390.0] {
+        assert_eq!(values("#/lesson/converge/38", width), ["W $20", "D $10", "D $10", "D $10", "D $10"]);
+        assert_eq!(values("#/lesson/two-proposers/20", width), ["foo"]);
+    }
 }
 
 #[test]

@@ -10,7 +10,8 @@ use paxoscope::text::{Terms, set_language};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-const LARGE_CLUSTERS: [&str; 8] = [
+const LARGE_CLUSTERS: [&str; 9] = [
+    "acceptors=9&proposers=a:1,b:2,c:3,d:4,e:5",
     "acceptors=5&numbers=plain",
     "acceptors=7&proposers=x:1,y:2,z:3",
     "acceptors=9&learners=2&rejections=answered",
@@ -141,7 +142,7 @@ fn planted_layout_faults_are_found() {
     let plants: [fn(&mut StageLayout); 5] = [
         |stage| stage.tokens[0].at = stage.tokens[1].at,
         |stage| stage.tokens[0].at.y = 0.0,
-        |stage| stage.nodes[0].card.lines[0].label.clear(),
+        |stage| stage.nodes[0].pieces[1].text = "W".repeat(20),
         |stage| stage.nodes[0].card.name = "B".to_owned(),
         |stage| stage.nodes[0].rect.width /= 2.0,
     ];

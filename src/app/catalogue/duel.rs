@@ -1,5 +1,6 @@
 //! The duel on the home page. It runs on the simulator, one ballot per click.
 
+use crate::app::playback::duel::finish_ballots;
 use crate::app::sandbox::guided_duel::course_duel;
 use crate::protocol::Act;
 use crate::sim::{Event, History, Schedule};
@@ -19,11 +20,8 @@ pub(crate) fn preempt(mut history: History) -> History {
     history
 }
 
-/// Plays on without starting another ballot, so that the highest one succeeds.
+/// Lets the highest ballot succeed.
 pub(crate) fn back_off(mut history: History) -> History {
-    let continues = |event: &Event| matches!(event, Event::Deliver(_) | Event::Act(_, Act::SendAccept));
-    while let Some(event) = history.world().progress().into_iter().find(continues) {
-        history.act(&event).expect("the event is enabled");
-    }
+    finish_ballots(&mut history);
     history
 }

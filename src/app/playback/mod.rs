@@ -2,6 +2,7 @@
 
 pub(crate) mod advance;
 pub(crate) mod branches;
+pub(crate) mod duel;
 pub(crate) mod goal;
 mod pace;
 pub(crate) mod round_bar;

@@ -1,10 +1,13 @@
 //! Stepping, playing and jumping.
 
+use super::duel::{DuelAnswer, end_duel, rivals};
 use crate::app::course::Study;
 use crate::app::lecture::Lectures;
-use crate::app::{AppState, Jump, LessonPage, Page, Playback, Problem, Sandbox, Session};
+use crate::app::{AppState, Jump, LessonPage, Page, Playback, Sandbox, Session};
 use crate::scene::Target;
+use crate::scene::protocols::depiction;
 use crate::sim::{History, Schedule};
+use crate::text::say;
 
 impl AppState {
     pub(in crate::app) fn control_playback(&mut self, playback: Playback) {
@@ -37,7 +40,7 @@ impl AppState {
                 session.player = schedule;
                 session.history.leave_line();
             }),
-            Playback::KeepDuelling => self.keep_duelling(),
+            Playback::Duel(answer) => self.answer_duel(answer),
         }
     }
 
@@ -174,20 +177,46 @@ impl AppState {
         self.layout.is_menu_closed = true;
     }
 
-    /// Starts the duel. A lesson moves to the sandbox first, because the duel departs from its script.
-    fn keep_duelling(&mut self) {
+    /// Whether the stage offers the answers. A lesson has them only where it is about a duel, and a timed run has its own
+    /// setting for retries.
+    pub fn is_duelling(&self) -> bool {
+        let Some(world) = self.session().map(|session| session.history.world()) else { return false };
+        let is_about_duel = match self.page.shown_lesson() {
+            Some(page) => page.part().scenes.iter().any(|scene| scene == "R-duel") && self.task().is_none(),
+            None => self.active_challenge().is_none(),
+        };
+        let is_open = world.ledger().chosen.is_empty() && world.time().is_none() && !self.keeps_secret();
+        is_about_duel && is_open && depiction(world.setup()).has_phases() && rivals(world).len() > 1
+    }
+
+    /// A lesson moves to the sandbox first, because each answer departs from its script.
+    fn answer_duel(&mut self, answer: DuelAnswer) {
         let is_possible = |session: &Session| Schedule::Duel.next(session.history.world()).is_some();
-        if !self.session().is_some_and(is_possible) {
-            self.problem = Some(Problem::NoDuel);
+        let is_answerable = if answer == DuelAnswer::KeepDuelling {
+            self.session().is_some_and(is_possible)
+        } else {
+            self.is_duelling()
+        };
+        if !is_answerable {
+            self.problem = Some(crate::app::Problem::NoDuel);
             return;
         }
         self.explore();
-        self.page.with_session(|session| {
-            session.history.remember();
-            session.history.leave_line();
+        let Some(session) = self.session_mut() else { return };
+        session.history.remember();
+        session.history.leave_line();
+        if answer == DuelAnswer::KeepDuelling {
             session.player = Schedule::Duel;
             session.is_playing = true;
-        });
+            return;
+        }
+        session.player = Schedule::InOrder;
+        let start = session.history.cursor();
+        let (key, first) = end_duel(&mut session.history, answer);
+        let end = session.history.cursor();
+        let notice = say(key, &[("node", session.view().notation().node(first).into())]);
+        self.watch(start, end);
+        self.notice = Some(notice);
     }
 
     fn seek(&mut self, place: impl Fn(usize, usize) -> usize) {

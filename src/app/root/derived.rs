@@ -7,6 +7,7 @@ use crate::app::lesson::cache::Library;
 use crate::app::lesson::task::Mover;
 use crate::app::measurement::Measuring;
 use crate::app::playback::advance::Advance;
+use crate::app::sandbox::guided_duel::follow_guided_duel;
 use crate::app::{AppState, DialogKind, Jump, Page, Playback, Request, Simulation};
 
 /// What the derived state must know about the request.
@@ -71,6 +72,9 @@ impl AppState {
         self.update_prediction(gesture.is_step);
         self.record_progress();
         self.follow_tour();
+        if self.layout.is_duel_guided {
+            follow_guided_duel(&mut self.page);
+        }
         let solution = self.checker.follow(&self.page);
         self.perform(solution.filter(|_| !gesture.is_from_checker));
     }

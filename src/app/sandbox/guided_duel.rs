@@ -3,6 +3,7 @@
 use crate::app::{Context, Layout, Page, Route};
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup, Value};
+use crate::sim::Schedule;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
@@ -24,6 +25,19 @@ pub(crate) fn new_cluster() -> Setup {
 
 pub(crate) fn new_sandbox() -> Route {
     Route::Sandbox(new_cluster())
+}
+
+/// *Next* keeps up the guided duel for as long as there can be one.
+pub(in crate::app) fn follow_guided_duel(page: &mut Page) {
+    let Page::Sandbox(sandbox) = page else { return };
+    let session = &mut sandbox.session;
+    if session.player == Schedule::Duel && !session.is_playing {
+        let world = session.history.world();
+        let is_over = !world.ledger().chosen.is_empty() || Schedule::Duel.next(world).is_none();
+        if is_over || world.time().is_some() || **world.setup() != new_cluster() {
+            session.player = Schedule::InOrder;
+        }
+    }
 }
 
 /// The moves of the tour, in order.

@@ -14,8 +14,11 @@ pub(crate) use record::{Record, proposal_of, reports_of, value_of};
 
 use super::{Target, View};
 use crate::check::first_violation;
+use crate::protocol::{NodeId, Observation};
+use crate::scene::stage::fit::SHORT_LENGTH;
+use crate::scene::typesetting::ShortForms;
 use crate::sim::{History, MsgId, Packet, World};
-use crate::text::{Arg, Notation, Terms};
+use crate::text::{Arg, Notation, Terms, say};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -57,6 +60,28 @@ impl Why {
             _ => None,
         };
         step.filter(|&step| step > 0).map(Why::Step).or_else(|| Why::at_cursor(history))
+    }
+
+    /// The questions in a node's menu, with their labels: about its latest activity, and about the value that it has
+    /// proposed or voted for.
+    pub(crate) fn offered_at(history: &History, view: &View<'_>, node: NodeId) -> Vec<(String, Why)> {
+        let record = Record::new(history);
+        let now = history.position();
+        let activity = record.latest_at(node, now, |step| record.is_eventful(step)).filter(|&step| step > 0);
+        let value_in = |step: usize| {
+            history.report_at(step).observations.iter().find_map(|observation| match observation {
+                Observation::Accepted(proposal) => Some((None, &proposal.value)),
+                Observation::Issued(slot, proposal) => Some((*slot, &proposal.value)),
+                Observation::AcceptedIn(slot, proposal) => Some((Some(*slot), &proposal.value)),
+                _ => None,
+            })
+        };
+        let about_value = record.latest_at(node, now, |step| value_in(step).is_some()).and_then(|step| {
+            let (slot, value) = value_in(step)?;
+            let value = ShortForms::new(view).value(value.as_str(), SHORT_LENGTH);
+            Some((say("menu-why-value", &[("value", value.into())]), Why::Value { step, slot }))
+        });
+        activity.map(|step| (say("menu-why", &[]), Why::Step(step))).into_iter().chain(about_value).collect()
     }
 
     /// The question about the latest choice.

@@ -5,6 +5,7 @@
 pub(crate) mod flow;
 pub(crate) mod group;
 
+use crate::scene::protocols::synod::state::is_adoption;
 use crate::sim::{Event, MsgId, Step};
 use flow::Flow;
 use group::StepGroup;
@@ -15,9 +16,11 @@ use group::StepGroup;
 pub enum PhaseKind {
     /// Messages travel, or a timer runs out. No state has changed yet.
     Travel,
-    /// The cards, the table, the badge and the sentence change.
+    /// The nodes' state changes.
     Arrive,
-    /// The messages that the wave sent leave their senders.
+    /// A value travels from an acceptor's vote to the proposer that adopts it.
+    Adopt,
+    /// The messages that the wave sent leave their senders. The status and the caption follow.
     Reply,
 }
 
@@ -30,8 +33,10 @@ impl PhaseKind {
     /// The duration at normal speed, in milliseconds.
     pub fn duration_ms(self) -> u32 {
         match self {
-            PhaseKind::Travel | PhaseKind::Reply => 400,
-            PhaseKind::Arrive => 280,
+            PhaseKind::Travel => 520,
+            PhaseKind::Arrive => 300,
+            PhaseKind::Adopt => 800,
+            PhaseKind::Reply => 400,
         }
     }
 }
@@ -56,9 +61,14 @@ impl MotionPhase {
         self.flow.map_or(self.kind.duration_ms(), |flow| flow.ms)
     }
 
-    /// The position whose state the page shows during this phase.
+    /// The position whose state the stage shows during this phase.
     pub fn shown(&self) -> usize {
         if self.kind == PhaseKind::Travel { self.start } else { self.end }
+    }
+
+    /// The position that the status, the caption and the other views describe. They wait until the stage has changed.
+    pub fn told(&self) -> usize {
+        if self.kind == PhaseKind::Reply || self.flow.is_some() { self.end } else { self.start }
     }
 }
 
@@ -93,5 +103,7 @@ fn phases(wave: &StepGroup<'_>) -> Vec<MotionPhase> {
         |kind, messages| MotionPhase { kind, start: wave.start(), end: wave.end(), messages, flow: None };
     let travel = wave.steps().any(has_cause).then(|| phase(PhaseKind::Travel, consumed.clone()));
     let reply = (!sent.is_empty()).then(|| phase(PhaseKind::Reply, sent));
-    travel.into_iter().chain([phase(PhaseKind::Arrive, consumed)]).chain(reply).collect()
+    let adopt =
+        is_adoption(wave.before(), wave.world_at(wave.end())).then(|| phase(PhaseKind::Adopt, Vec::new()));
+    travel.into_iter().chain([phase(PhaseKind::Arrive, consumed)]).chain(adopt).chain(reply).collect()
 }

@@ -26,7 +26,14 @@ pub(crate) trait Depiction {
     fn card(&self, builder: &CardBuilder<'_>, role: Role) -> (String, Vec<Line>);
 
     /// Returns the content for which a role's cards keep room.
-    fn template(&self, samples: &Samples<'_>, role: Role) -> Template;
+    fn template(&self, _samples: &Samples<'_>, _role: Role) -> Template {
+        Template::default()
+    }
+
+    /// The settings of the single-decree Paxos that the nodes run. The stage then draws its ballots, and needs no template.
+    fn paxos(&self) -> Option<&crate::protocol::synod::Config> {
+        None
+    }
 
     /// Names a server's part in the cluster, for its card and the inspector. A plain follower has none.
     fn standing(&self, _world: &World, _node: NodeId) -> Option<String> {

@@ -4,6 +4,7 @@ use super::arrange::HEADER;
 use super::card::content;
 use super::fit::{Brevity, Fitter, LINE_HEIGHT, is_slot_entry};
 use super::frame::Frame;
+use super::piece::PieceKind;
 use super::{Column, NodeLayout, Point, Rect};
 use crate::protocol::{Role, saturating_u32};
 use crate::scene::typesetting::{Font, Placer};
@@ -28,7 +29,9 @@ pub(super) fn place_refusal(placer: &mut Placer, node: &mut NodeLayout, unit: f3
     let height = LINE_HEIGHT * unit;
     let spacing = SPACING * unit;
     let word = if refusal.severity == Severity::Refused { "refusal-refused" } else { "refusal-ignored" };
-    for text in [refusal.text.clone(), say(word, &[])] {
+    let bar = node.pieces.iter().find(|piece| piece.kind == PieceKind::Bar).map(|bar| bar.rect.centre().x);
+    let whole = bar.map(|_| format!("{}: {}", say(word, &[]), refusal.text));
+    for text in whole.into_iter().chain([refusal.text.clone(), say(word, &[])]) {
         let width = (Font::STAGE_BOLD.width(&text) + TAG_PADDING) * unit;
         let above = card.y - height + spacing;
         let below = card.bottom() - spacing;
@@ -41,7 +44,9 @@ pub(super) fn place_refusal(placer: &mut Placer, node: &mut NodeLayout, unit: f3
             (card.x, above),
             (card.x, below),
         ];
-        let spots = corners.map(|(x, y)| placer.framed(Rect { x, y, width, height }));
+        let at_bar = bar.into_iter().flat_map(|x| [below, above].map(|y| (x - width / 2.0, y)));
+        let spots: Vec<Rect> =
+            at_bar.chain(corners).map(|(x, y)| placer.framed(Rect { x, y, width, height })).collect();
         let fits_head = width <= node.head_room * unit;
         let rect = if fits_head && !placer.is_free(spots[0]) {
             node.head_room = 0.0;

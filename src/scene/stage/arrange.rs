@@ -1,10 +1,11 @@
-//! Places the cards in a column per role, or in a ring if all nodes are peers. It picks the largest font size at which
-//! no cards overlap. Lengths in constants are pixels at unit 1.
+//! Places the cards in a column per role, or in a stack or ring if all nodes are peers. It picks the largest font size at
+//! which no cards overlap. Lengths in constants are pixels at unit 1.
 
+use super::ballots::audience::NOTE_HEIGHT;
 use super::card_size::{CardSize, card_size};
-use super::frame::Frame;
+use super::frame::{Frame, Topology};
 use super::style::{PHONE_WIDTH, Style, styles};
-use super::tray::Trays;
+use super::tray::{SIDE_WIDTH, TrayPlace, Trays};
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::protocols::depiction;
 use crate::scene::typesetting::count;
@@ -23,6 +24,15 @@ const LOOP: f32 = 26.0;
 /// The width of a short label, such as "accept (1, x)".
 const LABEL_WIDTH: f32 = 110.0;
 const FLAT_HEIGHT: f32 = 26.0;
+/// The width by which rows grow if the stage has room to spare, and the most space between them.
+const ROW_GROWTH_MAX: f32 = 140.0;
+const BETWEEN_ROWS_MAX: f32 = 36.0;
+/// The width of the gaps that messages keep before rows grow.
+const WIDE_GAP: f32 = 150.0;
+/// The room to the right of the rows for a note, such as "in both quorums".
+const ASIDE: f32 = 110.0;
+/// The width of the gutter for a stack's messages.
+const GUTTER: std::ops::RangeInclusive<f32> = 84.0..=260.0;
 
 /// The place where the stage is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +62,9 @@ struct Group {
     role: Role,
     nodes: Vec<NodeId>,
     size: CardSize,
+    /// Whether the cards are rows with a column for each ballot.
+    has_rows: bool,
+    tray_place: TrayPlace,
 }
 
 impl Group {
@@ -65,8 +78,8 @@ impl Group {
 
     /// Returns a card's height plus the space below it.
     fn pitch(&self, style: Style) -> f32 {
-        let tray = style.trays.height(self.role, style.unit);
-        let has_full_tray = tray > 0.0 && style.trays != Trays::Short;
+        let tray = style.trays.height(self.role, style.unit, self.tray_place);
+        let has_full_tray = tray > 0.0 && style.trays != Trays::Short && !self.has_rows;
         self.card(style).height + tray + style.unit * if has_full_tray { AFTER_TRAY } else { BETWEEN_CARDS }
     }
 }
@@ -83,22 +96,26 @@ pub(crate) struct Room {
 
 /// Returns the space on a stage of this size.
 pub(crate) fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
-    let Style { unit, gap, trays, .. } = Arrangement::best(view.setup(), &groups(view), size, medium).style;
+    let Style { unit, gap, trays, .. } =
+        Arrangement::best(view.setup(), &groups(view, size), size, medium).style;
     Room { font_size: 13.0 * unit, gap, has_short_trays: trays == Trays::Short }
 }
 
-fn groups(view: &View<'_>) -> Vec<Group> {
+fn groups(view: &View<'_>, stage: Size) -> Vec<Group> {
     let group = |role| {
         let nodes: Vec<NodeId> = view.shown().filter(|&node| view.setup().role(node) == role).collect();
-        Group { role, size: card_size(view, role, &nodes), nodes }
+        let has_rows =
+            matches!(role, Role::Acceptor | Role::Server) && depiction(view.setup()).paxos().is_some();
+        let tray_place = TrayPlace::of(has_rows && role == Role::Server, stage);
+        Group { role, size: card_size(view, role, &nodes), nodes, has_rows, tray_place }
     };
     view.setup().cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect()
 }
 
 impl Frame {
     pub(crate) fn new(view: &View<'_>, size: Size, medium: Medium) -> Self {
-        let groups = groups(view);
-        let Arrangement { style, rects, columns, is_ring, .. } =
+        let groups = groups(view, size);
+        let Arrangement { style, rects, columns, topology, .. } =
             Arrangement::best(view.setup(), &groups, size, medium);
         Frame {
             size,
@@ -107,8 +124,14 @@ impl Frame {
             unit: style.unit,
             trays: style.trays,
             is_narrow: style.is_narrow,
-            is_flat: style.is_dense && groups.iter().any(|group| group.role == Role::Acceptor),
-            is_ring,
+            is_flat: style.is_dense
+                && groups.iter().any(|group| group.role == Role::Acceptor && !group.has_rows),
+            topology,
+            rows: groups
+                .iter()
+                .filter(|group| group.has_rows)
+                .flat_map(|group| group.nodes.clone())
+                .collect(),
             columns: columns
                 .into_iter()
                 .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
@@ -123,7 +146,9 @@ struct Arrangement {
     style: Style,
     rects: Vec<Rect>,
     columns: Vec<(Role, f32)>,
-    is_ring: bool,
+    topology: Topology,
+    /// The width that each row gains beyond the least.
+    row_growth: f32,
     fits: bool,
 }
 
@@ -136,11 +161,20 @@ impl Arrangement {
 
     fn new(setup: &Setup, groups: &[Group], size: Size, style: Style) -> Self {
         let rects = vec![Rect { x: 0.0, y: 0.0, width: 0.0, height: 0.0 }; setup.size()];
-        let mut this = Arrangement { style, rects, columns: Vec::new(), is_ring: false, fits: true };
+        let mut this = Arrangement {
+            style,
+            rects,
+            columns: Vec::new(),
+            topology: Topology::Columns,
+            row_growth: 0.0,
+            fits: true,
+        };
         let margin = MARGIN * style.unit;
         let area =
             Rect { x: margin, y: HEADER, width: size.width - 2.0 * margin, height: size.height - HEADER };
         match groups {
+            [servers] if servers.has_rows && servers.role == Role::Server => this.stack(servers, area),
+            [only] if depiction(setup).paxos().is_some() => this.columns(std::slice::from_ref(only), area),
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
                 let top = style.unit * if has_loops { LOOP } else { TAG };
@@ -181,20 +215,54 @@ impl Arrangement {
         };
         let weights: f32 = groups.iter().skip(1).map(weight).sum();
         let free = area.width - groups.iter().map(|group| group.card(style).width).sum::<f32>();
-        self.fits &= free >= count(groups.len().saturating_sub(1)) * style.gap * style.unit;
-        let gap = (0.94 * free / weights).min(260.0 * style.unit);
+        let gaps = count(groups.len().saturating_sub(1));
+        self.fits &= free >= gaps * style.gap * style.unit;
+        let spare = (free - gaps * WIDE_GAP * style.unit).max(0.0);
+        let is_last = groups.last().is_some_and(|group| group.has_rows) && !style.is_narrow;
+        let aside = if is_last { (spare / 2.0).min(ASIDE * style.unit) } else { 0.0 };
+        if groups.iter().any(|group| group.has_rows) {
+            self.grow_rows(0.6 * (spare - aside));
+        }
+        let free = free - self.row_growth - aside;
+        let gap = (0.94 * free / weights.max(1.0)).min(260.0 * style.unit);
         let mut x = area.x + (free - gap * weights) / 2.0;
         for (index, group) in groups.iter().enumerate() {
             self.column(group, Rect { x, ..area });
-            x += group.card(style).width + gap * groups.get(index + 1).map_or(0.0, weight);
+            x += self.width(group) + gap * groups.get(index + 1).map_or(0.0, weight);
         }
+    }
+
+    fn grow_rows(&mut self, spare: f32) {
+        self.row_growth = spare.clamp(0.0, ROW_GROWTH_MAX * self.style.unit);
+    }
+
+    fn width(&self, group: &Group) -> f32 {
+        group.card(self.style).width + if group.has_rows { self.row_growth } else { 0.0 }
+    }
+
+    /// Places rows below each other, between the gutter for their messages and their buttons.
+    fn stack(&mut self, group: &Group, area: Rect) {
+        let Style { unit, gap, trays, .. } = self.style;
+        let has_side_tray = group.tray_place == TrayPlace::Beside && trays != Trays::None;
+        let free =
+            area.width - group.card(self.style).width - if has_side_tray { SIDE_WIDTH * unit } else { 0.0 };
+        let least = (1.3 * gap).max(*GUTTER.start()) * unit;
+        self.fits &= free >= least;
+        self.grow_rows(0.4 * (free - least));
+        let free = free - self.row_growth;
+        let gutter = free.min(GUTTER.end() * unit);
+        self.topology = Topology::Stack { gutter };
+        self.column(group, Rect { x: area.x + free.midpoint(gutter), ..area });
     }
 
     /// A phone has no room for messages between three columns, so the learner goes below the gap between the other two.
     fn columns_above_learner(&mut self, [proposers, acceptors, learner]: [&Group; 3], area: Rect) {
         let style = self.style;
         let gap_start = area.x + proposers.card(style).width;
-        let gap_end = area.right() - acceptors.card(style).width;
+        if acceptors.has_rows {
+            self.grow_rows(area.right() - acceptors.card(style).width - gap_start - WIDE_GAP * style.unit);
+        }
+        let gap_end = area.right() - self.width(acceptors);
         let Size { width, height } = learner.card(style);
         let x = (gap_start.midpoint(gap_end) - width / 2.0).max(gap_start + MARGIN * style.unit);
         let y = area.bottom() - learner.pitch(style);
@@ -206,23 +274,30 @@ impl Arrangement {
 
     /// Stacks a group at the left of an area.
     fn column(&mut self, group: &Group, area: Rect) {
-        let Size { width, height } = group.card(self.style);
+        let Style { unit, is_dense, .. } = self.style;
+        let width = self.width(group);
+        let height = group.card(self.style).height;
         let least = group.pitch(self.style);
-        let title = COLUMN_TITLE * self.style.unit;
-        let room = area.height - title;
+        // Rows have headings above them, and the counts of quorums at both ends.
+        let counts = if group.has_rows && !is_dense { NOTE_HEIGHT + BETWEEN_CARDS } else { 0.0 };
+        let headings = if group.has_rows { NOTE_HEIGHT + BETWEEN_CARDS } else { 0.0 };
+        let title = (COLUMN_TITLE + counts + headings) * unit;
+        let room = area.height - title - counts * unit;
         let cards = count(group.nodes.len());
-        let pitch = (room / cards).min(190.0 * self.style.unit);
+        let most = if group.has_rows { least + BETWEEN_ROWS_MAX * unit } else { 190.0 * unit };
+        let pitch = (room / cards).min(most);
         self.fits &= pitch >= least;
         let top = area.y + title + (room - pitch * (cards - 1.0) - least) / 2.0;
         for (index, node) in group.nodes.iter().enumerate() {
             self.rects[node.index()] = Rect { x: area.x, y: top + pitch * count(index), width, height };
         }
-        self.columns.push((group.role, area.x + width / 2.0));
+        // The title of rows is their legend.
+        self.columns.extend((!group.has_rows).then_some((group.role, area.x + width / 2.0)));
     }
 
     /// Places a group clockwise from the top, stretched to fill an area. If the ring is too low, its upper cards move up.
     fn ring(&mut self, group: &Group, area: Rect) {
-        self.is_ring = true;
+        self.topology = Topology::Ring;
         let fitted = self.fits;
         self.warped_ring(group, area, |down| down);
         if fitted && !self.fits {

@@ -92,7 +92,7 @@ impl Dots {
 /// Returns the headline and the lines of a node's card.
 pub(crate) fn content(view: &View<'_>, node: NodeId) -> (String, Vec<Line>) {
     let fields = view.world.fields(node);
-    let before = view.before.map(|before| before.fields(node)).unwrap_or_default();
+    let before = view.before.map_or_default(|before| before.fields(node));
     let builder = CardBuilder { view, node, fields: &fields, before: &before };
     let (headline, mut lines) = depiction(view.setup()).card(&builder, view.setup().role(node));
     if view.is_secret {

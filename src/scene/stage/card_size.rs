@@ -17,6 +17,7 @@ use crate::text::say;
 const COMMAND: &str = "m4";
 
 /// The longest content to expect on a role's cards.
+#[derive(Default)]
 pub(crate) struct Template {
     pub headlines: Vec<String>,
     pub lines: Vec<Line>,
@@ -56,11 +57,6 @@ impl<'a> Samples<'a> {
         self.view.notation().say(key, &[("value", self.value.as_str().into())])
     }
 
-    /// A headline such as "learned foo".
-    pub fn with_value(&self, key: &str) -> String {
-        format!("{} {}", self.word(key), self.value)
-    }
-
     pub fn text(&self, label: &str, text: &str) -> Line {
         Line::plain(self.word(label), text.to_owned())
     }
@@ -71,21 +67,6 @@ impl<'a> Samples<'a> {
 
     pub fn value(&self, label: &str) -> Line {
         Line { value: Some(ValuePill { text: self.value.clone(), slot: 0 }), ..self.text(label, "") }
-    }
-
-    pub fn vote(&self, label: &str) -> Line {
-        let text = if self.ballot.is_empty() {
-            self.value.clone()
-        } else {
-            format!("({}, {})", self.ballot, self.value)
-        };
-        Line { value: Some(ValuePill { text, slot: 0 }), ..self.text(label, "") }
-    }
-
-    /// A reported vote. The star stands for the icon of the winning one.
-    pub fn report(&self) -> Line {
-        let label = say("card-voted", &[("nodes", "★ A₄ ".into())]);
-        Line { label, ..self.vote("token-voted") }
     }
 
     /// Adds a count of replies to a line.
@@ -116,6 +97,9 @@ pub(super) struct CardSize {
 }
 
 pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSize {
+    if let Some(size) = super::ballots::measures::card_size(view, role) {
+        return size;
+    }
     let mut template = depiction(view.setup()).template(&Samples::new(view), role);
     template.headlines.push(say("card-down", &[]));
     let widths = |is_narrow: bool| {

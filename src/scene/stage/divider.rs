@@ -36,7 +36,8 @@ impl StageLayout {
         let smooth = |line| (0..SMOOTHING_PASSES).fold(line, |line: Vec<Point>, _| with_corners_cut(&line));
         let curves: Vec<Vec<Point>> = joined(borders).into_iter().map(smooth).collect();
         // Two curves would suggest three sides.
-        let is_ambiguous = regions.len() == 2 && curves.len() > 1;
+        let crosses_card = curves.iter().any(|curve| self.crosses_card(curve));
+        let is_ambiguous = regions.len() == 2 && (curves.len() > 1 || crosses_card);
         let mut sides: Vec<&Region> = regions.iter().filter(|_| is_ambiguous).collect();
         sides.sort_by_key(|side| side.nodes.len());
         let mut loops =
@@ -50,10 +51,12 @@ impl StageLayout {
             self.nodes.iter().partition(|node| region.nodes.contains(&node.card.node));
         let own: Vec<Rect> = own.into_iter().map(shape).collect();
         let line = outline(&own, LOOP_MARGIN * self.unit);
-        let is_crossed =
-            |node: &NodeLayout| line.windows(2).any(|ends| node.rect.is_crossed_by(ends[0], ends[1]));
         let has_stranger = others.iter().any(|node| encloses(&line, node.rect.centre()));
-        (!has_stranger && !self.nodes.iter().any(is_crossed)).then_some(line)
+        (!has_stranger && !self.crosses_card(&line)).then_some(line)
+    }
+
+    fn crosses_card(&self, line: &[Point]) -> bool {
+        self.nodes.iter().any(|node| line.windows(2).any(|ends| node.rect.is_crossed_by(ends[0], ends[1])))
     }
 
     fn corners(&self, region: &Region, shape: Shape) -> Vec<Point> {

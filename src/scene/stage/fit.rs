@@ -1,6 +1,7 @@
 //! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `cards.css`.
 
 use super::card::{Card, Line};
+use super::piece::Piece;
 use crate::protocol::Role;
 use crate::scene::typesetting::{Font, ShortForms, count};
 use crate::scene::{NodeLayout, StageLayout, View};
@@ -206,7 +207,11 @@ pub(crate) fn short_label(Line { label, text, .. }: &Line) -> String {
 
 impl StageLayout {
     /// Whether all of a card's text fits.
-    pub fn has_room_for(&self, NodeLayout { card, reports, rect, .. }: &NodeLayout) -> bool {
+    pub fn has_room_for(&self, NodeLayout { card, reports, rect, pieces, .. }: &NodeLayout) -> bool {
+        let is_inside = |piece: &Piece| piece.rect.overlap(rect) >= piece.rect.area() - 1.0;
+        if !pieces.iter().all(|piece| is_inside(piece) && piece.holds_text(self.unit)) {
+            return false;
+        }
         let room = rect.width / self.unit - PADDING_X + 0.5;
         let lines = card.lines.iter().chain(reports.iter().map(|report| &report.line));
         let mut widths = lines.map(line_width).chain([head_width(&card.name, &card.headline)]);

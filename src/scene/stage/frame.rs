@@ -4,9 +4,9 @@ use super::arrange::Medium;
 use super::place::{Point, Rect};
 use super::route::Curve;
 use super::style::PHONE_WIDTH;
-use super::tray::Trays;
+use super::tray::{TrayPlace, Trays};
 use super::{Column, Size, Wire};
-use crate::protocol::{Link, NodeId};
+use crate::protocol::{Link, NodeId, NodeSet, Role};
 use crate::scene::View;
 use crate::scene::drawing::distance;
 use crate::scene::typesetting::{Placer, count};
@@ -21,11 +21,25 @@ pub(crate) struct Frame {
     pub is_flat: bool,
     pub columns: Vec<Column>,
     pub rects: Vec<Rect>,
-    pub is_ring: bool,
+    pub topology: Topology,
+    /// The nodes whose cards are rows.
+    pub rows: NodeSet,
     /// The buttons that are always visible, which arrowheads and loops avoid.
     pub buttons: Vec<Rect>,
     /// The lower edge of the columns' titles.
     pub top: f32,
+}
+
+/// The way in which the cards are arranged.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Topology {
+    /// Each role has a column.
+    Columns,
+    Ring,
+    /// Peers are rows. Their messages take arcs through a gutter of this width on the left.
+    Stack {
+        gutter: f32,
+    },
 }
 
 /// The distances by which a detour may leave the straight line, at unit 1, in order of preference.
@@ -58,14 +72,30 @@ impl Frame {
         self.size.width < PHONE_WIDTH
     }
 
+    /// The height of the room for buttons below a role's cards.
+    pub(super) fn tray_height(&self, role: Role) -> f32 {
+        self.trays.height(
+            role,
+            self.unit,
+            TrayPlace::of(matches!(self.topology, Topology::Stack { .. }), self.size),
+        )
+    }
+
     /// Returns the route of a message. The two directions between a pair of cards lie slightly apart.
     pub(crate) fn route(&self, from: NodeId, to: NodeId) -> Curve {
+        if let Topology::Stack { gutter } = self.topology {
+            return self.arc(from, to, gutter);
+        }
         if from == to {
             return self.loop_route(from);
         }
         let a = self.rects[from.index()];
         let b = self.rects[to.index()];
-        let direct = if self.is_ring || is_column(a, b) { self.chord(a, b) } else { self.across(a, b) };
+        let direct = if self.topology == Topology::Ring || is_column(a, b) {
+            self.chord(a, b)
+        } else {
+            self.across(a, b)
+        };
         let stage = Rect { x: 0.0, y: 0.0, width: self.size.width, height: self.size.height };
         let is_clear = |route: &Curve| {
             let mut others = self.rects.iter().filter(|rect| ![a, b].contains(rect));
@@ -87,6 +117,28 @@ impl Frame {
         let mut placer = Placer::new(self.size);
         placer.occupy(self.rects.iter().copied());
         token.y >= self.top && placer.is_free(token)
+    }
+
+    /// Routes a message between two rows. A longer way swings out further, and one upwards lies inside one downwards.
+    fn arc(&self, sender: NodeId, receiver: NodeId, gutter: f32) -> Curve {
+        /// A Bézier curve reaches three quarters of the way to its control points.
+        const OVERSHOOT: f32 = 4.0 / 3.0;
+        let a = self.rects[sender.index()];
+        let b = self.rects[receiver.index()];
+        let apart = 0.2 * a.height;
+        let is_upwards = b.y < a.y;
+        let side = if is_upwards { -apart } else { apart };
+        let (start, end) = if sender == receiver { (-apart, apart) } else { (side, -side) };
+        let from = Point { x: a.x, y: a.centre().y + start };
+        let to = Point { x: b.x, y: b.centre().y + end };
+        let way = count(sender.index().abs_diff(receiver.index())) / count(self.rects.len().max(2) - 1);
+        let share = match (sender == receiver, is_upwards) {
+            (true, _) => 0.16,
+            (false, true) => 0.25 + 0.45 * way,
+            (false, false) => 0.35 + 0.45 * way,
+        };
+        let x = a.x - OVERSHOOT * share * gutter;
+        Curve { from, via: Some([Point { x, ..from }, Point { x, ..to }]), to }
     }
 
     /// Routes a message between the facing edges of cards in different columns. The ends fan out towards the other card, so
@@ -153,14 +205,19 @@ impl Frame {
     pub(crate) fn wire(&self, view: &View<'_>, link: Link) -> Wire {
         let low = self.rects[link.low.index()];
         let high = self.rects[link.high.index()];
-        let (from, to) = if self.is_ring || is_column(low, high) {
-            (edge_towards(low, low.centre(), high.centre()), edge_towards(high, high.centre(), low.centre()))
-        } else {
-            let there = self.across(low, high);
-            let back = self.across(high, low);
-            (there.from.towards(back.to, 0.5), there.to.towards(back.from, 0.5))
+        let route = match self.topology {
+            Topology::Stack { gutter } => self.arc(link.low, link.high, gutter),
+            Topology::Columns if !is_column(low, high) => {
+                let there = self.across(low, high);
+                let back = self.across(high, low);
+                Curve::straight(there.from.towards(back.to, 0.5), there.to.towards(back.from, 0.5))
+            }
+            _ => Curve::straight(
+                edge_towards(low, low.centre(), high.centre()),
+                edge_towards(high, high.centre(), low.centre()),
+            ),
         };
-        Wire { link, from, to, is_cut: view.world.cuts().contains(&link) }
+        Wire { link, route, is_cut: view.world.cuts().contains(&link) }
     }
 }
 

@@ -97,7 +97,7 @@ impl Labels {
         let notation = view.notation();
         let kind =
             if message.is_heartbeat() { say("kind-heartbeat", &[]) } else { notation.kind(message.kind()) };
-        let ballot = message.ballot().map(|ballot| notation.ballot(ballot)).unwrap_or_default();
+        let ballot = message.ballot().map_or_default(|ballot| notation.ballot(ballot));
         let numbered = Label { rows: vec![row(view, &[&kind, &ballot], None)] };
         // The commit index matters only while a server has yet to hear of it.
         let is_news = |slot: u32| {
@@ -147,7 +147,7 @@ pub(crate) fn labels(view: &View<'_>, message: &Message) -> Labels {
     let kind = notation.kind(message.kind());
     let short_forms = ShortForms::new(view);
     let row = |words: &[&str], value: Option<&Value>| row(view, words, value);
-    let ballot = message.ballot().map(|ballot| notation.ballot(ballot)).unwrap_or_default();
+    let ballot = message.ballot().map_or_default(|ballot| notation.ballot(ballot));
     let simple = |detail: &str, value| {
         let inline = vec![row(&[&kind, detail], value)];
         let below = row(&[detail], value);

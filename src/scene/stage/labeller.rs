@@ -220,6 +220,9 @@ impl<'a> Labeller<'a> {
         Token {
             id: packet.id,
             kind: packet.message.kind(),
+            from: packet.from,
+            to: packet.to,
+            landing: None,
             label: draft.labels.get(spot.form.unwrap_or(Form::Full)).clone(),
             description: describe_message(&self.view.notation(), packet),
             route: if stop == Stop::Short { route.until(spot.share) } else { route },

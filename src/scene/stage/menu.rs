@@ -34,7 +34,7 @@ impl StageLayout {
             Target::Node(node) => self.nodes.iter().find(|placed| placed.card.node == node)?.rect,
             Target::Link(link) => {
                 let wire = self.wires.iter().find(|wire| wire.link == link)?;
-                Rect::around(wire.from.towards(wire.to, 0.5), LINK_SPOT, LINK_SPOT)
+                Rect::around(wire.route.at(0.5), LINK_SPOT, LINK_SPOT)
             }
         })
     }

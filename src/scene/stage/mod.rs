@@ -1,22 +1,25 @@
-//! The stage: node cards grouped by role, the links between them and the messages in flight.
+//! The stage: the nodes grouped by role, the links between them and the messages in flight.
 //!
 //! Layout uses CSS pixels at the stage's actual size, so text stays readable on a phone and grows on a projector. Each
 //! token that the current step moves has a start as well as a position, and CSS animates between them.
 
 pub(crate) mod annotations;
 pub(crate) mod arrange;
+pub(crate) mod ballots;
 pub(crate) mod card;
 pub(crate) mod card_size;
 mod divider;
 pub(crate) mod emphasis;
 pub(crate) mod fit;
 pub(crate) mod frame;
+pub(crate) mod gestures;
 pub(crate) mod label;
 mod labeller;
 mod menu;
 pub(crate) mod node;
 mod outline;
 pub(crate) mod partitions;
+pub(crate) mod piece;
 pub(crate) mod place;
 pub(crate) mod popover;
 pub(crate) mod refusals;
@@ -35,9 +38,12 @@ use crate::protocol::{Link, NodeId};
 use crate::sim::{Choice, MsgId, Packet, Restrictions, Step};
 use annotations::Note;
 use arrange::Medium;
+use ballots::{BallotColumn, Ballots, Ribbon};
 use frame::Frame;
 use node::{Effect, NodeLayout};
+use piece::{Cue, Piece};
 use place::{Point, Rect};
+use route::Curve;
 use tokens::Token;
 
 /// The size of the stage in CSS pixels.
@@ -64,6 +70,14 @@ pub struct StageLayout {
     pub columns: Vec<Column>,
     /// The visible nodes.
     pub nodes: Vec<NodeLayout>,
+    /// The columns of the rows.
+    pub ballots: Vec<BallotColumn>,
+    /// The headings of those columns, and their legend.
+    pub headings: Vec<Piece>,
+    /// What only the audience knows, such as the quorums.
+    pub remarks: Vec<Piece>,
+    /// The ways by which proposers have got the values that they adopt.
+    pub ribbons: Vec<Ribbon>,
     /// The links between visible nodes.
     pub wires: Vec<Wire>,
     /// The messages, in the order of their IDs.
@@ -88,10 +102,8 @@ pub struct Column {
 pub struct Wire {
     /// The link that the wire represents.
     pub link: Link,
-    /// The end at the lower-numbered node.
-    pub from: Point,
-    /// The end at the higher-numbered node.
-    pub to: Point,
+    /// The way from the lower-numbered node to the other.
+    pub route: Curve,
     /// Whether the link is cut.
     pub is_cut: bool,
 }
@@ -195,7 +207,9 @@ impl StageLayout {
 
     fn after(view: &View<'_>, recent: &Recent<'_>, size: Size, medium: Medium) -> Self {
         let mut frame = Frame::new(view, size, medium);
-        let mut nodes = node::nodes(view, recent, &frame);
+        let ballots = Ballots::new(view, recent, &frame);
+        let mut nodes = node::nodes(view, recent, &frame, ballots.as_ref());
+        let ribbons = ballots.as_ref().map_or_default(|ballots| ballots.furnish(&mut nodes));
         let unit = frame.unit;
 
         // Labels take their places in order of priority.
@@ -206,6 +220,8 @@ impl StageLayout {
         if medium.has_buttons() {
             tray::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
         }
+        let headings = ballots.as_ref().map_or_default(|ballots| ballots.headings(&nodes, placer));
+        let remarks = ballots.as_ref().map_or_default(|ballots| ballots.remarks(&nodes, placer));
         for node in &mut nodes {
             annotations::place_refusal(placer, node, unit);
         }
@@ -214,7 +230,11 @@ impl StageLayout {
         );
         columns.sort_by(|a, b| a.x.total_cmp(&b.x));
         frame.occupy_paddings(placer);
-        let tokens = tokens::tokens(view, recent, &frame, placer);
+        let mut tokens = tokens::tokens(view, recent, &frame, placer);
+        for token in &mut tokens {
+            let receiver = nodes.iter().find(|node| node.card.node == token.to);
+            token.landing = receiver.and_then(|receiver| tokens::landing(token, receiver, unit));
+        }
         placer.occupy(tokens.iter().map(|token| token.rect(unit)));
         let in_flight = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
         let hidden = in_flight.count() - tokens.iter().filter(|token| token.state.is_in_flight()).count();
@@ -227,6 +247,10 @@ impl StageLayout {
             is_narrow: frame.is_narrow,
             is_flat: frame.is_flat,
             columns,
+            ballots: ballots.map_or_default(|ballots| ballots.columns(&nodes)),
+            headings,
+            remarks,
+            ribbons,
             nodes,
             wires: links.map(|link| frame.wire(view, link)).collect(),
             hidden,
@@ -259,7 +283,10 @@ impl StageLayout {
             .iter()
             .filter_map(|node| node.tag.as_ref().filter(|tag| !node.rect.contains(tag.rect.centre())));
         let notes = buttons.map(|placed| &placed.label).chain(tags).chain(&self.overflow);
-        cards.chain(titles).chain(labels).chain(notes.map(|note| (note.text.clone(), note.rect))).collect()
+        let notes = notes.map(|note| (note.text.clone(), note.rect));
+        let remarks = self.headings.iter().chain(&self.remarks).filter(|piece| !piece.text.is_empty());
+        let remarks = remarks.map(|piece| (piece.text.clone(), piece.rect));
+        cards.chain(titles).chain(labels).chain(notes).chain(remarks).collect()
     }
 
     /// Returns the stage while a wave travels from this layout to `next`. The wave's messages move to their final
@@ -284,6 +311,8 @@ impl StageLayout {
             node.refusal = None;
             node.tag = None;
             node.card.is_active = false;
+            node.pieces.retain(|piece| piece.cue != Cue::Fall);
+            node.pieces.iter_mut().for_each(|piece| piece.cue = Cue::Stay);
             node.effect = later.effect.filter(|effect| *effect == Effect::Timeout);
             for line in
                 node.card.lines.iter_mut().chain(node.reports.iter_mut().map(|report| &mut report.line))

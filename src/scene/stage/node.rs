@@ -2,9 +2,11 @@
 
 use super::Recent;
 use super::annotations::Note;
+use super::ballots::Ballots;
 use super::card::{Card, Line, card};
 use super::fit::{Fitter, PADDING_X, head_width, spare_lines};
 use super::frame::Frame;
+use super::piece::Piece;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{ReportLine, lines, reports};
@@ -22,7 +24,11 @@ const DESCRIBED_REPORTS_MAX: usize = 5;
 pub struct NodeLayout {
     /// The card's content.
     pub card: Card,
-    /// The reports that a proposer holds.
+    /// How the card shows the node's state.
+    pub face: Face,
+    /// The state of a row or desk.
+    pub pieces: Vec<Piece>,
+    /// The reports that a new leader holds.
     pub reports: Vec<ReportLine>,
     /// The card's bounds.
     pub rect: Rect,
@@ -44,6 +50,18 @@ pub struct NodeLayout {
     pub(crate) is_leader: bool,
 }
 
+/// The way in which a card shows its node's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Face {
+    /// As lines of text.
+    Lines,
+    /// As a value, and seats for the replies that the node counts.
+    Desk,
+    /// As a row with a column for each ballot.
+    Row,
+}
+
 /// The time left on a node's election or retry timer, in percent of the longest timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Countdown {
@@ -53,6 +71,12 @@ pub(crate) struct Countdown {
 }
 
 impl NodeLayout {
+    /// Whether the heading is filled with the node's colour, because it runs ballots.
+    pub(crate) fn has_banner(&self) -> bool {
+        let leads = self.is_leader || self.card.role == Role::Proposer;
+        leads && self.face != Face::Row && self.card.owner.is_some() && !self.card.is_down
+    }
+
     /// Returns the words for the tick of a node that has helped to choose a value. A full heading has only the tick.
     pub(crate) fn quorum_mark(&self, is_in_both: bool) -> Option<String> {
         const TICK_WIDTH: f32 = 20.0;
@@ -93,32 +117,52 @@ impl Effect {
     }
 }
 
-/// Lays out the visible nodes. A proposer's reports get the lines that its card has to spare.
-pub(super) fn nodes(view: &View<'_>, recent: &Recent<'_>, frame: &Frame) -> Vec<NodeLayout> {
+/// Lays out the visible nodes, without their pieces. A leader's reports get the lines that its card has to spare.
+pub(super) fn nodes(
+    view: &View<'_>,
+    recent: &Recent<'_>,
+    frame: &Frame,
+    ballots: Option<&Ballots<'_>>,
+) -> Vec<NodeLayout> {
     let fitter = &Fitter::new(view, frame.is_narrow);
     let layout = |node: NodeId| {
         let reports = reports(view, recent, node);
         let rect = frame.rects[node.index()];
-        let room = rect.width / frame.unit - PADDING_X;
+        let whole = rect.width / frame.unit - PADDING_X;
+        let (face, room) = match ballots {
+            Some(ballots) if frame.rows.contains(node) => (Face::Row, ballots.name_room()),
+            Some(_) => (Face::Desk, whole),
+            None => (Face::Lines, whole),
+        };
+        let has_lines = face == Face::Lines;
         let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
-        let mut card = fitter.card(card(view, node), room, is_flat);
+        let mut card = card(view, node);
+        if let Some(ballots) = ballots {
+            ballots.shorten(&mut card);
+        }
+        let mut card = fitter.card(card, room, is_flat);
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
         for report in lines(view, fitter, &reports, DESCRIBED_REPORTS_MAX, f32::INFINITY) {
             card.description = format!("{}. {}", card.description, description(&report));
         }
-        let limit = spare_lines(rect.height / frame.unit, card.lines.len());
+        // An outline shows the rows that have chosen a value.
+        card.chose = card.chose.filter(|_| has_lines);
+        let limit = if has_lines { spare_lines(rect.height / frame.unit, card.lines.len()) } else { 0 };
         NodeLayout {
-            footprint: Rect { height: rect.height + frame.trays.height(card.role, frame.unit), ..rect },
-            head_room: if is_flat || card.is_down {
+            footprint: Rect { height: rect.height + frame.tray_height(card.role), ..rect },
+            head_room: if is_flat || card.is_down || !has_lines {
                 0.0
             } else {
                 room - head_width(&card.name, &card.headline)
             },
             card,
+            face,
+            pieces: Vec::new(),
             reports: lines(view, fitter, &reports, limit, room),
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
-            effect: effect(view, recent, node),
+            effect: effect(view, recent, node)
+                .filter(|effect| has_lines || !matches!(effect, Effect::Quorum(_))),
             countdown: countdown(view.world, node, recent.flow),
             buttons: Vec::new(),
             tag: None,

@@ -2,14 +2,14 @@
 
 use crate::protocol::{Link, NodeId, Role};
 use crate::scene::drawing::distance;
-use crate::scene::{Point, Size, StageLayout};
+use crate::scene::{Face, NodeLayout, Point, Size, StageLayout};
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Region {
     /// The nodes on this side.
     pub nodes: Vec<NodeId>,
-    /// The polygons that make up the region, one per node.
+    /// The polygons that make up the region.
     pub cells: Vec<Vec<Point>>,
     /// The region's borders with earlier regions.
     pub borders: Vec<(Point, Point)>,
@@ -26,11 +26,7 @@ impl StageLayout {
         let mut sides = self.sides(components);
         self.add_clients(&mut sides);
         let centres = |nodes: &[NodeId]| -> Vec<Point> {
-            self.nodes
-                .iter()
-                .filter(|layout| nodes.contains(&layout.card.node))
-                .map(|layout| layout.rect.centre())
-                .collect()
+            self.nodes.iter().filter(|layout| nodes.contains(&layout.card.node)).flat_map(sites).collect()
         };
         let Size { width, height } = self.size;
         let whole = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point { x, y });
@@ -41,7 +37,8 @@ impl StageLayout {
                 let cell = self
                     .nodes
                     .iter()
-                    .fold(whole.to_vec(), |cell, other| clip(&cell, centre, other.rect.centre()));
+                    .flat_map(sites)
+                    .fold(whole.to_vec(), |cell, other| clip(&cell, centre, other));
                 let is_between = |at, other| (distance(at, centre) - distance(at, other)).abs() < 0.5;
                 region.borders.extend(edges(&cell).filter(|&(a, b)| {
                     earlier.iter().any(|&other| is_between(a, other) && is_between(b, other))
@@ -105,6 +102,14 @@ impl StageLayout {
         }
         groups
     }
+}
+
+/// Returns the points from which the distance to a card is measured. A row is long, so it has one at each end.
+fn sites(node: &NodeLayout) -> Vec<Point> {
+    let centre = node.rect.centre();
+    let reach = (node.rect.width - node.rect.height) / 2.0;
+    let offsets = if node.face == Face::Row { &[-reach, reach][..] } else { &[0.0] };
+    offsets.iter().map(|offset| Point { x: centre.x + offset, ..centre }).collect()
 }
 
 fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> {

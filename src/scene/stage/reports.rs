@@ -28,11 +28,11 @@ pub struct ReportLine {
 /// One acceptor's vote in one slot, or its report that it has none.
 #[derive(Clone)]
 pub(super) struct ReportedVote {
-    from: NodeSet,
+    pub from: NodeSet,
     slot: Option<u32>,
-    vote: Option<Proposal>,
+    pub vote: Option<Proposal>,
     is_new: bool,
-    wins: bool,
+    pub wins: bool,
     /// Whether the vote would mislead without its slot, because the leader's next accept may be for another one.
     needs_slot: bool,
 }

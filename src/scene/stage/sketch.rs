@@ -1,16 +1,18 @@
 //! The stage as a drawing for export, with fixed coordinates in place of the page's CSS layout.
 
+mod pieces;
 mod tokens;
 
 use super::annotations::title_rect;
+use super::ballots::measures::HEAD;
 use super::card::{Card, Line};
-use super::fit::{DOT, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, line_width, pill_width};
+use super::fit::{DOT, GAP, LINE_HEIGHT, PADDING_X, line_width, pill_width};
 use super::place::{Point, Rect};
 use super::{NodeLayout, StageLayout, Wire};
 use crate::protocol::Role;
 use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Dots, Severity, TokenState, ValuePill};
+use crate::scene::typesetting::{Font, Placer, Weight, count};
+use crate::scene::{Dots, Face, Severity, TokenState, ValuePill};
 use crate::text::say;
 
 /// The distance from the middle of a line to its baseline, at unit 1.
@@ -35,6 +37,13 @@ impl StageLayout {
             pen.text(title_rect(column, self.unit).centre(), Anchor::Middle, &column.title, Ink::Quiet);
         }
         self.nodes.iter().for_each(|node| pen.card(node, self.is_flat && node.card.role == Role::Acceptor));
+        self.ribbons.iter().for_each(|ribbon| pen.ribbon(ribbon));
+        self.nodes
+            .iter()
+            .flat_map(|node| &node.pieces)
+            .chain(&self.headings)
+            .chain(&self.remarks)
+            .for_each(|piece| pen.piece(piece));
         tokens().for_each(|token| pen.token(token));
         if let Some(note) = &self.overflow {
             pen.text(note.rect.centre(), Anchor::Middle, &note.text, Ink::Quiet);
@@ -69,8 +78,10 @@ impl Pen {
     }
 
     fn cut(&mut self, wire: &Wire) {
-        self.add(Shape::Line(wire.from, wire.to), Ink::WireCut);
-        let Point { x, y } = wire.from.towards(wire.to, 0.5);
+        for segment in wire.route.points().windows(2) {
+            self.add(Shape::Line(segment[0], segment[1]), Ink::WireCut);
+        }
+        let Point { x, y } = wire.route.at(0.5);
         let arm = 7.0 * self.unit;
         for side in [-arm, arm] {
             self.add(
@@ -86,9 +97,15 @@ impl Pen {
         if card.is_active {
             self.add(outline.clone(), Ink::Active);
         }
-        let part =
-            self.add(outline.clone(), if card.is_down { Ink::CardDown } else { Ink::Card(card.owner) });
+        let owner = card.owner.filter(|_| node.face != Face::Row);
+        let part = self.add(outline.clone(), if card.is_down { Ink::CardDown } else { Ink::Card(owner) });
         part.title.clone_from(&card.description);
+        if node.has_banner() {
+            let banner = Rect { height: HEAD * self.unit, ..node.rect };
+            let lower_half = Rect { y: banner.centre().y, height: banner.height / 2.0, ..banner };
+            self.add(Shape::Rect(banner, 8.0 * self.unit), Ink::TokenFill(owner));
+            self.add(Shape::Rect(lower_half, 0.0), Ink::TokenFill(owner));
+        }
         if card.chose.is_some() && !card.is_down {
             self.add(outline, Ink::Approval);
         }
@@ -104,11 +121,23 @@ impl Pen {
         let NodeLayout { card, rect, .. } = node;
         let unit = self.unit;
         let left = rect.x + PADDING_X / 2.0 * unit;
-        let top = if is_flat { rect.centre().y } else { rect.y + PADDING_Y.midpoint(LINE_HEIGHT) * unit };
+        let top = if is_flat || node.face == Face::Row {
+            rect.centre().y - if is_flat { 0.0 } else { count(card.lines.len()) * LINE_HEIGHT / 2.0 * unit }
+        } else {
+            rect.y + HEAD / 2.0 * unit
+        };
         let mut cursor = Point { x: left, y: top };
-        let headline = if card.is_down { &say("card-down", &[]) } else { &card.headline };
-        self.write(&mut cursor, &card.name, Font::STAGE_BOLD, Ink::CardName);
-        self.write(&mut cursor, headline, Font::STAGE_BOLD, Ink::CardName);
+        let headline =
+            if card.is_down && node.face == Face::Lines { &say("card-down", &[]) } else { &card.headline };
+        let ink = Ink::TokenText { is_filled: node.has_banner(), weight: Weight::Bold };
+        self.write(&mut cursor, &card.name, Font::STAGE_BOLD, ink);
+        if node.face == Face::Desk {
+            cursor.x = rect.right() - (PADDING_X / 2.0 + Font::STAGE_BOLD.width(headline)) * unit;
+        }
+        self.write(&mut cursor, headline, Font::STAGE_BOLD, ink);
+        if node.face == Face::Lines && !is_flat {
+            cursor.y += GAP * unit;
+        }
         if let Some(mark) = card.chose.and_then(|_| node.quorum_mark(false)) {
             self.text(
                 Point { x: rect.right() - PADDING_X / 2.0 * unit, y: top },

@@ -43,6 +43,8 @@ pub(super) enum Stop {
     Short,
     /// Touching the receiver's card.
     AtReceiver,
+    /// Thrown back from the receiver.
+    Bounced,
 }
 
 /// A token that has no place yet.
@@ -121,7 +123,7 @@ impl Draft<'_> {
                 Vec::new()
             }
             Stop::Timed(share) => vec![share],
-            Stop::Short => STOPS.to_vec(),
+            Stop::Short | Stop::Bounced => STOPS.to_vec(),
             Stop::AtReceiver => (10..25_u8).rev().map(|step| f32::from(step) / 25.0).collect(),
         }
     }

@@ -4,12 +4,14 @@ use super::emphasis::{Exchange, Prominence, foreground, is_reply, is_routine};
 use super::frame::Frame;
 use super::label::{Label, Labels, labels};
 use super::labeller::Labeller;
+use super::piece::PieceKind;
 use super::place::{Point, Rect};
+use super::refusals::{Severity, refusal};
 use super::route::Curve;
 use super::spots::{Draft, Stop, dot_size};
 use super::tray::FINGER_TARGET;
-use super::{Recent, Size, rounds};
-use crate::protocol::{MessageKind, Setup};
+use super::{NodeLayout, Recent, Size, rounds};
+use crate::protocol::{MessageKind, NodeId, Setup};
 use crate::scene::typesetting::Placer;
 use crate::scene::{View, node_slot, owner_slot};
 use crate::sim::{Event, MsgId, Notice, Packet};
@@ -32,6 +34,10 @@ pub struct Token {
     pub id: MsgId,
     /// The message's kind.
     pub kind: MessageKind,
+    /// The message's sender.
+    pub from: NodeId,
+    /// The message's receiver.
+    pub to: NodeId,
     /// The text on the token. A dot shows it on hover and focus.
     pub label: Label,
     /// A full description for screen readers: kind, content, sender, receiver and state.
@@ -42,6 +48,8 @@ pub struct Token {
     pub at: Point,
     /// The start of the token's movement, if the current step moves it.
     pub start: Option<Point>,
+    /// Where an arriving message ends its way: on the piece that it changes, or against the bar that refuses it.
+    pub landing: Option<Point>,
     /// The message's delivery state.
     pub state: TokenState,
     /// The palette index of the ballot's owner or, without a ballot, of the proposer whose exchange this is.
@@ -69,6 +77,8 @@ pub enum TokenState {
     Held,
     /// Delivered by the current step. The token is visible only while the step is animated.
     Arrived,
+    /// Delivered and refused by the current step. The token bounces back, and stays until the next step.
+    Refused,
     /// Lost in the current step. The token stays, crossed out, until the next step.
     Lost,
 }
@@ -172,6 +182,30 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     tokens
 }
 
+/// Returns the point at which a message that has reached its receiver ends its way.
+pub(super) fn landing(token: &Token, receiver: &NodeLayout, unit: f32) -> Option<Point> {
+    let piece = |kind| receiver.pieces.iter().find(|piece| piece.kind == kind).map(|piece| piece.rect);
+    let seat = |kind| {
+        let key = super::ballots::seat_key(kind, token.from);
+        receiver.pieces.iter().find(|piece| piece.key == key).map(|piece| piece.rect)
+    };
+    if token.state == TokenState::Refused {
+        let reach = token.rect(unit).width / 2.0;
+        let at_bar = piece(PieceKind::Bar).map(|bar| Point { x: bar.x - reach, y: bar.centre().y });
+        return Some(at_bar.unwrap_or_else(|| token.at.towards(token.route.to, 0.6)));
+    }
+    let target = match token.kind {
+        _ if token.state != TokenState::Arrived || receiver.refusal.is_some() => None,
+        MessageKind::Prepare => piece(PieceKind::Promise),
+        MessageKind::Promise => seat(PieceKind::PromiseSeat),
+        MessageKind::Accept => piece(PieceKind::Vote),
+        MessageKind::Accepted => seat(PieceKind::VoteSeat),
+        MessageKind::Success => piece(PieceKind::Learned),
+        _ => None,
+    };
+    target.map(|rect| rect.centre())
+}
+
 /// Gives each token a finger's target, unless that would reach over something else.
 fn enlarge_targets(tokens: &mut [Token], cards: &Placer, unit: f32) {
     let mut targets: Vec<Rect> = tokens.iter().map(|token| token.rect(unit)).collect();
@@ -212,8 +246,14 @@ fn finished<'a>(
     recent: &Recent<'a>,
 ) -> impl Iterator<Item = (&'a Packet, TokenState, Stop)> {
     let delivered = recent.last_wave().iter().filter(|step| step.notice.is_none());
-    let arrived =
-        delivered.filter_map(|step| Some((step.consumed.as_deref()?, TokenState::Arrived, Stop::AtReceiver)));
+    let notation = view.notation();
+    let arrived = delivered.filter_map(move |step| {
+        let packet = step.consumed.as_deref()?;
+        Some(match refusal(&notation, step) {
+            Some(tag) if tag.severity == Severity::Refused => (packet, TokenState::Refused, Stop::Bounced),
+            _ => (packet, TokenState::Arrived, Stop::AtReceiver),
+        })
+    });
     let lost = recent.steps.iter().flat_map(|step| {
         let stop = match (&step.event, step.notice) {
             _ if step.is_unsent() => None,

@@ -3,8 +3,10 @@
 //! The layout keeps a tray's room free for the whole run, so a button has one place and covers no other card.
 
 use super::fit::{GAP, LINE_HEIGHT, PADDING_X, head_width};
-use super::frame::Frame;
-use super::{NodeLayout, Point, Rect};
+use super::frame::{Frame, Topology};
+use super::node::Face;
+use super::style::PHONE_WIDTH;
+use super::{NodeLayout, Point, Rect, Size};
 use crate::protocol::Role;
 use crate::scene::View;
 use crate::scene::offers::buttons::{CardButton, card_buttons};
@@ -17,6 +19,8 @@ use crate::text::say;
 const ROW_HEIGHT: f32 = 19.0;
 const BUTTON_PADDING: f32 = 10.0;
 const OVERHANG_MAX: f32 = 30.0;
+/// The width of a tray beside a row, at unit 1.
+pub(super) const SIDE_WIDTH: f32 = 108.0;
 /// The least size of a target for a pointer and for a finger, in pixels at any unit.
 const POINTER_TARGET: f32 = 24.0;
 pub(super) const FINGER_TARGET: f32 = 44.0;
@@ -31,6 +35,26 @@ pub(crate) enum Trays {
     Full,
     /// Each row is high enough for a finger.
     Touch,
+}
+
+/// Where the trays of a stage lie.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TrayPlace {
+    Below,
+    /// To the right of a stack of rows.
+    Beside,
+    /// Below each row of a stack, with the buttons side by side. A phone has no room beside it.
+    Along,
+}
+
+impl TrayPlace {
+    pub fn of(is_stack: bool, stage: Size) -> Self {
+        match (is_stack, stage.width < PHONE_WIDTH) {
+            (false, _) => TrayPlace::Below,
+            (true, false) => TrayPlace::Beside,
+            (true, true) => TrayPlace::Along,
+        }
+    }
 }
 
 impl Trays {
@@ -51,8 +75,14 @@ impl Trays {
         (ROW_HEIGHT * unit).max(if self == Trays::Touch { FINGER_TARGET } else { POINTER_TARGET })
     }
 
-    pub(super) fn height(self, role: Role, unit: f32) -> f32 {
-        f32::from(self.rows(role)) * self.row_height(unit)
+    /// The height that a tray takes below its card.
+    pub(super) fn height(self, role: Role, unit: f32, place: TrayPlace) -> f32 {
+        let rows = match place {
+            TrayPlace::Below => self.rows(role),
+            TrayPlace::Beside => 0,
+            TrayPlace::Along => self.rows(role).min(1),
+        };
+        f32::from(rows) * self.row_height(unit)
     }
 }
 
@@ -64,6 +94,9 @@ pub(crate) enum Seat {
     SecondRow,
     /// Inside the card, to the right of its name.
     Heading,
+    /// Next to a row.
+    FirstBeside,
+    SecondBeside,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -89,7 +122,10 @@ pub(super) fn place_buttons(
         }
         for mut button in buttons {
             let seat = [Seat::FirstRow, Seat::SecondRow][..rows.into()].get(button.turn as usize).copied();
-            let seat = seat.unwrap_or(Seat::Heading);
+            let seat = match node.face {
+                Face::Row => [Seat::FirstBeside, Seat::SecondBeside][button.turn as usize],
+                Face::Lines | Face::Desk => seat.unwrap_or(Seat::Heading),
+            };
             // The node's menu has any action that finds its seat taken.
             if node.buttons.iter().any(|placed| placed.seat == seat) {
                 continue;
@@ -112,6 +148,10 @@ pub(super) fn place_buttons(
                     node.is_heading_covered = heading_room(node, &status, frame.unit) < rect.width;
                     node.head_room = 0.0;
                 }
+                Seat::FirstBeside | Seat::SecondBeside => {
+                    placer.occupy([rect]);
+                    frame.buttons.push(rect);
+                }
                 Seat::FirstRow | Seat::SecondRow => {
                     let from_card =
                         Rect { y: node.rect.bottom(), height: rect.bottom() - node.rect.bottom(), ..rect };
@@ -132,6 +172,9 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let unit = frame.unit;
     let card = node.rect;
     let fitted = |room: f32| Font::STAGE_BOLD.truncated(action, room - BUTTON_PADDING);
+    if node.face == Face::Row {
+        return beside_row(frame, card, seat, fitted(SIDE_WIDTH - GAP));
+    }
     if seat == Seat::Heading {
         let text = fitted(heading_room(node, "", unit) / unit);
         let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;
@@ -146,4 +189,24 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let text = fitted(if may_overhang { widest.width } else { card.width } / unit);
     let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);
     Note { text, rect: with_width(width) }
+}
+
+fn beside_row(frame: &Frame, row: Rect, seat: Seat, text: String) -> Note {
+    let unit = frame.unit;
+    let index = if seat == Seat::FirstBeside { 0.0 } else { 1.0 };
+    let height = frame.trays.row_height(unit);
+    let width = (SIDE_WIDTH - GAP) * unit;
+    let x = row.right() + GAP * unit;
+    let rect = match TrayPlace::of(matches!(frame.topology, Topology::Stack { .. }), frame.size) {
+        TrayPlace::Beside => Rect { x, y: row.centre().y - height + index * height, width, height },
+        TrayPlace::Along => Rect { x: row.x + index * SIDE_WIDTH * unit, y: row.bottom(), width, height },
+        // An acceptor's only button is its restart, which takes no room until then.
+        TrayPlace::Below => {
+            let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;
+            let height = (ROW_HEIGHT * unit).max(POINTER_TARGET);
+            let x = if x + width <= frame.size.width { x } else { row.x - GAP * unit - width };
+            Rect { x, y: row.bottom() - height, width, height }
+        }
+    };
+    Note { text, rect }
 }

@@ -1,4 +1,4 @@
-//! Plays a step's transition. Until its messages have arrived, the page goes on showing the state before the step.
+//! Plays a step's transition. The stage changes once the messages have arrived, and the rest of the page after that.
 //!
 //! The reducer is never delayed: keys, the transport and the live region always work on the actual state.
 
@@ -73,7 +73,7 @@ impl Playing {
     }
 }
 
-/// Returns the state to show, the motion, and an element that must be rendered because it times the phases.
+/// Returns the state for the page to show, the motion, and an element that must be rendered because it times the phases.
 #[hook]
 pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let is_rapid = use_rapid_steps(actual.session().map(|session| session.history.cursor()));
@@ -92,6 +92,7 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
         is_wait_on_slide: phase.flow.is_some() && actual.presentation.is_on,
     }));
     let shown = phase.map_or_else(|| actual.clone(), |phase| playing.state_at(phase.shown(), actual));
+    let told = phase.map_or_else(|| actual.clone(), |phase| playing.state_at(phase.told(), actual));
     let travel = phase
         .filter(|phase| phase.kind == PhaseKind::Travel)
         .map(|phase| Travel { messages: phase.messages.clone(), next: playing.state_at(phase.end, actual) });
@@ -100,13 +101,13 @@ pub fn use_motion(actual: &Store) -> (Store, Motion, Html) {
     let phase = phase.map(|phase| phase.kind).filter(|_| timed.is_none());
     let motion = Motion {
         actual: actual.clone(),
-        shown: shown.clone(),
+        shown,
         phase,
         travel,
         is_waypoint,
         flow: timed.or_else(|| actual.flow()),
     };
-    (shown, motion, phases.clock)
+    (told, motion, phases.clock)
 }
 
 /// How to end the motion that is playing.
@@ -192,5 +193,5 @@ pub fn use_phases(serial: u32, transition: &Transition, second_ms: u32) -> Phase
 /// Returns the style that gives a stage's CSS animations the durations of the phases.
 pub fn phase_style(second_ms: u32) -> String {
     let duration = |kind: PhaseKind| format!("--{}:{}ms", kind.key(), kind.duration_ms() * second_ms / 1000);
-    [PhaseKind::Travel, PhaseKind::Arrive, PhaseKind::Reply].map(duration).join(";")
+    [PhaseKind::Travel, PhaseKind::Arrive, PhaseKind::Adopt, PhaseKind::Reply].map(duration).join(";")
 }

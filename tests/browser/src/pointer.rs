@@ -60,6 +60,13 @@ impl Session {
             .await
     }
 
+    /// Presses at one point of the window, moves to another and lets go.
+    pub async fn stroke(&self, pointer: Pointer, from: [f64; 2], to: [f64; 2]) -> Result<()> {
+        let move_to = |[x, y]: [f64; 2]| json!({ "type": "pointerMove", "x": x.round(), "y": y.round(), "duration": 50 });
+        let [down, up] = ["pointerDown", "pointerUp"].map(|kind| json!({ "type": kind, "button": 0 }));
+        self.point(pointer, json!([move_to(from), down, move_to(to), up])).await
+    }
+
     /// Ends a drag.
     pub async fn let_go(&self) -> Result<()> {
         self.point(Pointer::Mouse, json!([{ "type": "pointerUp", "button": 0 }])).await

@@ -24,7 +24,12 @@ impl Depiction for Config {
     }
 
     fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
-        samples.server()
+        let lines = vec![
+            samples.count("card-checks"),
+            samples.counted(samples.value("card-votes-for")),
+            samples.value("card-accepted"),
+        ];
+        Template { headlines: vec![samples.word("card-wants")], lines, rows: 2 }
     }
 
     fn pseudocode(&self) -> Pseudocode {

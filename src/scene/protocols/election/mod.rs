@@ -2,7 +2,7 @@
 
 use super::{Achievement, Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
 use crate::protocol::election::{Config, Drives, ElectionRule, Rule};
-use crate::protocol::{self, Cluster, Role};
+use crate::protocol::{self, Cluster, Role, synod};
 use crate::scene::stage::card::{CardBuilder, Line};
 
 impl Depiction for Config {
@@ -24,14 +24,15 @@ impl Depiction for Config {
     }
 
     fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
-        match self.drives {
-            Drives::Nothing => Template {
-                headlines: vec![samples.word("card-leads")],
-                lines: vec![samples.count("card-silence")],
-                rows: 1,
-            },
-            Drives::Paxos => Template { rows: 4, ..samples.server() },
+        Template {
+            headlines: vec![samples.word("card-leads")],
+            lines: vec![samples.count("card-silence")],
+            rows: 1,
         }
+    }
+
+    fn paxos(&self) -> Option<&synod::Config> {
+        (self.drives == Drives::Paxos).then_some(&self.paxos)
     }
 
     fn pseudocode(&self) -> Pseudocode {

@@ -1,28 +1,14 @@
-//! The cards of proposers, acceptors, learners, and servers that combine these roles.
+//! The state of proposers, acceptors, learners and servers as lines of text. The diagram shows them at the end of a lane, and
+//! the stage on the cards of servers that have no ballots.
 
 use crate::protocol::{Ballot, FieldKey, FieldValue, Phase, Proposal};
 use crate::scene::stage::card::{CardBuilder, Dots, Line, vote_pill};
-use crate::scene::stage::card_size::{Samples, Template};
 use crate::text::{Arg, say};
-
-impl Samples<'_> {
-    /// The template of a server that proposes and accepts.
-    pub(crate) fn server(&self) -> Template {
-        let headlines = vec![self.word("card-wants"), self.with_value("field-learned")];
-        let lines = vec![
-            self.counted(self.ballot("card-prepares")),
-            self.counted(self.vote("card-votes-for")),
-            self.ballot("card-promised"),
-            self.vote("card-accepted"),
-        ];
-        Template { headlines, lines, rows: 3 }
-    }
-}
 
 impl CardBuilder<'_> {
     pub(crate) fn proposer_lines(&self) -> Vec<Line> {
         let notation = self.view.notation();
-        let ballot = self.field(FieldKey::Number).map(|value| notation.value(value)).unwrap_or_default();
+        let ballot = self.field(FieldKey::Number).map_or_default(|value| notation.value(value));
 
         let phase = match self.field(FieldKey::Phase) {
             Some(FieldValue::Phase(phase)) => *phase,
@@ -60,7 +46,7 @@ impl CardBuilder<'_> {
 
     pub(crate) fn acceptor_lines(&self) -> Vec<Line> {
         let notation = self.view.notation();
-        let promised = self.field(FieldKey::Promised).map(|value| notation.value(value)).unwrap_or_default();
+        let promised = self.field(FieldKey::Promised).map_or_default(|value| notation.value(value));
         let accepted = match self.field(FieldKey::Accepted) {
             Some(FieldValue::Proposal(Some(proposal))) => Some(proposal),
             _ => None,

@@ -5,8 +5,9 @@ pub(crate) mod phases;
 pub(crate) mod prospects;
 pub(crate) mod reach;
 pub(crate) mod specification;
+pub(crate) mod state;
 
-use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
+use super::{Depiction, Pseudocode, Refusal, Style, Summary};
 use crate::protocol::synod::{Adoption, Config, Layout, Learning, Rule};
 use crate::protocol::{self, Cluster, MessageKind, Role};
 use crate::scene::stage::card::{CardBuilder, Line};
@@ -39,24 +40,8 @@ impl Depiction for Config {
         }
     }
 
-    fn template(&self, samples: &Samples<'_>, role: Role) -> Template {
-        let (headlines, lines) = match role {
-            Role::Proposer => {
-                let counts = ["field-promises", "kind-accepted"].map(|label| samples.count(label));
-                let lines = [samples.vote("card-proposal"), samples.report()].into_iter().chain(counts);
-                (vec![samples.word("card-wants")], lines.collect())
-            }
-            Role::Acceptor => {
-                (Vec::new(), vec![samples.ballot("card-promised"), samples.vote("card-accepted")])
-            }
-            Role::Learner => (
-                Vec::new(),
-                vec![samples.value("field-learned"), samples.counted(samples.vote("card-votes-for"))],
-            ),
-            _ => return samples.server(),
-        };
-        // A proposer has a third line for the highest reported vote.
-        Template { headlines, lines, rows: 2 + u8::from(role == Role::Proposer) }
+    fn paxos(&self) -> Option<&Config> {
+        Some(self)
     }
 
     fn has_phases(&self) -> bool {

@@ -63,7 +63,7 @@ fn phase_of(view: &View<'_>, step: &Step) -> Option<StepPhase> {
         };
         let notation = view.notation();
         let name = |ballot| notation.say("grid-in-ballot", &[("ballot", notation.ballot(ballot).into())]);
-        let ballot = packet.message.ballot().map(name).unwrap_or_default();
+        let ballot = packet.message.ballot().map_or_default(name);
         Some(StepPhase { phase: Some(phase), ballot, owner: hue(view.setup(), packet) })
     })
 }

@@ -2,7 +2,9 @@
 
 use crate::check::{Prospect, choosable, missing_rule};
 use crate::protocol::{NodeSet, Value};
-use crate::scene::{View, value_slot};
+use crate::scene::stage::fit::SHORT_LENGTH;
+use crate::scene::typesetting::ShortForms;
+use crate::scene::{ValuePill, View, value_slot};
 use crate::text::{Arg, say};
 
 /// An explanation of whether a value can still be chosen.
@@ -12,8 +14,8 @@ pub struct ProspectRow {
     pub words: String,
     /// Whether the value is chosen or can still be chosen.
     pub is_open: bool,
-    /// The value's palette index, or `None` for the row about any other value.
-    pub slot: Option<usize>,
+    /// The value in its short form, or `None` for the row about any other value.
+    pub value: Option<ValuePill>,
 }
 
 /// Explains why prospects are unavailable in this run of single-decree Paxos. Empty if they are available.
@@ -21,23 +23,27 @@ pub fn no_prospects(view: &View<'_>) -> String {
     let rule = missing_rule(view.world.setup());
     let explain =
         |rule| say("prospects-none", &[("rule", say(&format!("cluster-switch-{rule}"), &[]).into())]);
-    rule.map(explain).unwrap_or_default()
+    rule.map_or_default(explain)
 }
 
 /// Returns the prospects of all values. Empty if the protocol is not single-decree Paxos or a required rule is
 /// disabled.
 pub fn prospects(view: &View<'_>) -> Vec<ProspectRow> {
     let Some(answer) = choosable(view.world) else { return Vec::new() };
+    let short = ShortForms::new(view);
     let of_value = |(value, prospect): &(Value, Prospect)| ProspectRow {
         words: describe(view, value.as_str(), prospect),
         is_open: prospect.is_open(),
-        slot: Some(value_slot(view.world, value)),
+        value: Some(ValuePill {
+            text: short.value(value.as_str(), SHORT_LENGTH),
+            slot: value_slot(view.world, value),
+        }),
     };
     let mut rows: Vec<ProspectRow> = answer.values.iter().map(of_value).collect();
     rows.extend(answer.any.map(|prospect| ProspectRow {
         words: describe(view, &say("prospect-any", &[]), &prospect),
         is_open: true,
-        slot: None,
+        value: None,
     }));
     rows
 }

@@ -212,7 +212,7 @@ impl Writer<'_> {
 
     fn acceptor(&self, index: NodeId) -> String {
         let id = self.config.acceptor_ids().nth(index.index());
-        id.map(|id| self.notation.node(id)).unwrap_or_default()
+        id.map_or_default(|id| self.notation.node(id))
     }
 
     fn quorum(&self, quorum: NodeSet) -> String {

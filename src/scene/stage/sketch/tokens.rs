@@ -9,12 +9,12 @@ use crate::scene::{Point, Rect, Token, TokenState};
 
 impl Pen {
     pub(super) fn arrow(&mut self, token: &Token) {
-        let is_faint = token.is_faint() || token.state == TokenState::Lost;
+        let is_faint = token.is_faint() || !token.state.is_in_flight();
         for segment in token.route.points().windows(2) {
             let ink = if is_faint { Ink::Trail } else { Ink::TokenOutline(token.owner) };
             self.add(Shape::Line(segment[0], segment[1]), ink);
         }
-        if token.state != TokenState::Lost {
+        if token.state.is_in_flight() {
             let head = token.route.head(if is_faint { 6.0 } else { 9.0 } * self.unit);
             self.add(Shape::Polygon(head.to_vec()), Ink::TokenFill(token.owner));
         }
@@ -28,7 +28,7 @@ impl Pen {
         let shape =
             if token.is_dot { Shape::Circle(token.at, 5.0 * unit) } else { Shape::Rect(rect, 11.0 * unit) };
         let ink = match token.state {
-            TokenState::Lost | TokenState::Held => Ink::TokenFaded,
+            TokenState::Lost | TokenState::Held | TokenState::Refused => Ink::TokenFaded,
             _ if is_filled => Ink::TokenFill(token.owner),
             _ => Ink::TokenOutline(token.owner),
         };

@@ -7,7 +7,9 @@ pub mod task;
 
 use super::common::words::{button, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
-use crate::app::{AppState, Author, Jump, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView};
+use crate::app::{
+    AppState, Author, DuelAnswer, Jump, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
+};
 use crate::article::lesson::illustration;
 use crate::lesson::{Block, Figure, Item, Part};
 use crate::text::{Arg, Met, say};
@@ -104,7 +106,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
                     { localized("command-explore") }<kbd aria-hidden="true">{ "E" }</kbd>
                 </button>
                 if can_duel {
-                    { button("line", localized("keep-duelling"), send(&dispatch, Playback::KeepDuelling)) }
+                    { button("line", localized("keep-duelling"), send(&dispatch, Playback::Duel(DuelAnswer::KeepDuelling))) }
                 }
                 { button("line", localized("lesson-print"), print) }
             </p>
@@ -127,7 +129,7 @@ fn item_html(
         Item::Ask(question) => quiz::of_lesson(dispatch, page, (index, question), order, met),
         _ => {
             let view = current.filter(|view| view.item == index);
-            item.task().map(|exercise| task::card(dispatch, page, exercise, view, met)).unwrap_or_default()
+            item.task().map_or_default(|exercise| task::card(dispatch, page, exercise, view, met))
         }
     }
 }

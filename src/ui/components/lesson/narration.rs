@@ -3,7 +3,7 @@
 use super::author::author_bar;
 use super::quiz;
 use super::task::{self, Standing};
-use crate::app::{AppState, Navigation, Playback, is_enabled};
+use crate::app::{AppState, Navigation, is_enabled};
 use crate::lesson::Item;
 use crate::scene;
 use crate::share::OWN;
@@ -64,9 +64,6 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
                 <div class="story" tabindex="0">
                     <header>
                         <h2 {lang}>{ prose::title(state.shown_heading().unwrap_or_default()) }</h2>
-                        if page.part().scenes.iter().any(|scene| scene == "R-duel") {
-                            { button("line small", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
-                        }
                         if let Some(stage) = state.lectures.stage_link(state.context()) {
                             <a class="button line small" href={stage.route.to_string()}>{ say("stage-link", &[("stage", stage.name.into())]) }</a>
                         }
@@ -119,11 +116,8 @@ pub fn counters(state: &AppState) -> Html {
         .lesson()
         .is_some_and(|page| page.played.lesson.beside() == Some(crate::lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
-    let costs = state
-        .view()
-        .filter(|view| is_wanted && !view.is_secret)
-        .map(|view| scene::costs(&view))
-        .unwrap_or_default();
+    let costs =
+        state.view().filter(|view| is_wanted && !view.is_secret).map_or_default(|view| scene::costs(&view));
     html! {
         // A slide keeps room for the counters.
         if !costs.is_empty() || (is_presented && is_usual && is_wanted) {

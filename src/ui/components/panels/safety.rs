@@ -6,6 +6,7 @@ use crate::scene::{self, Safety};
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::components::stage::chips::possible;
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{OpenRun, OpenRunProps, send, use_dispatch};
 use yew::prelude::*;
@@ -112,6 +113,7 @@ pub fn SafetyBadge(SafetyBadgeProps { run, is_open }: &SafetyBadgeProps) -> Html
                 if !status.is_empty() {
                     { " · " }{ status }
                 }
+                { possible(&safety) }
             </button>
             if is_open {
                 <SafetyPanel run={run.clone()} />

@@ -9,7 +9,7 @@ use super::common::words::{
     button, folded_list, icon_button, lang_attr, leaf, localized, localized_attr, nothing,
 };
 use super::panels::check::check_panel;
-use crate::app::{AppState, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
+use crate::app::{AppState, DuelAnswer, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
 use crate::lesson::Item;
 use crate::protocol::Setup;
 use crate::text::{Met, Terms, say};
@@ -77,7 +77,7 @@ fn settings(dispatch: &Dispatch, state: &AppState, sandbox: &Sandbox) -> Html {
             { leaf("p", "quiet", localized("sandbox-lead")) }
             if matches!(&**setup, Setup::Synod(config) if config.proposers.len() > 1) {
                 <p class="actions">
-                    { button("line", localized("keep-duelling"), send(dispatch, Playback::KeepDuelling)) }
+                    { button("line", localized("keep-duelling"), send(dispatch, Playback::Duel(DuelAnswer::KeepDuelling))) }
                 </p>
             }
             if Terms::of_deck(setup).is_some() || uses_deck {

@@ -1,12 +1,13 @@
 //! A node on the stage: its state, its next actions, and why it refused its last message.
 
+use super::piece::pieces;
 use super::{Buttons, rect_style};
 use crate::app::Simulation;
 use crate::picture::number as px;
 use crate::protocol::Act;
 use crate::scene::stage::node::Countdown;
 use crate::scene::stage::tray::PlacedButton;
-use crate::scene::{Dots, Effect, Line, Marks, NodeLayout, Severity, Target, ValuePill};
+use crate::scene::{Dots, Effect, Face, Line, Marks, NodeLayout, Severity, Target, ValuePill};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -55,6 +56,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
     html! {
         <li>
             <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
+                data-face={<&str>::from(placed.face)} data-banner={(placed.has_banner() && is_observable).then_some("true")}
                 data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
                 data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
                 data-leader={(placed.is_leader && is_observable).then_some("true")} data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
@@ -72,15 +74,17 @@ pub fn NodeCard(props: &CardProps) -> Html {
                     if let Some(last_message) = last_message {
                         <span class="card-heard" title={last_message.clone()}>{ last_message }</span>
                     }
-                    if is_down {
+                    if is_down && placed.face == Face::Lines {
                         <span class="card-down">{ localized("card-down") }</span>
                     }
                 </span>
                 { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
                 { for placed.countdown.filter(|_| is_observable).map(stopwatch) }
             </button>
+            if !placed.pieces.is_empty() { { pieces(placed.pieces.iter(), !is_observable) } }
             if props.is_own {
-                <span class="own-tag" style={format!("left:{x}px;top:{y}px")}>{ localized("practice-you") }</span>
+                // The ballots' headings lie above a row.
+                <span class="own-tag" style={format!("left:{x}px;top:{}px", px(rect.y + if placed.face == Face::Row { rect.height + 12.0 } else { 0.0 }))}>{ localized("practice-you") }</span>
             }
             if effect == Some(Effect::Timeout) {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>

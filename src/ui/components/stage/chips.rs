@@ -1,5 +1,6 @@
 //! The chips that summarize a state: the chosen value, a violation, the leaders and the quorum sizes.
 
+use super::card::value_pill;
 use crate::app::LayoutChange;
 use crate::scene::causes::Why;
 use crate::scene::{Knowledge, Safety};
@@ -22,10 +23,45 @@ pub fn choice_chip(
         if !safety.chosen_words.is_empty() {
             <span class="chip" data-why={why.map(|_| "true")} {onclick} data-unknown={unknown(knowledge, |known| !known.knows_chosen)} data-value={chosen.clone()}
                 data-state={if chosen.is_some() { state } else { "open" }}>
-                <i aria-hidden="true"></i>{ &safety.chosen_words }
+                <i aria-hidden="true"></i>{ &safety.chosen_words }{ possible(safety) }
             </span>
         }
     }
+}
+
+/// Lists the values that can still be chosen, and strikes out the others.
+pub fn possible(safety: &Safety) -> Option<Html> {
+    const VALUES_MAX: usize = 5;
+    let rows = &safety.prospects;
+    let is_any = rows.iter().any(|row| row.value.is_none());
+    let mut values: Vec<_> = rows.iter().filter_map(|row| Some((row.value.as_ref()?, row))).collect();
+    let is_chosen = !safety.chosen.is_empty();
+    // The status already names a chosen value.
+    values.retain(|(_, row)| !(is_chosen && row.is_open));
+    // A long list keeps the values that are still possible.
+    while values.len() > VALUES_MAX
+        && let Some(index) = values.iter().position(|(_, row)| !row.is_open)
+    {
+        values.remove(index);
+    }
+    (is_any && !is_chosen || !values.is_empty()).then(|| html! {
+        <span class="possible">
+            { " · " }{ localized(if is_chosen { "possible-none" } else { "possible-title" }) }
+            if is_any && !is_chosen {
+                { " " }{ localized("possible-any") }
+            } else {
+                for (value, row) in values {
+                    { " " }
+                    if row.is_open {
+                        { value_pill(value) }
+                    } else {
+                        <s class="value" data-value={slot_attribute(value.slot)} title={row.words.clone()}>{ &value.text }</s>
+                        if !is_chosen { <span class="visually-hidden">{ " " }{ localized("possible-not") }</span> }
+                    }
+                }
+            }
+        </span>
+    })
 }
 
 pub fn status_chips(dispatch: &Dispatch, safety: &Safety, knowledge: Option<&Knowledge>) -> Html {

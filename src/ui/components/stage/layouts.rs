@@ -79,7 +79,7 @@ fn layout(
         (false, false) => Medium::Picture,
     };
     let view = state.view()?;
-    let hidden = view.hidden.iter().chain(slides.map(|deck| deck.idle).unwrap_or_default().iter()).collect();
+    let hidden = view.hidden.iter().chain(slides.map_or_default(|deck| deck.idle).iter()).collect();
     let task = state.task().map(|_| state.restrictions());
     let context = StageContext { flow, earlier, task: task.as_ref() };
     Some(StageLayout::during(&View { hidden, ..view }, &state.step_group()?, size, medium, context))

@@ -1,6 +1,7 @@
 //! The menu of the selected node, link or label.
 
-use crate::app::{Simulation, ViewChange};
+use crate::app::{LayoutChange, Simulation, ViewChange};
+use crate::scene::causes::Why;
 use crate::scene::{self, StageLayout, Target, Verb};
 use crate::text::say;
 use crate::ui::components::common::offers::{buttons_for, menu};
@@ -8,7 +9,7 @@ use crate::ui::components::common::words::{button, localized, nothing};
 use crate::ui::hooks::reveal::send_and_focus;
 use crate::ui::platform::beside::{outer_size, put_at};
 use crate::ui::platform::dom;
-use crate::ui::store::{OpenRun, parse_messages, target_attribute, use_dispatch};
+use crate::ui::store::{OpenRun, parse_messages, send, target_attribute, use_dispatch};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,11 +20,12 @@ pub struct MenuProps {
     pub target: Target,
     /// The workbench shows a selected node's state anyway.
     pub offers_state: bool,
+    pub can_ask_why: bool,
 }
 
 /// The menu's last button asks for detail: one message of a shared label, or a node's full state.
 #[component]
-pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state }: &MenuProps) -> Html {
+pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state, can_ask_why }: &MenuProps) -> Html {
     let dispatch = use_dispatch();
     let singled_out = use_state(|| None);
     let is_singled_out = *singled_out == Some(target);
@@ -63,7 +65,17 @@ pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state }: &MenuP
         }
         _ => None,
     };
-    menu(target, messages, html! { <>{ buttons_for(messages, &offers, "") }{ detail }</> })
+    let questions = match target {
+        Target::Node(node) if can_ask_why => Why::offered_at(&run.session().history, &view, node),
+        _ => Vec::new(),
+    };
+    let ask =
+        |(label, why): (String, Why)| button("", label, send(&dispatch, LayoutChange::Explain(Some(why))));
+    menu(
+        target,
+        messages,
+        html! { <>{ buttons_for(messages, &offers, "") }{ for questions.into_iter().map(ask) }{ detail }</> },
+    )
 }
 
 /// Returns the request that applies a verb to a target on the stage. It covers the messages that the target's open menu

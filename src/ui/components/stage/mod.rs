@@ -7,10 +7,12 @@ pub mod chips;
 pub mod clock;
 pub mod duel;
 pub mod enlarged;
+mod gestures;
 mod layouts;
 pub mod menu;
 pub mod network;
 pub mod phases;
+mod piece;
 pub mod pointer;
 pub mod replay;
 pub mod rounds;
@@ -24,7 +26,7 @@ use crate::protocol::NodeId;
 use crate::scene::{Knowledge, Marks, NodeLayout, Rect, Safety, StageLayout, Target, Token, TokenState};
 use card::NodeCard;
 use token::{MessageToken, Movement};
-use wires::wires;
+use wires::{ribbons, wires};
 use yew::prelude::*;
 
 /// The buttons that cards show.
@@ -70,6 +72,8 @@ impl<'a> Scene<'a> {
 
 pub fn contents(props: &Scene<'_>) -> Html {
     let stage = props.stage;
+    // No node knows of a quorum, or that another is down.
+    let remarks = stage.remarks.iter().filter(|_| props.knowledge.is_none());
     html! {
         <>
             { wires(stage, props.marks, props.knowledge) }
@@ -79,6 +83,8 @@ pub fn contents(props: &Scene<'_>) -> Html {
             <ul class="layer" aria-label={localized_attr("stage-nodes")}>
                 { for stage.nodes.iter().map(|placed| card(placed, props)) }
             </ul>
+            if props.knowledge.is_none() { { ribbons(stage) } }
+            <div class="layer surroundings">{ piece::pieces(stage.headings.iter().chain(remarks), false) }</div>
             <ul class="layer" aria-label={localized_attr("stage-messages")}>
                 { for stage.tokens.iter().map(|layout| token(layout, props)) }
             </ul>
@@ -100,6 +106,7 @@ fn token(token: &Token, props: &Scene<'_>) -> Html {
     // No node can observe a message in flight, which may yet be lost. The receiver observes a message that arrives.
     let is_unknown =
         props.knowledge.is_some_and(|known| token.state != TokenState::Arrived || !known.knows_now());
-    let movement = props.movement.filter(|_| token.start.is_some() || token.state == TokenState::Arrived);
+    let is_received = matches!(token.state, TokenState::Arrived | TokenState::Refused);
+    let movement = props.movement.filter(|_| token.start.is_some() || is_received);
     html! { <MessageToken key={token.id.0} {movement} token={token.clone()} marks={props.marks.of(Target::Message(token.id))} {is_unknown} /> }
 }

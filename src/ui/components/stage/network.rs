@@ -9,19 +9,20 @@ use super::phases::phases;
 use super::rounds::{RoundBar, RoundBarProps};
 use super::table::{table_region, table_switch};
 use super::token::Movement;
-use super::{Buttons, Scene, contents, rect_style};
-use crate::app::{AppState, Page, ViewChange};
+use super::{Buttons, Scene, contents, gestures, rect_style};
+use crate::app::{AppState, DuelAnswer, Page, Playback, Simulation, ViewChange};
 use crate::picture::decimal;
 use crate::scene::causes::Why;
 use crate::scene::{self, Flow, PhaseKind, Target, Verb};
-use crate::sim::Schedule;
-use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
+use crate::sim::{self, Schedule};
+use crate::ui::components::common::words::{button, flag, localized, localized_attr, nothing};
 use crate::ui::hooks::double_click::use_double_click_guard;
 use crate::ui::hooks::focus::rescue;
 use crate::ui::hooks::keys::target_of;
 use crate::ui::hooks::motion::{Motion, Travel, phase_style};
 use crate::ui::hooks::size::use_size;
-use crate::ui::store::{Dispatch, OpenRun, StateProps, Store, use_dispatch};
+use crate::ui::platform::dom;
+use crate::ui::store::{Dispatch, OpenRun, StateProps, Store, send, use_dispatch};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -32,7 +33,7 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
     if !state.progress.reads_tables {
-        return html! { <StageView /> };
+        return html! { <StageView state={state.clone()} /> };
     }
     let table = scene::table(&view);
     let rules = scene::unsafe_rules(view.setup());
@@ -48,13 +49,13 @@ pub fn Network(StateProps { state }: &StateProps) -> Html {
 
 /// The stage's frame. Only this component is rendered again when the phase of the motion changes.
 #[component]
-fn StageView() -> Html {
+fn StageView(StateProps { state: told }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let Motion { actual, shown: ref state, phase, travel, is_waypoint, flow } =
         use_context::<Motion>().expect("the page provides the motion");
     use_effect_with((phase, state.session().map(|session| session.history.cursor())), |_| rescue());
     use_double_click_guard();
-    let changed_rules = state.view().map(|view| scene::unsafe_rules(view.setup())).unwrap_or_default();
+    let changed_rules = state.view().map_or_default(|view| scene::unsafe_rules(view.setup()));
     let has_actions = has_actions(&actual);
     // Time may have passed on the stage since its last event.
     let flow = state
@@ -75,7 +76,9 @@ fn StageView() -> Html {
             data-clock={clock(&actual)} data-flow={flow.filter(|flow| flow.ms > 0).map(|_| "true")} {style}>
             <h2 class="tag">{ localized("region-network") }</h2>
             { table_switch(&dispatch, false) }
+            if !state.presentation.is_seen() { { chips(&dispatch, told) } }
             <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} {menu} />
+            if told.is_duelling() { { duel_answers(&dispatch) } }
             <div class="stage-bar">
                 if let Some(bar) = has_actions.then(|| RoundBarProps::of(&actual, state)).flatten() {
                     <RoundBar ..bar />
@@ -89,6 +92,20 @@ fn StageView() -> Html {
             }
         </section>
     }
+}
+
+fn duel_answers(dispatch: &Dispatch) -> Html {
+    let answer = |(answer, label)| button("line", localized(label), send(dispatch, Playback::Duel(answer)));
+    html! { <div class="duel-answers" role="group" aria-label={localized_attr("duel-answers")}>{ for DuelAnswer::ALL.map(answer) }</div> }
+}
+
+/// Renders the status. It describes the page's state, which follows the stage's.
+fn chips(dispatch: &Dispatch, state: &AppState) -> Option<Html> {
+    let view = state.view()?;
+    let safety = &scene::safety(&view);
+    let knowledge = state.session()?.knowledge();
+    let choice = choice_chip(dispatch, safety, Why::about_choice(view.world), knowledge.as_ref());
+    Some(html! { <p class="chips">{ choice }{ status_chips(dispatch, safety, knowledge.as_ref()) }</p> })
 }
 
 /// Alternates with every frame of a timed run, which restarts the tokens' animations.
@@ -126,6 +143,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     let dispatch = use_dispatch();
     let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
+    let drag = use_mut_ref(Vec::new);
     let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
     let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size, flow) else { return nothing() };
     if let Some(travel) = travel
@@ -141,22 +159,19 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     let inspected = state.inspected_node().filter(|_| is_presented);
     let enlarged = stage.nodes.iter().find(|node| Some(node.card.node) == inspected);
     html! {
-        <>
-            if !is_presented {
-                <p class="chips">{ choice_chip(&dispatch, safety, Why::about_choice(view.world), knowledge.as_ref()) }{ status_chips(&dispatch, safety, knowledge.as_ref()) }</p>
+        <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
+            data-flat={flag(stage.is_flat)} onclick={select(&dispatch, menu)}
+            onpointerdown={gestures::on_press(&dispatch, stage, view.setup().nodes().collect(), &drag)}>
+            { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), buttons, movement, own: None }) }
+            <svg class="wires stroke" aria-hidden="true"><polyline class="divider" /></svg>
+            if let Some(note) = &stage.overflow {
+                <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>
             }
-            <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
-                data-flat={flag(stage.is_flat)} onclick={select(&dispatch, menu)}>
-                { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), buttons, movement, own: None }) }
-                if let Some(note) = &stage.overflow {
-                    <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>
-                }
-                if let Some((target, run)) = menu.zip(OpenRun::of(state)) {
-                    <StageMenu {run} stage={Rc::clone(stage)} {target} offers_state={is_presented || !state.layout().preferences.details} />
-                }
-                { enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
-            </div>
-        </>
+            if let Some((target, run)) = menu.zip(OpenRun::of(state)) {
+                <StageMenu {run} stage={Rc::clone(stage)} {target} can_ask_why={state.can_ask_why()} offers_state={is_presented || !state.layout().preferences.details} />
+            }
+            { enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
+        </div>
     }
 }
 
@@ -169,6 +184,9 @@ fn select(dispatch: &Dispatch, selected: Option<Target>) -> Callback<MouseEvent>
         let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let target = element.and_then(|element| target_of(&element));
         match target {
+            _ if dom::is_within(&event, ".divider-grip") => {
+                dispatch.dispatch(Simulation::Do(sim::Event::Heal));
+            }
             Some(message @ Target::Message(_)) if target == selected => {
                 dispatch.dispatch(act_on_stage(Verb::Deliver, message));
             }

@@ -76,7 +76,9 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let travelling = phases.current.as_ref().filter(|phase| phase.kind == PhaseKind::Travel);
     let history = if travelling.is_some() { &before } else { &after };
     let on_shown = props.on_shown.clone();
-    use_effect_with(history.position(), move |position| on_shown.emit(*position));
+    use_effect_with(phases.current.as_ref().map_or(end, scene::MotionPhase::told), move |position| {
+        on_shown.emit(*position);
+    });
     let is_setting = props.own.is_some() && history.position() == props.from;
     let group =
         if is_setting { StepGroup::since(history, props.from) } else { last_wave(history, props.from) };

@@ -40,13 +40,16 @@ pub struct TokenProps {
 
 #[component]
 pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenProps) -> Html {
-    let start = token.start.map(|at| format!("--x0:{}px;--y0:{}px;", px(at.x), px(at.y))).unwrap_or_default();
+    let start = token.start.map_or_default(|at| format!("--x0:{}px;--y0:{}px;", px(at.x), px(at.y)));
     let duration = if let Some(Movement::Flow { ms, .. }) = movement {
         format!("--flow:{ms}ms;")
     } else {
         String::new()
     };
-    let style = format!("{start}{duration}translate:{}px {}px", px(token.at.x), px(token.at.y));
+    let [x, y] = [token.at.x, token.at.y].map(px);
+    let landing =
+        token.landing.map(|to| format!("--x1:{x}px;--y1:{y}px;--x2:{}px;--y2:{}px;", px(to.x), px(to.y)));
+    let style = format!("{start}{duration}{}translate:{x}px {y}px", landing.unwrap_or_default());
     let target = Target::Message(token.id);
     let is_gone = !token.state.is_in_flight();
     // The accessible name includes the visible label, because voice control users say what they read.
@@ -58,11 +61,11 @@ pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenPro
     let mark = match token.state {
         TokenState::Held => Some(icon("hold")),
         TokenState::Lost => Some(html! { <span class="cross-out">{ icon("drop") }</span> }),
-        TokenState::Flying | TokenState::Arrived => None,
+        TokenState::Flying | TokenState::Arrived | TokenState::Refused => None,
     };
     html! {
         <li>
-            <button type="button" class={classes!("pill", motion_classes(token))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
+            <button type="button" class={classes!("pill", motion_classes(token), token.landing.map(|_| "landing"))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
                 data-movement={movement.map(Movement::key)} data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
                 data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
                 data-prominence={<&str>::from(token.prominence)} data-finger={token.fits_finger.then_some("true")}

@@ -1,9 +1,10 @@
 //! The lines of the stage: partitions, links and arrows.
 
+use super::piece::tint_attributes;
 use super::token::motion_classes;
 use crate::picture::number as px;
 use crate::scene::{Curve, Knowledge, Marks, Point, StageLayout, Target, TokenState};
-use crate::ui::components::common::words::{flag, unknown};
+use crate::ui::components::common::words::{flag, localized, unknown};
 use crate::ui::store::{slot_attribute, target_attribute};
 use yew::prelude::*;
 
@@ -13,32 +14,57 @@ pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Ht
     let regions = stage.regions();
     html! {
         <svg class="wires" aria-hidden="true" data-busy={flag(stage.tokens.iter().any(|token| token.state.is_in_flight()))}>
-            for points in stage.dividers(&regions) {
-                <polyline class="divider" points={coordinates(&points)} data-unknown={unknown(known, |_| true)} />
-            }
             for wire in &stage.wires {
                 <g class="wire" data-cut={flag(wire.is_cut)} data-across={wire.crosses_partition(&regions).then_some("true")} data-unknown={unknown(known, |_| wire.is_cut)}
                     data-target={target_attribute(Target::Link(wire.link))} data-lit={flag(marks.lights(Target::Link(wire.link)))}
                     data-selected={flag(marks.selects(Target::Link(wire.link)))}>
-                    { line("grip", wire.from, wire.to) }
-                    { line("trace", wire.from, wire.to) }
+                    { curve("grip", &wire.route) }
+                    { curve("trace", &wire.route) }
                     if wire.is_cut {
-                        { cross(wire.from.towards(wire.to, 0.5)) }
+                        { cross(wire.route.at(0.5)) }
                     }
                 </g>
+            }
+            for points in stage.dividers(&regions) {
+                <polyline class="divider-grip" points={coordinates(&points)}><title>{ localized("stage-heal") }</title></polyline>
+                <polyline class="divider" points={coordinates(&points)} data-unknown={unknown(known, |_| true)} />
             }
             for token in &stage.tokens {
                 <g class={classes!("arrow", motion_classes(token))} data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
                     data-state={token.state.key()} data-dot={flag(token.is_faint())}
                     data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
-                    { shaft(&token.route) }
-                    if token.state != TokenState::Lost {
+                    { curve("shaft", &token.route) }
+                    if token.state == TokenState::Refused {
+                        { stop(&token.route, stage.unit) }
+                    } else if token.state != TokenState::Lost {
                         <path class="head" d={polygon(&token.route.head(token.head_length(stage.unit)))} />
                     }
                 </g>
             }
         </svg>
     }
+}
+
+/// Renders the ways of adopted values, which lie above the cards.
+pub fn ribbons(stage: &StageLayout) -> Html {
+    html! {
+        <svg class="wires ribbons" aria-hidden="true">
+            for ribbon in &stage.ribbons {
+                <g class={classes!("ribbon", ribbon.is_new.then_some("cued"))} data-value={tint_attributes(ribbon.tint).1}>
+                    { curve("band", &ribbon.route.until(0.96)) }
+                    <path d={polygon(&ribbon.route.head(14.0 * stage.unit))} />
+                </g>
+            }
+        </svg>
+    }
+}
+
+/// Renders the end of a refused message's arrow: a stroke across it.
+fn stop(route: &Curve, unit: f32) -> Html {
+    let [tip, left, right] = route.head(16.0 * unit);
+    let base = left.towards(right, 0.5);
+    let at_tip = |corner: Point| Point { x: corner.x + tip.x - base.x, y: corner.y + tip.y - base.y };
+    line("stop", at_tip(left), at_tip(right))
 }
 
 fn line(class: &'static str, from: Point, to: Point) -> Html {
@@ -52,10 +78,10 @@ fn cross(at: Point) -> Html {
     html! { <path class="cross" {d} /> }
 }
 
-fn shaft(&Curve { from, via, to }: &Curve) -> Html {
-    let Some([first, second]) = via else { return line("shaft", from, to) };
+fn curve(class: &'static str, &Curve { from, via, to }: &Curve) -> Html {
+    let Some([first, second]) = via else { return line(class, from, to) };
     let [from, first, second, to] = [from, first, second, to].map(|at| format!("{} {}", px(at.x), px(at.y)));
-    html! { <path class="shaft" d={format!("M{from}C{first} {second} {to}")} /> }
+    html! { <path {class} d={format!("M{from}C{first} {second} {to}")} /> }
 }
 
 fn coordinates(points: &[Point]) -> String {

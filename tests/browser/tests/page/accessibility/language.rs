@@ -27,7 +27,7 @@ async fn language_switch_keeps_the_lesson_step() -> Result<()> {
     visit("#/lesson/duel/15", async |page| {
         page.key("ArrowRight").await?;
         page.shows("Lesson", "A enters phase 2").await?;
-        let cards = "[...document.querySelectorAll('.card .card-text')].map(text => text.textContent)
+        let cards = "[...document.querySelectorAll('[data-piece=promise]')].map(text => text.textContent)
             .filter(text => /\\d/.test(text))";
         let before = page.list(cards).await?;
         select_language(page, "de").await?;

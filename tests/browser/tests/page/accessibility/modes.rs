@@ -145,7 +145,7 @@ async fn check_no_overflow(page: &Visit, label: &str) -> Result<()> {
 async fn layout_scales_up_on_a_4k_screen_in_chromium() -> Result<()> {
     visit("#/lesson/two-proposers/20", async |page| {
         page.resize(HUGE).await?;
-        let heights = "['.lesson > p', '.why', '.next-step b', '.card-line', '.tab'].filter(selector => \
+        let heights = "['.lesson > p', '.why', '.next-step b', '.card-head', '.tab'].filter(selector => \
                        document.querySelector(selector).getBoundingClientRect().height < 26)";
         assert_eq!(page.list(heights).await?, Vec::<String>::new(), "lines that are too small");
         ensure!(
@@ -163,7 +163,7 @@ async fn layout_scales_up_on_a_4k_screen_in_chromium() -> Result<()> {
         page.key("f").await?;
         // Text is twice as large as on a 1080p screen.
         page.wait_until(
-            "['.pill', '.card-line'].every(selector => \
+            "['.pill', '.card-head'].every(selector => \
              parseFloat(getComputedStyle(document.querySelector('.presentation ' + selector) ?? document.body).fontSize) >= 46)",
         )
         .await?;

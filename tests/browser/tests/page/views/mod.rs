@@ -2,6 +2,7 @@
 
 pub mod class;
 mod motion;
+mod gestures;
 mod lectures;
 mod lecture_pictures;
 pub mod overview;

@@ -13,9 +13,9 @@ const WATCH_PHASES: &str = "window.phases = [];
         const phase = document.querySelector('.network').dataset.phase ?? 'rest';
         if (phase !== current.phase) phases.push(current = { phase });
         const counts = {
-            cards: count('.card[data-role=acceptor] .card-line', /promised.*1/),
+            cards: count('[data-piece=promise]', /1/),
             table: count('.grid td', /promised/),
-            moving: document.getAnimations().filter(it => ['travel', 'leave'].includes(it.animationName)).length,
+            moving: document.getAnimations().filter(it => ['travel', 'land', 'leave'].includes(it.animationName)).length,
         };
         for (const name in counts) current[name] = Math.max(current[name] ?? 0, counts[name]);
     }).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ['data-phase'] });";

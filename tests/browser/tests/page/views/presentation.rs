@@ -99,7 +99,7 @@ async fn presentation_text_meets_the_minimum_font_size() -> Result<()> {
         page.key("f").await?;
         page.wait_until(
             "parseFloat(getComputedStyle(document.querySelector('.presentation .pill')).fontSize) >= 24 \
-             && parseFloat(getComputedStyle(document.querySelector('.presentation .card-line')).fontSize) >= 24",
+             && parseFloat(getComputedStyle(document.querySelector('.presentation .card-head')).fontSize) >= 24",
         )
         .await?;
         page.key("v").await?;
@@ -108,7 +108,7 @@ async fn presentation_text_meets_the_minimum_font_size() -> Result<()> {
         page.wait_until(&format!("{} >= 24", size("[data-ink=label]"))).await.context("the diagram")?;
         // Both views are smaller when side by side.
         page.key("v").await?;
-        page.wait_until(&format!("{} >= 20 && {} >= 20", size("[data-ink=label]"), size(".card-line")))
+        page.wait_until(&format!("{} >= 20 && {} >= 20", size("[data-ink=label]"), size(".card-head")))
             .await
             .context("both")
     })
