@@ -82,6 +82,7 @@ pub use stage::popover::beside;
 pub use stage::refusals::{RefusalTag, Severity};
 pub use stage::reports::ReportLine;
 pub use stage::route::Curve;
+pub use stage::rows::Ends;
 pub(crate) use stage::tokens::hue;
 pub use stage::tokens::{Token, TokenState};
 pub use stage::{Column, Size, StageLayout, Wire};

@@ -19,9 +19,9 @@ fn lesson_picks_its_companion_view() {
         // Meling's lessons lead with the diagram.
         ("all-to-all", false, false),
         ("multi-paxos", false, false),
-        ("phase-two", true, true),
-        ("duel", true, true),
-        ("two-proposers", true, false),
+        ("course-phases", true, true),
+        ("duel", false, false),
+        ("course-log", false, false),
         ("three-phase-commit", false, false),
     ] {
         state.handle(Navigation::Arrive(format!("#/lesson/{slug}/0")));

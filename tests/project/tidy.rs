@@ -184,3 +184,24 @@ fn theme_colours_match_the_tokens() {
         assert!(include_str!("../../index.html").contains(&tag), "{tag}");
     }
 }
+
+#[test]
+fn nodes_and_values_never_share_a_colour() {
+    let tokens = &files(&[TOKENS], &[".css"])[0].text;
+    // A colour that is the same in both themes is written once.
+    let colours = |prefix: &str, is_dark: bool| -> Vec<[u8; 3]> {
+        let colour = |line: &str| {
+            let start = if is_dark { line.rfind('#') } else { line.find('#') }.expect("a colour") + 1;
+            [0, 2, 4].map(|at| u8::from_str_radix(&line[start + at..][..2], 16).expect("hexadecimal"))
+        };
+        tokens.lines().filter(|line| line.trim_start().starts_with(prefix)).map(colour).collect()
+    };
+    for is_dark in [false, true] {
+        let (nodes, values) = (colours("--own-", is_dark), colours("--val-", is_dark));
+        assert_eq!((nodes.len(), values.len()), (9, 12));
+        for (node, value) in nodes.iter().flat_map(|node| values.iter().map(move |value| (node, value))) {
+            let distance: u32 = (0..3).map(|channel| u32::from(node[channel].abs_diff(value[channel]))).sum();
+            assert!(distance >= 60, "{node:02x?} and {value:02x?}");
+        }
+    }
+}

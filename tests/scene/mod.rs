@@ -10,6 +10,7 @@ mod figures;
 mod gestures;
 mod knowledge;
 mod ladder;
+mod logs;
 mod motion;
 mod predictions;
 mod prospects;

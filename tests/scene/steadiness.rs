@@ -184,7 +184,7 @@ fn heartbeats_share_one_short_label() {
 }
 
 #[test]
-fn partition_is_one_line_that_crosses_no_card() {
+fn partition_has_few_lines_and_crosses_no_card() {
     for (settings, names) in
         [(DUEL, ["A", "B", "X", "Y", "Z"]), ("protocol: raft\nservers: 5", ["S1", "S2", "S3", "S4", "S5"])]
     {
@@ -201,17 +201,17 @@ fn partition_is_one_line_that_crosses_no_card() {
             let script = format!("partition {} | {}", side(0), side(1));
             let stage = after(settings, &script);
             let lines = stage.dividers(&stage.regions());
-            // A side whose cards lie on both sides of another card needs a second line.
-            let most = if settings == DUEL { 2 } else { 1 };
+            // Rows of alternating sides need a line between each two.
+            let most = if settings == DUEL { 3 } else { 4 };
             assert!((1..=most).contains(&lines.len()), "{script}: {} lines", lines.len());
             straight += usize::from(lines.concat().len() == 2);
             for ends in lines.iter().flat_map(|line| line.windows(2)) {
                 assert!(
                     !stage.nodes.iter().any(|node| node.rect.is_crossed_by(ends[0], ends[1])),
-                    "{script}"
+                    "{settings}: {script}"
                 );
             }
         }
-        assert!(straight >= 7, "{settings}: {straight}");
+        assert!(straight >= 4, "{settings}: {straight}");
     }
 }

@@ -366,11 +366,12 @@ fn site_within_the_course_folder_is_not_part_of_the_course() {
 /// Permissions do not stop root, but a path that is too long does.
 #[cfg(target_os = "linux")]
 #[test]
-fn folder_that_cannot_be_read_is_named() {
+fn file_whose_path_is_too_long_is_named() {
     let deep = format!("{}/", "x".repeat(200)).repeat(12);
     let course = folder(&[(&format!("a/{deep}a.txt"), ""), (&format!("b/{deep}b.md"), "B")]);
     fs::rename(course.path().join("b"), course.path().join(format!("a/{deep}b"))).unwrap();
-    assert!(read(course.path()).diagnostics[0].to_string().contains("warning: This folder cannot be read"));
+    let message = read(course.path()).diagnostics[0].to_string();
+    assert!(message.contains("b.md") && message.contains("cannot be read"), "{message}");
 }
 
 #[test]

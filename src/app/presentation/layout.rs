@@ -144,7 +144,7 @@ impl Slides {
             screen: self.screen,
             font_size: self.font_size(presentation),
             view: presentation.view,
-            wants_grid: presentation.view == PresentationView::Stage && wants_grid.unwrap_or(is_log),
+            wants_grid: presentation.view == PresentationView::Stage && wants_grid == Some(true),
             has_logs_below: presentation.view == PresentationView::Diagram
                 && is_log
                 && matches!(page, Page::Sandbox(_)),

@@ -178,8 +178,7 @@ impl AppState {
             !self.presentation.has_diagram()
                 && self.slide_layout().is_some_and(|slides| slides.grid.is_some())
         } else {
-            self.grid_kind().is_some()
-                && layout.wants_grid.unwrap_or(!layout.preferences.details && !self.is_duel_sandbox())
+            self.grid_kind().is_some() && layout.wants_grid == Some(true)
         }
     }
 

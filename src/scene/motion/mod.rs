@@ -5,8 +5,9 @@
 pub(crate) mod flow;
 pub(crate) mod group;
 
+use crate::protocol::Content;
 use crate::scene::protocols::synod::state::is_adoption;
-use crate::sim::{Event, MsgId, Step};
+use crate::sim::{Event, MsgId, Step, World};
 use flow::Flow;
 use group::StepGroup;
 
@@ -18,7 +19,7 @@ pub enum PhaseKind {
     Travel,
     /// The nodes' state changes.
     Arrive,
-    /// A value travels from an acceptor's vote to the proposer that adopts it.
+    /// A value travels from an acceptor's vote to the proposer or new leader that hears of it.
     Adopt,
     /// The messages that the wave sent leave their senders. The status and the caption follow.
     Reply,
@@ -103,7 +104,17 @@ fn phases(wave: &StepGroup<'_>) -> Vec<MotionPhase> {
         |kind, messages| MotionPhase { kind, start: wave.start(), end: wave.end(), messages, flow: None };
     let travel = wave.steps().any(has_cause).then(|| phase(PhaseKind::Travel, consumed.clone()));
     let reply = (!sent.is_empty()).then(|| phase(PhaseKind::Reply, sent));
-    let adopt =
-        is_adoption(wave.before(), wave.world_at(wave.end())).then(|| phase(PhaseKind::Adopt, Vec::new()));
+    let has_news = wave.transitions().any(|(before, step, _)| brings_open_votes(before, step));
+    let adopt = (has_news || is_adoption(wave.before(), wave.world_at(wave.end())))
+        .then(|| phase(PhaseKind::Adopt, Vec::new()));
     travel.into_iter().chain([phase(PhaseKind::Arrive, consumed)]).chain(adopt).chain(reply).collect()
+}
+
+/// Whether a node that is taking over counts a promise with votes in slots that it does not know to be decided.
+fn brings_open_votes(before: &World, step: &Step) -> bool {
+    let Some(packet) = step.consumed.as_deref().filter(|_| !step.rules.is_empty()) else { return false };
+    let Content::Reports(_, votes) = packet.message.content() else { return false };
+    let receiver = before.node(packet.to);
+    let is_open = |slot| !receiver.knows_decision(before.setup(), packet.to, slot);
+    !receiver.leads() && votes.iter().any(|&(slot, ..)| is_open(slot))
 }

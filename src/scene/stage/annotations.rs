@@ -2,7 +2,7 @@
 
 use super::arrange::HEADER;
 use super::card::content;
-use super::fit::{Brevity, Fitter, LINE_HEIGHT, is_slot_entry};
+use super::fit::{Brevity, Fitter, LINE_HEIGHT};
 use super::frame::Frame;
 use super::piece::PieceKind;
 use super::{Column, NodeLayout, Point, Rect};
@@ -77,11 +77,7 @@ pub(super) fn legend(view: &View<'_>, frame: &Frame, nodes: &[NodeLayout]) -> Op
     let first = nodes.iter().find(is_row)?;
     let fitter = Fitter::new(view, true);
     let (_, lines) = content(view, first.card.node);
-    let labels: Vec<String> = lines
-        .iter()
-        .filter(|line| !is_slot_entry(line))
-        .map(|line| fitter.line(line, Brevity::Names).label)
-        .collect();
+    let labels: Vec<String> = lines.iter().map(|line| fitter.line(line, Brevity::Names).label).collect();
     let title = Font::STAGE
         .truncated(&labels.join(", ").replace("disk.", ""), frame.size.width / frame.unit - SPACING);
     Some(Column { title, x: first.rect.centre().x })

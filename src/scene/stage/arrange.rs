@@ -1,9 +1,10 @@
-//! Places the cards in a column per role, or in a stack or ring if all nodes are peers. It picks the largest font size at
+//! Places the cards in a column per role, or in a stack of rows, or in a ring if they are peers. It picks the largest font size at
 //! which no cards overlap. Lengths in constants are pixels at unit 1.
 
-use super::ballots::audience::NOTE_HEIGHT;
 use super::card_size::{CardSize, card_size};
 use super::frame::{Frame, Topology};
+use super::node::Face;
+use super::rows::NOTE_HEIGHT;
 use super::style::{PHONE_WIDTH, Style, styles};
 use super::tray::{SIDE_WIDTH, TrayPlace, Trays};
 use crate::protocol::{NodeId, Role, Setup};
@@ -26,7 +27,10 @@ const LABEL_WIDTH: f32 = 110.0;
 const FLAT_HEIGHT: f32 = 26.0;
 /// The width by which rows grow if the stage has room to spare, and the most space between them.
 const ROW_GROWTH_MAX: f32 = 140.0;
+const LOG_GROWTH_MAX: f32 = 220.0;
 const BETWEEN_ROWS_MAX: f32 = 36.0;
+/// The additional space between the rows of different roles.
+const BETWEEN_ROLES: f32 = 6.0;
 /// The width of the gaps that messages keep before rows grow.
 const WIDE_GAP: f32 = 150.0;
 /// The room to the right of the rows for a note, such as "in both quorums".
@@ -62,14 +66,22 @@ struct Group {
     role: Role,
     nodes: Vec<NodeId>,
     size: CardSize,
-    /// Whether the cards are rows with a column for each ballot.
-    has_rows: bool,
+    face: Face,
     tray_place: TrayPlace,
 }
 
 impl Group {
+    fn has_rows(&self) -> bool {
+        self.face.is_row()
+    }
+
+    /// Whether a dense style puts a card's lines side by side.
+    fn is_flattened(&self) -> bool {
+        self.role == Role::Acceptor && !self.has_rows()
+    }
+
     fn card(&self, style: Style) -> Size {
-        let is_flat = style.is_dense && self.role == Role::Acceptor;
+        let is_flat = style.is_dense && self.is_flattened();
         let (widths, height) =
             if is_flat { (self.size.flat, FLAT_HEIGHT) } else { (self.size.stacked, self.size.height) };
         let width = if style.is_narrow { widths.narrow } else { widths.wide };
@@ -79,7 +91,7 @@ impl Group {
     /// Returns a card's height plus the space below it.
     fn pitch(&self, style: Style) -> f32 {
         let tray = style.trays.height(self.role, style.unit, self.tray_place);
-        let has_full_tray = tray > 0.0 && style.trays != Trays::Short && !self.has_rows;
+        let has_full_tray = tray > 0.0 && style.trays != Trays::Short && !self.has_rows();
         self.card(style).height + tray + style.unit * if has_full_tray { AFTER_TRAY } else { BETWEEN_CARDS }
     }
 }
@@ -104,10 +116,14 @@ pub(crate) fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
 fn groups(view: &View<'_>, stage: Size) -> Vec<Group> {
     let group = |role| {
         let nodes: Vec<NodeId> = view.shown().filter(|&node| view.setup().role(node) == role).collect();
-        let has_rows =
-            matches!(role, Role::Acceptor | Role::Server) && depiction(view.setup()).paxos().is_some();
-        let tray_place = TrayPlace::of(has_rows && role == Role::Server, stage);
-        Group { role, size: card_size(view, role, &nodes), nodes, has_rows, tray_place }
+        let face = Face::of(view.setup(), role);
+        Group {
+            role,
+            size: card_size(view, role, &nodes),
+            nodes,
+            face,
+            tray_place: TrayPlace::of(face, role, stage),
+        }
     };
     view.setup().cluster().roles().into_iter().map(group).filter(|group| !group.nodes.is_empty()).collect()
 }
@@ -124,12 +140,11 @@ impl Frame {
             unit: style.unit,
             trays: style.trays,
             is_narrow: style.is_narrow,
-            is_flat: style.is_dense
-                && groups.iter().any(|group| group.role == Role::Acceptor && !group.has_rows),
+            is_flat: style.is_dense && groups.iter().any(Group::is_flattened),
             topology,
             rows: groups
                 .iter()
-                .filter(|group| group.has_rows)
+                .filter(|group| group.has_rows())
                 .flat_map(|group| group.nodes.clone())
                 .collect(),
             columns: columns
@@ -173,25 +188,15 @@ impl Arrangement {
         let area =
             Rect { x: margin, y: HEADER, width: size.width - 2.0 * margin, height: size.height - HEADER };
         match groups {
-            [servers] if servers.has_rows && servers.role == Role::Server => this.stack(servers, area),
+            [servers] if servers.face == Face::Row && servers.role == Role::Server => {
+                this.stack(groups, area);
+            }
+            _ if groups.iter().any(|group| group.face == Face::Log) => this.stack(groups, area),
             [only] if depiction(setup).paxos().is_some() => this.columns(std::slice::from_ref(only), area),
             [servers] => {
                 let has_loops = depiction(setup).style().has_self_messages && !style.is_dense;
                 let top = style.unit * if has_loops { LOOP } else { TAG };
                 this.ring(servers, Rect { y: area.y + top, height: area.height - top, ..area });
-            }
-            [clients, servers] if servers.role == Role::Server => {
-                this.column(clients, area);
-                let used = clients.card(style).width + 0.6 * style.gap * style.unit;
-                this.ring(
-                    servers,
-                    Rect {
-                        x: area.x + used,
-                        width: area.width - used,
-                        y: area.y + TAG * style.unit,
-                        height: area.height - TAG * style.unit,
-                    },
-                );
             }
             [proposers, acceptors, learner] | [learner, proposers, acceptors]
                 if size.width < PHONE_WIDTH && learner.role == Role::Learner && learner.nodes.len() == 1 =>
@@ -218,10 +223,10 @@ impl Arrangement {
         let gaps = count(groups.len().saturating_sub(1));
         self.fits &= free >= gaps * style.gap * style.unit;
         let spare = (free - gaps * WIDE_GAP * style.unit).max(0.0);
-        let is_last = groups.last().is_some_and(|group| group.has_rows) && !style.is_narrow;
+        let is_last = groups.last().is_some_and(Group::has_rows) && !style.is_narrow;
         let aside = if is_last { (spare / 2.0).min(ASIDE * style.unit) } else { 0.0 };
-        if groups.iter().any(|group| group.has_rows) {
-            self.grow_rows(0.6 * (spare - aside));
+        if let Some(rows) = groups.iter().find(|group| group.has_rows()) {
+            self.grow_rows(rows, 0.6 * (spare - aside));
         }
         let free = free - self.row_growth - aside;
         let gap = (0.94 * free / weights.max(1.0)).min(260.0 * style.unit);
@@ -232,35 +237,46 @@ impl Arrangement {
         }
     }
 
-    fn grow_rows(&mut self, spare: f32) {
-        self.row_growth = spare.clamp(0.0, ROW_GROWTH_MAX * self.style.unit);
+    fn grow_rows(&mut self, group: &Group, spare: f32) {
+        let most = if group.face == Face::Log { LOG_GROWTH_MAX } else { ROW_GROWTH_MAX };
+        self.row_growth = spare.clamp(0.0, most * self.style.unit);
     }
 
     fn width(&self, group: &Group) -> f32 {
-        group.card(self.style).width + if group.has_rows { self.row_growth } else { 0.0 }
+        group.card(self.style).width + if group.has_rows() { self.row_growth } else { 0.0 }
     }
 
-    /// Places rows below each other, between the gutter for their messages and their buttons.
-    fn stack(&mut self, group: &Group, area: Rect) {
+    /// Places rows below each other, between the gutter for their messages and their buttons. Clients are on the left.
+    fn stack(&mut self, groups: &[Group], area: Rect) {
         let Style { unit, gap, trays, .. } = self.style;
-        let has_side_tray = group.tray_place == TrayPlace::Beside && trays != Trays::None;
-        let free =
-            area.width - group.card(self.style).width - if has_side_tray { SIDE_WIDTH * unit } else { 0.0 };
+        let (rows, clients): (Vec<&Group>, Vec<&Group>) = groups.iter().partition(|group| group.has_rows());
+        let before: f32 = clients.iter().map(|group| group.card(self.style).width).sum();
+        let has_side_tray =
+            rows.iter().any(|group| group.tray_place == TrayPlace::Beside) && trays != Trays::None;
+        let side = if has_side_tray { SIDE_WIDTH * unit } else { 0.0 };
+        let free = area.width - before - rows[0].card(self.style).width - side;
         let least = (1.3 * gap).max(*GUTTER.start()) * unit;
         self.fits &= free >= least;
-        self.grow_rows(0.4 * (free - least));
+        self.grow_rows(rows[0], 0.5 * (free - least));
         let free = free - self.row_growth;
         let gutter = free.min(GUTTER.end() * unit);
         self.topology = Topology::Stack { gutter };
-        self.column(group, Rect { x: area.x + free.midpoint(gutter), ..area });
+        let left = area.x + (free - gutter) / 2.0;
+        for group in clients {
+            self.column(group, Rect { x: left, ..area });
+        }
+        self.rows(&rows, Rect { x: left + before + gutter, ..area });
     }
 
     /// A phone has no room for messages between three columns, so the learner goes below the gap between the other two.
     fn columns_above_learner(&mut self, [proposers, acceptors, learner]: [&Group; 3], area: Rect) {
         let style = self.style;
         let gap_start = area.x + proposers.card(style).width;
-        if acceptors.has_rows {
-            self.grow_rows(area.right() - acceptors.card(style).width - gap_start - WIDE_GAP * style.unit);
+        if acceptors.has_rows() {
+            self.grow_rows(
+                acceptors,
+                area.right() - acceptors.card(style).width - gap_start - WIDE_GAP * style.unit,
+            );
         }
         let gap_end = area.right() - self.width(acceptors);
         let Size { width, height } = learner.card(style);
@@ -274,25 +290,51 @@ impl Arrangement {
 
     /// Stacks a group at the left of an area.
     fn column(&mut self, group: &Group, area: Rect) {
-        let Style { unit, is_dense, .. } = self.style;
-        let width = self.width(group);
-        let height = group.card(self.style).height;
+        if group.has_rows() {
+            return self.rows(&[group], area);
+        }
+        let unit = self.style.unit;
+        let Size { width, height } = group.card(self.style);
         let least = group.pitch(self.style);
-        // Rows have headings above them, and the counts of quorums at both ends.
-        let counts = if group.has_rows && !is_dense { NOTE_HEIGHT + BETWEEN_CARDS } else { 0.0 };
-        let headings = if group.has_rows { NOTE_HEIGHT + BETWEEN_CARDS } else { 0.0 };
-        let title = (COLUMN_TITLE + counts + headings) * unit;
-        let room = area.height - title - counts * unit;
+        let title = COLUMN_TITLE * unit;
+        let room = area.height - title;
         let cards = count(group.nodes.len());
-        let most = if group.has_rows { least + BETWEEN_ROWS_MAX * unit } else { 190.0 * unit };
-        let pitch = (room / cards).min(most);
+        let pitch = (room / cards).min(190.0 * unit);
         self.fits &= pitch >= least;
         let top = area.y + title + (room - pitch * (cards - 1.0) - least) / 2.0;
         for (index, node) in group.nodes.iter().enumerate() {
             self.rects[node.index()] = Rect { x: area.x, y: top + pitch * count(index), width, height };
         }
-        // The title of rows is their legend.
-        self.columns.extend((!group.has_rows).then_some((group.role, area.x + width / 2.0)));
+        self.columns.push((group.role, area.x + width / 2.0));
+    }
+
+    /// Stacks rows at the left of an area, below their legend and their headings.
+    fn rows(&mut self, groups: &[&Group], area: Rect) {
+        let Style { unit, is_dense, .. } = self.style;
+        let note = (NOTE_HEIGHT + BETWEEN_CARDS) * unit;
+        // Ballots have the counts of quorums at both ends, and logs have what is chosen below them.
+        let (above, below) = match groups[0].face {
+            Face::Log => (note, note),
+            _ if is_dense => (note, 0.0),
+            _ => (2.0 * note, note),
+        };
+        let title = COLUMN_TITLE * unit + above;
+        let rows = count(groups.iter().map(|group| group.nodes.len()).sum());
+        let heights = groups.iter().map(|group| count(group.nodes.len()) * group.pitch(self.style));
+        let least = heights.sum::<f32>() + count(groups.len() - 1) * BETWEEN_ROLES * unit;
+        let spare = area.height - title - below - least;
+        self.fits &= spare >= 0.0;
+        let between = (spare / rows).min(BETWEEN_ROWS_MAX * unit);
+        let mut y = area.y + title + (spare - between * (rows - 1.0)) / 2.0;
+        for group in groups {
+            let width = self.width(group);
+            let height = group.card(self.style).height;
+            for node in &group.nodes {
+                self.rects[node.index()] = Rect { x: area.x, y, width, height };
+                y += group.pitch(self.style) + between;
+            }
+            y += BETWEEN_ROLES * unit;
+        }
     }
 
     /// Places a group clockwise from the top, stretched to fill an area. If the ring is too low, its upper cards move up.

@@ -2,7 +2,7 @@
 
 use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Proposal, Role, Value};
 use crate::scene::fields::{FieldRow, field_rows, tally};
-use crate::scene::protocols::{LogStyle, depiction};
+use crate::scene::protocols::depiction;
 use crate::scene::{View, node_slot, owner_slot, value_slot};
 use crate::text::Label as _;
 use crate::text::say;
@@ -119,7 +119,7 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
     let notation = view.notation();
     let role = view.setup().role(node);
     let (headline, lines) = content(view, node);
-    // In a log, only the latest choice is marked.
+    // In a log, only the latest choice counts.
     let choices = world
         .ledger()
         .chosen
@@ -127,10 +127,8 @@ pub(crate) fn card(view: &View<'_>, node: NodeId) -> Card {
         .rev()
         .enumerate()
         .take_while(|(age, choice)| *age == 0 || choice.slot.is_none());
-    // The log grid shows which servers have voted.
-    let has_log = matches!(depiction(view.setup()).style().entries, Some(LogStyle::Terms | LogStyle::Rounds));
-    let is_marked = !view.is_secret && !has_log;
-    let chose = choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && is_marked);
+    let chose =
+        choices.map(|(_, choice)| choice).find(|choice| choice.quorum.contains(node) && !view.is_secret);
     let name = notation.node(node);
     let state = describe_state(view, node);
     let is_down = world.is_down(node);

@@ -4,13 +4,11 @@
 //! content is shortened.
 
 use super::card::{Dots, Line, ValuePill};
-use super::fit::{
-    Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, is_slot_entry, line_width,
-};
+use super::fit::{Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, line_width};
 use crate::protocol::{Ballot, NodeId, Role, Setup};
-use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::scene::typesetting::{Font, ShortForms};
+use crate::scene::{Face, View};
 use crate::text::say;
 
 /// A typical command of a client.
@@ -20,8 +18,9 @@ const COMMAND: &str = "m4";
 #[derive(Default)]
 pub(crate) struct Template {
     pub headlines: Vec<String>,
+    /// In a log's row, the first line is the one below the name.
     pub lines: Vec<Line>,
-    /// The number of lines that a card shows at once.
+    /// The number of lines that a card shows at once. A row does not need it.
     pub rows: u8,
 }
 
@@ -37,7 +36,7 @@ fn widest(texts: impl Iterator<Item = String>) -> Option<String> {
 }
 
 impl<'a> Samples<'a> {
-    fn new(view: &'a View<'a>) -> Self {
+    pub(super) fn new(view: &'a View<'a>) -> Self {
         let cluster = view.setup().cluster();
         let owners = view.setup().nodes().filter(|&node| cluster.owns_numbers(node));
         let ballots = owners.map(|proposer| view.notation().ballot(Ballot { round: 40, proposer }));
@@ -100,6 +99,9 @@ pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSi
     if let Some(size) = super::ballots::measures::card_size(view, role) {
         return size;
     }
+    if Face::of(view.setup(), role) == Face::Log {
+        return super::logs::measures::card_size(view, role);
+    }
     let mut template = depiction(view.setup()).template(&Samples::new(view), role);
     template.headlines.push(say("card-down", &[]));
     let widths = |is_narrow: bool| {
@@ -111,8 +113,7 @@ pub(super) fn card_size(view: &View<'_>, role: Role, nodes: &[NodeId]) -> CardSi
         let heads = template.headlines.iter().map(|text| head_width(&name, &fitter.headline(text, brevity)));
         let lines = template.lines.iter().map(|line| line_width(&fitter.line(line, brevity)));
         let stacked = heads.chain(lines).fold(0.0, f32::max);
-        let in_a_row = template.lines.iter().filter(|line| !is_slot_entry(line));
-        let row: f32 = in_a_row.map(|line| GAP + line_width(&fitter.flat_line(line))).sum();
+        let row: f32 = template.lines.iter().map(|line| GAP + line_width(&fitter.flat_line(line))).sum();
         let down = GAP + Font::STAGE_BOLD.width(&say("card-down", &[]));
         [stacked, head_width(&name, "") + row.max(down)].map(|text| (text + PADDING_X).ceil() + 1.0)
     };

@@ -33,7 +33,10 @@ impl StageLayout {
             }
         }
         let borders = regions.iter().flat_map(|region| region.borders.iter().copied()).collect();
-        let smooth = |line| (0..SMOOTHING_PASSES).fold(line, |line: Vec<Point>, _| with_corners_cut(&line));
+        let smooth = |line: Vec<Point>| {
+            let curve = (0..SMOOTHING_PASSES).fold(line.clone(), |line, _| with_corners_cut(&line));
+            if self.crosses_card(&curve) && !self.crosses_card(&line) { line } else { curve }
+        };
         let curves: Vec<Vec<Point>> = joined(borders).into_iter().map(smooth).collect();
         // Two curves would suggest three sides.
         let crosses_card = curves.iter().any(|curve| self.crosses_card(curve));

@@ -1,15 +1,18 @@
 //! Shortens a card's text until it fits. Lengths are pixels at unit 1, and match `cards.css`.
 
 use super::card::{Card, Line};
+use super::logs::measures::LINES_MAX;
 use super::piece::Piece;
 use crate::protocol::Role;
 use crate::scene::typesetting::{Font, ShortForms, count};
-use crate::scene::{NodeLayout, StageLayout, View};
+use crate::scene::{Face, NodeLayout, StageLayout, View};
 use crate::text::say;
 
 pub(super) const LINE_HEIGHT: f32 = 18.0;
 pub(super) const PADDING_Y: f32 = 12.0;
 pub(super) const PADDING_X: f32 = 19.0;
+/// The padding around the text at an end of a row.
+pub(super) const ROW_PADDING: f32 = 15.0;
 pub(super) const GAP: f32 = 4.0;
 pub(super) const DOT: f32 = 10.0;
 pub(super) const VALUE_PADDING: f32 = 10.0;
@@ -86,10 +89,6 @@ impl Fitter {
         }
         if brevity >= Brevity::Label && !self.keeps_labels {
             line.label = short_label(&line);
-            // A slot's line gives up its ballot before its command.
-            if self.is_narrow && is_slot_entry(&line) {
-                line.text.clear();
-            }
             // A ballot is never cut, because that would make it another ballot.
             if !line.text.starts_with('(') {
                 line.text = Font::STAGE_BOLD.truncated(&line.text, TEXT_WIDTH_MAX);
@@ -127,18 +126,22 @@ impl Fitter {
         allowed.map(|brevity| self.line(line, brevity)).find(|form| line_width(form) <= room)
     }
 
+    /// Returns the fullest form of a line that fits, or else cuts the shortest.
+    pub fn fitted(&self, line: &Line, room: f32) -> Line {
+        let mut line =
+            self.fitting(line, Brevity::Label, room).unwrap_or_else(|| self.line(line, Brevity::Label));
+        let excess = line_width(&line) - room;
+        cut(&mut line, excess);
+        line
+    }
+
     pub fn card(&self, mut card: Card, room: f32, is_flat: bool) -> Card {
         card.name = self.name(&card.name);
         let headlines = Brevity::ALL.into_iter().map(|brevity| self.headline(&card.headline, brevity));
         let headline = Font::STAGE_BOLD.fitting(headlines, room - head_width(&card.name, "") - GAP);
         card.headline = headline.filter(|_| !is_flat).unwrap_or_default();
-        card.lines.retain(|line| !is_flat || !is_slot_entry(line));
         for line in &mut card.lines {
-            *line = if is_flat {
-                self.flat_line(line)
-            } else {
-                self.fitting(line, Brevity::Label, room).unwrap_or_else(|| self.line(line, Brevity::Label))
-            };
+            *line = if is_flat { self.flat_line(line) } else { self.fitted(line, room) };
         }
         if is_flat {
             let used = head_width(&card.name, "")
@@ -147,8 +150,6 @@ impl Fitter {
             if let Some(line) = widest {
                 cut(line, used - room);
             }
-        } else {
-            card.lines.iter_mut().for_each(|line| cut(line, line_width(line) - room));
         }
         card
     }
@@ -170,11 +171,6 @@ fn cut(line: &mut Line, excess: f32) {
 pub(super) fn spare_lines(height: f32, used: usize) -> usize {
     const SPARE_MAX: usize = 4;
     (used + 2..).take(SPARE_MAX).take_while(|&lines| count(lines) * LINE_HEIGHT < height).count()
-}
-
-/// Whether a line has a slot, a ballot and a command. A flat card has no room for a list of these.
-pub(super) fn is_slot_entry(line: &Line) -> bool {
-    line.label.ends_with(':') && line.value.is_some() && line.dots.is_none()
 }
 
 /// Writes a count as a number, beside its dots or in their place.
@@ -207,10 +203,19 @@ pub(crate) fn short_label(Line { label, text, .. }: &Line) -> String {
 
 impl StageLayout {
     /// Whether all of a card's text fits.
-    pub fn has_room_for(&self, NodeLayout { card, reports, rect, pieces, .. }: &NodeLayout) -> bool {
+    pub fn has_room_for(
+        &self,
+        NodeLayout { card, reports, rect, pieces, face, ends, .. }: &NodeLayout,
+    ) -> bool {
         let is_inside = |piece: &Piece| piece.rect.overlap(rect) >= piece.rect.area() - 1.0;
         if !pieces.iter().all(|piece| is_inside(piece) && piece.holds_text(self.unit)) {
             return false;
+        }
+        if *face == Face::Log {
+            let rooms = [ends.head, ends.head, ends.tail, ends.tail].map(|end| end - ROW_PADDING + 0.5);
+            let widths =
+                [head_width(&card.name, &card.headline)].into_iter().chain(card.lines.iter().map(line_width));
+            return card.lines.len() <= LINES_MAX && widths.zip(rooms).all(|(width, room)| width <= room);
         }
         let room = rect.width / self.unit - PADDING_X + 0.5;
         let lines = card.lines.iter().chain(reports.iter().map(|report| &report.line));

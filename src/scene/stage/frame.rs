@@ -1,6 +1,7 @@
 //! The routes of links and messages between placed cards.
 
 use super::arrange::Medium;
+use super::node::Face;
 use super::place::{Point, Rect};
 use super::route::Curve;
 use super::style::PHONE_WIDTH;
@@ -36,7 +37,7 @@ pub(crate) enum Topology {
     /// Each role has a column.
     Columns,
     Ring,
-    /// Peers are rows. Their messages take arcs through a gutter of this width on the left.
+    /// All nodes but clients are rows. Their messages take arcs through a gutter of this width on the left.
     Stack {
         gutter: f32,
     },
@@ -72,18 +73,20 @@ impl Frame {
         self.size.width < PHONE_WIDTH
     }
 
-    /// The height of the room for buttons below a role's cards.
-    pub(super) fn tray_height(&self, role: Role) -> f32 {
-        self.trays.height(
-            role,
-            self.unit,
-            TrayPlace::of(matches!(self.topology, Topology::Stack { .. }), self.size),
-        )
+    /// The height of the room for buttons below a card.
+    pub(super) fn tray_height(&self, face: Face, role: Role) -> f32 {
+        self.trays.height(role, self.unit, TrayPlace::of(face, role, self.size))
+    }
+
+    /// Returns the width of the gutter, if the messages between two nodes pass through one.
+    fn gutter(&self, one: NodeId, other: NodeId) -> Option<f32> {
+        let Topology::Stack { gutter } = self.topology else { return None };
+        (self.rows.contains(one) && self.rows.contains(other)).then_some(gutter)
     }
 
     /// Returns the route of a message. The two directions between a pair of cards lie slightly apart.
     pub(crate) fn route(&self, from: NodeId, to: NodeId) -> Curve {
-        if let Topology::Stack { gutter } = self.topology {
+        if let Some(gutter) = self.gutter(from, to) {
             return self.arc(from, to, gutter);
         }
         if from == to {
@@ -96,6 +99,9 @@ impl Frame {
         } else {
             self.across(a, b)
         };
+        if matches!(self.topology, Topology::Stack { .. }) {
+            return direct;
+        }
         let stage = Rect { x: 0.0, y: 0.0, width: self.size.width, height: self.size.height };
         let is_clear = |route: &Curve| {
             let mut others = self.rects.iter().filter(|rect| ![a, b].contains(rect));
@@ -131,7 +137,9 @@ impl Frame {
         let (start, end) = if sender == receiver { (-apart, apart) } else { (side, -side) };
         let from = Point { x: a.x, y: a.centre().y + start };
         let to = Point { x: b.x, y: b.centre().y + end };
-        let way = count(sender.index().abs_diff(receiver.index())) / count(self.rects.len().max(2) - 1);
+        let tops = || self.rows.iter().map(|node| self.rects[node.index()].y);
+        let extent = tops().fold(0.0, f32::max) - tops().fold(f32::INFINITY, f32::min);
+        let way = (a.y - b.y).abs() / extent.max(1.0);
         let share = match (sender == receiver, is_upwards) {
             (true, _) => 0.16,
             (false, true) => 0.25 + 0.45 * way,
@@ -206,8 +214,8 @@ impl Frame {
         let low = self.rects[link.low.index()];
         let high = self.rects[link.high.index()];
         let route = match self.topology {
-            Topology::Stack { gutter } => self.arc(link.low, link.high, gutter),
-            Topology::Columns if !is_column(low, high) => {
+            _ if let Some(gutter) = self.gutter(link.low, link.high) => self.arc(link.low, link.high, gutter),
+            Topology::Columns | Topology::Stack { .. } if !is_column(low, high) => {
                 let there = self.across(low, high);
                 let back = self.across(high, low);
                 Curve::straight(there.from.towards(back.to, 0.5), there.to.towards(back.from, 0.5))

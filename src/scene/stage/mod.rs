@@ -15,6 +15,7 @@ pub(crate) mod frame;
 pub(crate) mod gestures;
 pub(crate) mod label;
 mod labeller;
+mod logs;
 mod menu;
 pub(crate) mod node;
 mod outline;
@@ -26,6 +27,7 @@ pub(crate) mod refusals;
 pub(crate) mod reports;
 mod rounds;
 pub(crate) mod route;
+pub(crate) mod rows;
 pub(crate) mod sketch;
 mod spots;
 mod style;
@@ -38,12 +40,13 @@ use crate::protocol::{Link, NodeId};
 use crate::sim::{Choice, MsgId, Packet, Restrictions, Step};
 use annotations::Note;
 use arrange::Medium;
-use ballots::{BallotColumn, Ballots, Ribbon};
+use ballots::{BallotColumn, Ribbon};
 use frame::Frame;
 use node::{Effect, NodeLayout};
 use piece::{Cue, Piece};
 use place::{Point, Rect};
 use route::Curve;
+use rows::Surroundings;
 use tokens::Token;
 
 /// The size of the stage in CSS pixels.
@@ -121,8 +124,7 @@ pub(crate) struct StageContext<'a> {
 
 /// The steps that led to the moment on the stage.
 pub(crate) struct Recent<'a> {
-    /// `None` if only the last step is known.
-    group: Option<StepGroup<'a>>,
+    group: StepGroup<'a>,
     /// The steps of the last two waves.
     steps: Vec<&'a Step>,
     /// The number of steps in the last wave.
@@ -148,12 +150,16 @@ impl<'a> Recent<'a> {
 
     /// Returns the message whose receipt made a node send this one.
     fn cause_of(&self, packet: &Packet) -> Option<&'a Packet> {
-        self.group?.step_at(packet.sent_at as usize)?.consumed.as_deref()
+        self.group.step_at(packet.sent_at as usize)?.consumed.as_deref()
+    }
+
+    fn consumed(&self, id: MsgId) -> Option<&'a Packet> {
+        self.steps.iter().filter_map(|step| step.consumed.as_deref()).find(|packet| packet.id == id)
     }
 
     /// Returns the message that the next step on the history's line concerns.
     fn next_message(&self) -> Option<MsgId> {
-        self.group.and_then(|group| group.step_at(group.end() + 1))?.event.message()
+        self.group.step_at(self.group.end() + 1)?.event.message()
     }
 }
 
@@ -199,7 +205,7 @@ impl StageLayout {
         let choices = group.choices();
         Self::after(
             &view,
-            &Recent { group: Some(*group), steps, wave_length, choices, flow, earlier, task },
+            &Recent { group: *group, steps, wave_length, choices, flow, earlier, task },
             size,
             medium,
         )
@@ -207,9 +213,10 @@ impl StageLayout {
 
     fn after(view: &View<'_>, recent: &Recent<'_>, size: Size, medium: Medium) -> Self {
         let mut frame = Frame::new(view, size, medium);
-        let ballots = Ballots::new(view, recent, &frame);
-        let mut nodes = node::nodes(view, recent, &frame, ballots.as_ref());
-        let ribbons = ballots.as_ref().map_or_default(|ballots| ballots.furnish(&mut nodes));
+        let rows = rows::rows_of(view, recent, &frame);
+        let rows = rows.as_deref();
+        let mut nodes = node::nodes(view, recent, &frame, rows);
+        let ribbons = rows.map_or_default(|rows| rows.furnish(&mut nodes));
         let unit = frame.unit;
 
         // Labels take their places in order of priority.
@@ -220,8 +227,8 @@ impl StageLayout {
         if medium.has_buttons() {
             tray::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
         }
-        let headings = ballots.as_ref().map_or_default(|ballots| ballots.headings(&nodes, placer));
-        let remarks = ballots.as_ref().map_or_default(|ballots| ballots.remarks(&nodes, placer));
+        let Surroundings { ballots, headings, remarks } =
+            rows.and_then(|rows| rows::surroundings(rows, &nodes, unit, placer)).unwrap_or_default();
         for node in &mut nodes {
             annotations::place_refusal(placer, node, unit);
         }
@@ -233,7 +240,8 @@ impl StageLayout {
         let mut tokens = tokens::tokens(view, recent, &frame, placer);
         for token in &mut tokens {
             let receiver = nodes.iter().find(|node| node.card.node == token.to);
-            token.landing = receiver.and_then(|receiver| tokens::landing(token, receiver, unit));
+            let column = recent.consumed(token.id).and_then(|packet| rows?.middle_of(packet.message.slot()?));
+            token.landing = receiver.and_then(|receiver| tokens::landing(token, receiver, column, unit));
         }
         placer.occupy(tokens.iter().map(|token| token.rect(unit)));
         let in_flight = view.world.in_flight().iter().filter(|packet| view.shows(packet.from, packet.to));
@@ -247,7 +255,7 @@ impl StageLayout {
             is_narrow: frame.is_narrow,
             is_flat: frame.is_flat,
             columns,
-            ballots: ballots.map_or_default(|ballots| ballots.columns(&nodes)),
+            ballots,
             headings,
             remarks,
             ribbons,

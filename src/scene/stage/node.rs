@@ -2,14 +2,14 @@
 
 use super::Recent;
 use super::annotations::Note;
-use super::ballots::Ballots;
 use super::card::{Card, Line, card};
-use super::fit::{Fitter, PADDING_X, head_width, spare_lines};
+use super::fit::{Fitter, PADDING_X, ROW_PADDING, head_width, spare_lines};
 use super::frame::Frame;
 use super::piece::Piece;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{ReportLine, lines, reports};
+use super::rows::{Ends, Rows};
 use super::tray::PlacedButton;
 use crate::protocol::{NodeId, Role, Timer, saturating_u32};
 use crate::scene::typesetting::Font;
@@ -26,6 +26,8 @@ pub struct NodeLayout {
     pub card: Card,
     /// How the card shows the node's state.
     pub face: Face,
+    /// The room for text in a row.
+    pub ends: Ends,
     /// The state of a row or desk.
     pub pieces: Vec<Piece>,
     /// The reports that a new leader holds.
@@ -60,6 +62,8 @@ pub enum Face {
     Desk,
     /// As a row with a column for each ballot.
     Row,
+    /// As a row with a column for each slot.
+    Log,
 }
 
 /// The time left on a node's election or retry timer, in percent of the longest timeout.
@@ -122,25 +126,26 @@ pub(super) fn nodes(
     view: &View<'_>,
     recent: &Recent<'_>,
     frame: &Frame,
-    ballots: Option<&Ballots<'_>>,
+    rows: Option<&dyn Rows>,
 ) -> Vec<NodeLayout> {
     let fitter = &Fitter::new(view, frame.is_narrow);
     let layout = |node: NodeId| {
         let reports = reports(view, recent, node);
         let rect = frame.rects[node.index()];
         let whole = rect.width / frame.unit - PADDING_X;
-        let (face, room) = match ballots {
-            Some(ballots) if frame.rows.contains(node) => (Face::Row, ballots.name_room()),
-            Some(_) => (Face::Desk, whole),
-            None => (Face::Lines, whole),
-        };
+        let face = Face::of(view.setup(), view.setup().role(node));
+        let ends = rows.filter(|_| face.is_row()).map_or_default(Rows::ends);
+        let room = if face.is_row() { ends.head - ROW_PADDING } else { whole };
         let has_lines = face == Face::Lines;
-        let is_flat = frame.is_flat && view.setup().role(node) == Role::Acceptor;
+        let is_flat = frame.is_flat && has_lines && view.setup().role(node) == Role::Acceptor;
         let mut card = card(view, node);
-        if let Some(ballots) = ballots {
-            ballots.shorten(&mut card);
+        if let Some(rows) = rows {
+            rows.shorten(&mut card);
         }
+        let tail =
+            card.lines.split_off(if face == Face::Log { card.lines.len().min(1) } else { card.lines.len() });
         let mut card = fitter.card(card, room, is_flat);
+        card.lines.extend(tail.iter().map(|line| fitter.fitted(line, ends.tail - ROW_PADDING)));
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
         for report in lines(view, fitter, &reports, DESCRIBED_REPORTS_MAX, f32::INFINITY) {
             card.description = format!("{}. {}", card.description, description(&report));
@@ -149,7 +154,7 @@ pub(super) fn nodes(
         card.chose = card.chose.filter(|_| has_lines);
         let limit = if has_lines { spare_lines(rect.height / frame.unit, card.lines.len()) } else { 0 };
         NodeLayout {
-            footprint: Rect { height: rect.height + frame.tray_height(card.role), ..rect },
+            footprint: Rect { height: rect.height + frame.tray_height(face, card.role), ..rect },
             head_room: if is_flat || card.is_down || !has_lines {
                 0.0
             } else {
@@ -157,6 +162,7 @@ pub(super) fn nodes(
             },
             card,
             face,
+            ends,
             pieces: Vec::new(),
             reports: lines(view, fitter, &reports, limit, room),
             rect,

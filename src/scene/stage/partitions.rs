@@ -2,7 +2,7 @@
 
 use crate::protocol::{Link, NodeId, Role};
 use crate::scene::drawing::distance;
-use crate::scene::{Face, NodeLayout, Point, Size, StageLayout};
+use crate::scene::{NodeLayout, Point, Size, StageLayout};
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +26,11 @@ impl StageLayout {
         let mut sides = self.sides(components);
         self.add_clients(&mut sides);
         let centres = |nodes: &[NodeId]| -> Vec<Point> {
-            self.nodes.iter().filter(|layout| nodes.contains(&layout.card.node)).flat_map(sites).collect()
+            self.nodes
+                .iter()
+                .filter(|layout| nodes.contains(&layout.card.node))
+                .flat_map(|node| self.sites(node))
+                .collect()
         };
         let Size { width, height } = self.size;
         let whole = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point { x, y });
@@ -37,7 +41,7 @@ impl StageLayout {
                 let cell = self
                     .nodes
                     .iter()
-                    .flat_map(sites)
+                    .flat_map(|node| self.sites(node))
                     .fold(whole.to_vec(), |cell, other| clip(&cell, centre, other));
                 let is_between = |at, other| (distance(at, centre) - distance(at, other)).abs() < 0.5;
                 region.borders.extend(edges(&cell).filter(|&(a, b)| {
@@ -104,12 +108,16 @@ impl StageLayout {
     }
 }
 
-/// Returns the points from which the distance to a card is measured. A row is long, so it has one at each end.
-fn sites(node: &NodeLayout) -> Vec<Point> {
-    let centre = node.rect.centre();
-    let reach = (node.rect.width - node.rect.height) / 2.0;
-    let offsets = if node.face == Face::Row { &[-reach, reach][..] } else { &[0.0] };
-    offsets.iter().map(|offset| Point { x: centre.x + offset, ..centre }).collect()
+impl StageLayout {
+    /// Returns the points from which the distance to a card is measured. Rows are long, so a stage with rows uses corners.
+    fn sites(&self, node: &NodeLayout) -> Vec<Point> {
+        if !self.nodes.iter().any(|other| other.face.is_row()) {
+            return vec![node.rect.centre()];
+        }
+        let rect = node.rect.inset(self.unit);
+        let sides = [rect.x, rect.centre().x, rect.right()];
+        sides.into_iter().flat_map(|x| [rect.y, rect.bottom()].map(|y| Point { x, y })).collect()
+    }
 }
 
 fn edges(polygon: &[Point]) -> impl Iterator<Item = (Point, Point)> {

@@ -3,7 +3,7 @@
 //! Each is a box with at most one line of text. The page and the exports differ only in how they paint it.
 
 use super::{Point, Rect};
-use crate::scene::typesetting::Font;
+use crate::scene::typesetting::{Font, ShortForms};
 
 /// A piece in its place.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +28,7 @@ pub struct Piece {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum PieceKind {
-    /// The ballots below a promise.
+    /// The ballots below a promise, or a slot in which a vote does not count.
     Closed,
     /// The column of the promised ballot.
     Promise,
@@ -54,6 +54,10 @@ pub enum PieceKind {
     Report,
     /// The report whose value the proposer adopts.
     Winner,
+    /// A slot of a log.
+    Slot,
+    /// A slot whose command the node has executed.
+    Executed,
     /// The members of a quorum.
     Outline,
     /// A word that labels what follows it.
@@ -97,6 +101,8 @@ pub enum Cue {
 
 /// The width of the star on a winning report, at unit 1.
 pub(super) const STAR_WIDTH: f32 = 13.0;
+/// The width that a disc adds to its text.
+pub(super) const DISC_PADDING: f32 = 10.0;
 
 impl Piece {
     /// Returns a piece without text.
@@ -109,6 +115,25 @@ impl Piece {
     pub(super) fn with_text(self, forms: impl IntoIterator<Item = String>) -> Self {
         let text = self.font().fitting(forms, self.text_room(1.0)).unwrap_or_default();
         Piece { text, ..self }
+    }
+
+    /// Adds a value, and shrinks the piece to the width that it needs. The piece must still be at unit 1.
+    #[must_use]
+    pub(super) fn with_value(self, value: &str, short: &ShortForms) -> Self {
+        let room = self.rect;
+        let star = if self.kind == PieceKind::Winner { STAR_WIDTH } else { 0.0 };
+        let cut = self.font().truncated(value, room.width - star - DISC_PADDING / 2.0);
+        let forms = [usize::MAX, 12, 7, 5, 3].map(|length| short.value(value, length));
+        let initial = value.chars().take(1).collect();
+        let forms = forms.into_iter().chain([cut, initial]).filter(|form| !matches!(form.as_str(), "" | "…"));
+        let piece = self.with_text(forms);
+        let width = (piece.font().width(&piece.text) + star + DISC_PADDING).max(room.height).min(room.width);
+        Piece { rect: Rect::around(room.centre(), width, room.height), ..piece }
+    }
+
+    #[must_use]
+    pub(super) fn appearing_if(self, is_new: bool) -> Self {
+        Piece { cue: if is_new { Cue::Appear } else { Cue::Stay }, ..self }
     }
 
     /// Moves a piece from coordinates at unit 1, relative to a corner, to those of the stage.

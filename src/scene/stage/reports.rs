@@ -29,9 +29,9 @@ pub struct ReportLine {
 #[derive(Clone)]
 pub(super) struct ReportedVote {
     pub from: NodeSet,
-    slot: Option<u32>,
+    pub slot: Option<u32>,
     pub vote: Option<Proposal>,
-    is_new: bool,
+    pub is_new: bool,
     pub wins: bool,
     /// Whether the vote would mislead without its slot, because the leader's next accept may be for another one.
     needs_slot: bool,
@@ -43,7 +43,8 @@ pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec
         return Vec::new();
     }
     let fields = view.world.fields(node);
-    let (Some(group), Some(ballot)) = (&recent.group, own_ballot(&fields, node)) else { return Vec::new() };
+    let Some(ballot) = own_ballot(&fields, node) else { return Vec::new() };
+    let group = &recent.group;
     let has_just_counted = (group.start() + 1..=group.end()).any(|at| counts_promise(group, at, node));
     if !has_just_counted && !is_choosing(view.world, &fields, node) {
         return Vec::new();

@@ -52,6 +52,15 @@ impl StageLayout {
     }
 }
 
+/// Returns the middle of the line with a node's name. A row centres it together with the line below it.
+fn name_line(node: &NodeLayout, unit: f32) -> f32 {
+    if node.face.is_row() {
+        node.rect.centre().y - count(node.card.lines.len().min(1)) * LINE_HEIGHT / 2.0 * unit
+    } else {
+        node.rect.y + HEAD / 2.0 * unit
+    }
+}
+
 struct Pen {
     placer: Placer,
     unit: f32,
@@ -97,10 +106,16 @@ impl Pen {
         if card.is_active {
             self.add(outline.clone(), Ink::Active);
         }
-        let owner = card.owner.filter(|_| node.face != Face::Row);
+        let owner = card.owner.filter(|_| !node.face.is_row() || node.has_banner());
         let part = self.add(outline.clone(), if card.is_down { Ink::CardDown } else { Ink::Card(owner) });
         part.title.clone_from(&card.description);
-        if node.has_banner() {
+        if node.has_banner() && node.face == Face::Log {
+            let Rect { x, .. } = node.rect;
+            let y = name_line(node, self.unit) - LINE_HEIGHT / 2.0 * self.unit;
+            let width = (node.ends.head - 2.0 * GAP) * self.unit;
+            let banner = Rect { x: x + GAP * self.unit, y, width, height: LINE_HEIGHT * self.unit };
+            self.add(Shape::Rect(banner, GAP * self.unit), Ink::TokenFill(owner));
+        } else if node.has_banner() {
             let banner = Rect { height: HEAD * self.unit, ..node.rect };
             let lower_half = Rect { y: banner.centre().y, height: banner.height / 2.0, ..banner };
             self.add(Shape::Rect(banner, 8.0 * self.unit), Ink::TokenFill(owner));
@@ -121,11 +136,7 @@ impl Pen {
         let NodeLayout { card, rect, .. } = node;
         let unit = self.unit;
         let left = rect.x + PADDING_X / 2.0 * unit;
-        let top = if is_flat || node.face == Face::Row {
-            rect.centre().y - if is_flat { 0.0 } else { count(card.lines.len()) * LINE_HEIGHT / 2.0 * unit }
-        } else {
-            rect.y + HEAD / 2.0 * unit
-        };
+        let top = if is_flat { rect.centre().y } else { name_line(node, unit) };
         let mut cursor = Point { x: left, y: top };
         let headline =
             if card.is_down && node.face == Face::Lines { &say("card-down", &[]) } else { &card.headline };
@@ -146,8 +157,11 @@ impl Pen {
                 Ink::Quiet,
             );
         }
-        for (line, wins) in node.lines().filter(|_| !(is_flat && card.is_down)) {
-            if !is_flat {
+        for (index, (line, wins)) in node.lines().filter(|_| !(is_flat && card.is_down)).enumerate() {
+            if node.face == Face::Log && index > 0 {
+                let x = rect.right() - (node.ends.tail - PADDING_X / 2.0) * unit;
+                cursor = Point { x, y: top + count(index - 1) * LINE_HEIGHT * unit };
+            } else if !is_flat {
                 cursor = Point { x: left, y: cursor.y + LINE_HEIGHT * unit };
             }
             let width = line_width(line) * unit;

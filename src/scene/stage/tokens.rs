@@ -4,7 +4,8 @@ use super::emphasis::{Exchange, Prominence, foreground, is_reply, is_routine};
 use super::frame::Frame;
 use super::label::{Label, Labels, labels};
 use super::labeller::Labeller;
-use super::piece::PieceKind;
+use super::node::Face;
+use super::piece::{Cue, PieceKind};
 use super::place::{Point, Rect};
 use super::refusals::{Severity, refusal};
 use super::route::Curve;
@@ -182,8 +183,9 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     tokens
 }
 
-/// Returns the point at which a message that has reached its receiver ends its way.
-pub(super) fn landing(token: &Token, receiver: &NodeLayout, unit: f32) -> Option<Point> {
+/// Returns the point at which a message that has reached its receiver ends its way. `column` is the middle of its slot in
+/// a row, at unit 1.
+pub(super) fn landing(token: &Token, receiver: &NodeLayout, column: Option<f32>, unit: f32) -> Option<Point> {
     let piece = |kind| receiver.pieces.iter().find(|piece| piece.kind == kind).map(|piece| piece.rect);
     let seat = |kind| {
         let key = super::ballots::seat_key(kind, token.from);
@@ -196,6 +198,14 @@ pub(super) fn landing(token: &Token, receiver: &NodeLayout, unit: f32) -> Option
     }
     let target = match token.kind {
         _ if token.state != TokenState::Arrived || receiver.refusal.is_some() => None,
+        _ if receiver.face == Face::Log => {
+            let row = receiver.rect;
+            let changed =
+                receiver.pieces.iter().find(|piece| piece.cue == Cue::Appear).map(|piece| piece.rect);
+            let slot = column.map(|middle| Rect { x: row.x + middle * unit, width: 0.0, ..row });
+            // A promise's votes travel by themselves.
+            changed.or(slot).filter(|_| !matches!(token.kind, MessageKind::Prepare | MessageKind::Promise))
+        }
         MessageKind::Prepare => piece(PieceKind::Promise),
         MessageKind::Promise => seat(PieceKind::PromiseSeat),
         MessageKind::Accept => piece(PieceKind::Vote),

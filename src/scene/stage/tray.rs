@@ -3,7 +3,7 @@
 //! The layout keeps a tray's room free for the whole run, so a button has one place and covers no other card.
 
 use super::fit::{GAP, LINE_HEIGHT, PADDING_X, head_width};
-use super::frame::{Frame, Topology};
+use super::frame::Frame;
 use super::node::Face;
 use super::style::PHONE_WIDTH;
 use super::{NodeLayout, Point, Rect, Size};
@@ -20,7 +20,7 @@ const ROW_HEIGHT: f32 = 19.0;
 const BUTTON_PADDING: f32 = 10.0;
 const OVERHANG_MAX: f32 = 30.0;
 /// The width of a tray beside a row, at unit 1.
-pub(super) const SIDE_WIDTH: f32 = 108.0;
+pub(super) const SIDE_WIDTH: f32 = 120.0;
 /// The least size of a target for a pointer and for a finger, in pixels at any unit.
 const POINTER_TARGET: f32 = 24.0;
 pub(super) const FINGER_TARGET: f32 = 44.0;
@@ -48,11 +48,12 @@ pub(super) enum TrayPlace {
 }
 
 impl TrayPlace {
-    pub fn of(is_stack: bool, stage: Size) -> Self {
-        match (is_stack, stage.width < PHONE_WIDTH) {
-            (false, _) => TrayPlace::Below,
+    pub fn of(face: Face, role: Role, stage: Size) -> Self {
+        let is_in_stack = face == Face::Log || face == Face::Row && role == Role::Server;
+        match (is_in_stack, stage.width < PHONE_WIDTH) {
             (true, false) => TrayPlace::Beside,
-            (true, true) => TrayPlace::Along,
+            (true, true) if role != Role::Acceptor => TrayPlace::Along,
+            _ => TrayPlace::Below,
         }
     }
 }
@@ -117,13 +118,15 @@ pub(super) fn place_buttons(
     for node in nodes {
         let rows = frame.trays.rows(node.card.role);
         let mut buttons = card_buttons(view, node.card.node);
-        if rows == 0 {
+        let is_low_row = node.face.is_row() && !has_two_seats(node);
+        if rows == 0 || is_low_row {
             buttons.sort_by_key(|button| !button.is_natural);
         }
         for mut button in buttons {
             let seat = [Seat::FirstRow, Seat::SecondRow][..rows.into()].get(button.turn as usize).copied();
             let seat = match node.face {
-                Face::Row => [Seat::FirstBeside, Seat::SecondBeside][button.turn as usize],
+                _ if is_low_row => Seat::FirstBeside,
+                Face::Row | Face::Log => [Seat::FirstBeside, Seat::SecondBeside][button.turn as usize],
                 Face::Lines | Face::Desk => seat.unwrap_or(Seat::Heading),
             };
             // The node's menu has any action that finds its seat taken.
@@ -172,8 +175,8 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let unit = frame.unit;
     let card = node.rect;
     let fitted = |room: f32| Font::STAGE_BOLD.truncated(action, room - BUTTON_PADDING);
-    if node.face == Face::Row {
-        return beside_row(frame, card, seat, fitted(SIDE_WIDTH - GAP));
+    if node.face.is_row() {
+        return beside_row(frame, node, seat, action);
     }
     if seat == Seat::Heading {
         let text = fitted(heading_room(node, "", unit) / unit);
@@ -191,15 +194,25 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     Note { text, rect: with_width(width) }
 }
 
-fn beside_row(frame: &Frame, row: Rect, seat: Seat, text: String) -> Note {
+/// Whether a row is high enough for two buttons beside it.
+fn has_two_seats(row: &NodeLayout) -> bool {
+    Trays::Full.rows(row.card.role) == 2
+}
+
+fn beside_row(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let unit = frame.unit;
+    let row = node.rect;
+    let place = TrayPlace::of(node.face, node.card.role, frame.size);
     let index = if seat == Seat::FirstBeside { 0.0 } else { 1.0 };
+    let seats = if has_two_seats(node) { 2.0 } else { 1.0 };
     let height = frame.trays.row_height(unit);
-    let width = (SIDE_WIDTH - GAP) * unit;
+    let pitch = if place == TrayPlace::Along { row.width / seats } else { SIDE_WIDTH * unit };
+    let width = pitch - GAP * unit;
+    let text = Font::STAGE_BOLD.truncated(action, width / unit - BUTTON_PADDING);
     let x = row.right() + GAP * unit;
-    let rect = match TrayPlace::of(matches!(frame.topology, Topology::Stack { .. }), frame.size) {
-        TrayPlace::Beside => Rect { x, y: row.centre().y - height + index * height, width, height },
-        TrayPlace::Along => Rect { x: row.x + index * SIDE_WIDTH * unit, y: row.bottom(), width, height },
+    let rect = match place {
+        TrayPlace::Beside => Rect { x, y: row.centre().y + (index - seats / 2.0) * height, width, height },
+        TrayPlace::Along => Rect { x: row.x + index * pitch, y: row.bottom(), width, height },
         // An acceptor's only button is its restart, which takes no room until then.
         TrayPlace::Below => {
             let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;

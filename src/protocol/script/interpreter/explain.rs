@@ -26,6 +26,7 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
     // Rhai counts from 1, and may point past the last line.
     let index = position.line().unwrap_or(1).clamp(1, lines.len().max(1)) - 1;
     let column = position.position().unwrap_or(1).saturating_sub(1);
+    let (index, column) = next_token(&lines, index, column).unwrap_or((index, column));
     let text = lines.get(index).copied().unwrap_or_default();
     let (before, after) = split_at_column(text, column);
     let starts_line = before.trim().is_empty();
@@ -67,6 +68,16 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         other => Cause::Syntax(quoted(&other.to_string())),
     };
     error_at(index, cause)
+}
+
+/// Returns the place of the first token from a place on. Rhai reports a missing token at the end of the previous one, but
+/// the cause shows in what stands there instead.
+fn next_token(lines: &[&str], index: usize, column: usize) -> Option<(usize, usize)> {
+    lines.iter().enumerate().skip(index).find_map(|(at, line)| {
+        let code = split_at_column(line, if at == index { column } else { 0 }).1.trim_start();
+        let is_token = !code.is_empty() && !code.starts_with("//");
+        is_token.then(|| (at, line.chars().count() - code.chars().count()))
+    })
 }
 
 /// Returns an error in the line with this index, counted from 0.

@@ -1,6 +1,6 @@
 //! Finds the fields that only accumulate, such as a log for debugging. They make every state new, but decide nothing.
 
-use super::syntax_tree::{field, first_link, last_link, method, walk};
+use super::syntax_tree::{constants, field, first_link, last_link, method, walk};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 use std::collections::BTreeSet;
 
@@ -54,6 +54,10 @@ impl Uses {
                 self.is_reflective |= is_state(&chain.lhs) && reads_all;
             }
             ASTNode::Expr(Expr::StringConstant(text, _)) => self.strings.extend([text.to_string()]),
+            ASTNode::Expr(Expr::Map(map, _)) => {
+                self.strings
+                    .extend(constants(&map.1).into_iter().filter_map(|value| value.into_string().ok()));
+            }
             ASTNode::Expr(link) => self.mentioned.extend(field(link)),
             _ => {}
         }

@@ -25,6 +25,7 @@ pub fn register(engine: &mut Engine, tracer: &Tracer) {
     engine.disable_symbol("eval").disable_symbol("curry");
     replace_padding(engine, tracer);
     replace_sorting(engine);
+    engine.register_fn("dedup", dedup);
 }
 
 /// Replaces `pad`. Rhai's own never returns for empty padding, and its size check overflows for a huge length.
@@ -87,6 +88,20 @@ fn sort(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> F
             items.swap(at - 1, at);
         }
     }
+    Ok(())
+}
+
+/// Removes each item that the comparer finds equal to the one before it. Rhai's own hides the comparer's errors.
+#[expect(clippy::needless_pass_by_value, reason = "Rhai passes arguments by value")]
+fn dedup(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> Fallible<()> {
+    let mut kept = Array::new();
+    for item in items.clone() {
+        let verdict = kept.last().map(|last| comparer.call_raw(&context, None, [last.clone(), item.clone()]));
+        if verdict.transpose()?.is_none_or(|is_equal| is_equal.as_bool() != Ok(true)) {
+            kept.push(item);
+        }
+    }
+    *items = kept;
     Ok(())
 }
 

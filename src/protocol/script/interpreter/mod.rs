@@ -44,7 +44,7 @@ impl Script {
         if let Some(stray) = ast.statements().iter().find(|statement| !matches!(statement, Stmt::Noop(_))) {
             return Err(ScriptError::at(syntax_tree::line(stray.position()), Cause::TopLevel));
         }
-        let mut outline = Outline::of(&ast)?;
+        let mut outline = Outline::of(&ast, source)?;
         for handler in
             Handler::all().filter(|&handler| !handler.is_optional() && outline.definition(handler).is_none())
         {

@@ -1,9 +1,9 @@
 //! The functions and field names of a script, for errors and cards.
 
-use super::syntax_tree::{field, first_link, last_link, line, walk};
+use super::syntax_tree::{constants, field, first_link, last_link, line, walk};
 use crate::protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
 use crate::protocol::spelling::{Tolerance, suggestion};
-use rhai::{AST, ASTNode, Expr, Position, Stmt};
+use rhai::{AST, ASTNode, Expr, Map, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most warnings about one script.
@@ -28,7 +28,8 @@ type Fields = BTreeSet<(Position, String)>;
 /// The places where fields occur. Rhai keeps functions in hash order, so everything is sorted by position.
 #[derive(Default)]
 struct Uses {
-    literals: BTreeMap<Position, Vec<String>>,
+    /// The keys of each literal, and of the constant ones within it.
+    literals: BTreeMap<Position, Vec<Vec<String>>>,
     /// The keys of the literals that initialize `disk`.
     on_disk: BTreeSet<String>,
     assigned: Fields,
@@ -42,7 +43,7 @@ struct Uses {
 
 impl Outline {
     /// Fails if the code is nested too deeply.
-    pub fn of(ast: &AST) -> Result<Self, ScriptError> {
+    pub fn of(ast: &AST, source: &str) -> Result<Self, ScriptError> {
         let mut functions = BTreeMap::new();
         for function in ast.iter_fn_def() {
             let position = function.body.start_position();
@@ -58,7 +59,11 @@ impl Outline {
         let misspellings = uses.misspellings();
         Ok(Outline {
             functions: functions.into_values().collect(),
-            literals: uses.literals.into_values().collect(),
+            literals: uses
+                .literals
+                .into_iter()
+                .flat_map(|(start, maps)| in_source_order(maps, source, start))
+                .collect(),
             misspellings,
         })
     }
@@ -80,11 +85,15 @@ impl Uses {
 
     fn add(&mut self, node: &ASTNode<'_>) {
         match node {
-            ASTNode::Expr(literal @ Expr::Map(map, position)) => {
-                self.literals.insert(*position, keys(literal));
-                self.on_disk.extend(
-                    map.0.iter().filter(|(key, _)| key.name == "disk").flat_map(|(_, value)| keys(value)),
-                );
+            ASTNode::Expr(Expr::Map(map, position)) => {
+                let (computed, literal) = &**map;
+                let inner = constants(literal).into_iter().filter_map(|value| Some(keys(&value.try_cast()?)));
+                self.literals.insert(*position, [keys(literal)].into_iter().chain(inner).collect());
+                let disk = match computed.iter().find(|(key, _)| key.name == "disk") {
+                    Some((_, Expr::Map(disk, _))) => Some(disk.1.clone()),
+                    _ => literal.get("disk").and_then(|disk| disk.clone().try_cast()),
+                };
+                self.on_disk.extend(disk.iter().flat_map(keys));
             }
             ASTNode::Stmt(Stmt::Assignment(assignment)) => {
                 self.assigned.extend(field(last_link(&assignment.1.lhs)));
@@ -103,7 +112,7 @@ impl Uses {
         };
         let mut known = read(&self.mentioned);
         let read_of_this = read(&self.of_this);
-        known.extend(self.literals.values().flatten().cloned());
+        known.extend(self.literals.values().flatten().flatten().cloned());
         let misspelling = |field @ (position, name): &(Position, String)| {
             let (name, similar) = if self.of_this.contains(field)
                 && self.on_disk.contains(name)
@@ -124,8 +133,22 @@ impl Uses {
     }
 }
 
-/// Returns the keys of a map literal, or nothing for any other expression.
-fn keys(expression: &Expr) -> Vec<String> {
-    let Expr::Map(map, _) = expression else { return Vec::new() };
-    map.0.iter().map(|(key, _)| key.name.to_string()).collect()
+fn keys(map: &Map) -> Vec<String> {
+    map.keys().map(ToString::to_string).collect()
+}
+
+/// Sorts the keys of the maps in a literal as the student wrote them. Rhai keeps them in alphabetical order.
+fn in_source_order(mut maps: Vec<Vec<String>>, source: &str, start: Position) -> Vec<Vec<String>> {
+    let lines_before = source.split_inclusive('\n').take(start.line().unwrap_or(1) - 1);
+    let rest = &source[lines_before.map(str::len).sum()..];
+    let rest: String = rest.chars().skip(start.position().unwrap_or(1) - 1).collect();
+    let is_key = |at: usize, key: &str| {
+        let is_whole = !rest[..at].ends_with(|before: char| before.is_alphanumeric() || before == '_');
+        is_whole && rest[at + key.len()..].trim_start_matches(['"', ' ']).starts_with(':')
+    };
+    let place = |key: &String| rest.match_indices(key.as_str()).map(|(at, _)| at).find(|&at| is_key(at, key));
+    for keys in &mut maps {
+        keys.sort_by_key(place);
+    }
+    maps
 }

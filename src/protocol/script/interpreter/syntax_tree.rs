@@ -1,6 +1,6 @@
 //! Helpers for reading Rhai's syntax tree. A chain such as `a.b[0].c` nests to the right.
 
-use rhai::{AST, ASTNode, Expr, Position, Stmt};
+use rhai::{AST, ASTNode, Array, Dynamic, Expr, Map, Position, Stmt};
 
 pub fn line(position: Position) -> Option<u32> {
     u32::try_from(position.line()?).ok()
@@ -21,6 +21,18 @@ fn enter(path: &[ASTNode<'_>], visit: &mut dyn FnMut(&[ASTNode<'_>])) -> bool {
         }
         _ => true,
     }
+}
+
+/// Returns the constants in a map literal, with all that they contain. Rhai's parser evaluates them, so no walk sees them.
+pub fn constants(literal: &Map) -> Vec<Dynamic> {
+    let mut found: Vec<Dynamic> = literal.values().cloned().collect();
+    let mut next = 0;
+    while let Some(value) = found.get(next).cloned() {
+        found.extend(value.clone().try_cast::<Map>().into_iter().flat_map(Map::into_values));
+        found.extend(value.try_cast::<Array>().into_iter().flatten());
+        next += 1;
+    }
+    found
 }
 
 /// Returns the `a` of `a.b.c` or `a[0]`.

@@ -24,7 +24,7 @@ impl Depiction for Config {
     }
 
     fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
-        Template { headlines: Vec::new(), lines: vec![samples.text("card-balance", "$4000")], rows: 1 }
+        Template { lines: vec![samples.text("card-balance", "$4000")], ..Template::default() }
     }
 
     fn pseudocode(&self) -> Pseudocode {

@@ -1,4 +1,4 @@
-//! The cards of clients, and of servers on the ladder. A server's log is in the log grid.
+//! The cards of clients, and of servers on the ladder. A server's log is the slots of its row.
 
 use crate::protocol::ladder::{Config, Server, Takeover};
 use crate::protocol::{Context, FieldKey, FieldValue, Grant, NodeId, Sequence, Setup};
@@ -9,7 +9,7 @@ use crate::text::{Terms, say};
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;
 
-/// Whether servers count replies towards a majority, for which their cards have a third line.
+/// Whether servers count replies towards a majority.
 pub(super) fn counts_votes(config: &Config) -> bool {
     config.waits_for_learn && config.servers > 2 || config.takeover == Takeover::Prepare
 }
@@ -43,7 +43,7 @@ impl CardBuilder<'_> {
         };
         let first = self.labelled(FieldKey::Round, "card-round").or_else(state);
         let count = self.promises_line().or_else(|| self.learns_line());
-        // A card has three lines. The log grid shows the commit index too, and the buttons the pending requests.
+        // A card has three lines. The slots show the commit index too, and the buttons the pending requests.
         let read = self.read_line().filter(|_| count.is_none() || self.view.setup().cluster().has_leases());
         let commit = self.commit_line().filter(|_| count.is_none() || read.is_none());
         let is_full = [&commit, &count, &read].into_iter().flatten().count() > 1;

@@ -45,21 +45,18 @@ impl Depiction for Config {
         if role == Role::Client {
             return samples.client();
         }
-        let mut lines = vec![
-            samples.text("card-commit-index", "40"),
-            samples.text("card-pending", "m4, m4"),
-            samples.count("card-promises"),
-        ];
+        let has_rounds = samples.setup().nodes().any(|node| self.owns_numbers(node));
+        let first =
+            if has_rounds { samples.ballot("card-round") } else { samples.text("card-executed", "m4, m4") };
+        let mut lines = vec![first, samples.text("card-pending", "m4, m4")];
+        lines.extend(self.has_commit_index().then(|| samples.text("card-commit-index", "40")));
+        lines.extend(cards::counts_votes(self).then(|| samples.count("card-promises")));
         match self.reads() {
             Reads::Confirmed => lines.push(samples.count("card-confirmations")),
             Reads::Lease => lines.extend([samples.count("card-grants"), samples.text("card-granted", "S₄")]),
             Reads::Log | Reads::Local => {}
         }
-        Template {
-            headlines: vec![samples.word("card-candidate")],
-            lines,
-            rows: 2 + u8::from(cards::counts_votes(self)),
-        }
+        Template { headlines: vec![samples.word("card-candidate")], lines, ..Template::default() }
     }
 
     fn standing(&self, world: &World, node: NodeId) -> Option<String> {

@@ -1,17 +1,8 @@
-//! The cards of Paxos Made Moderately Complex. Proposals and decisions are in the log grid.
+//! The cards of Paxos Made Moderately Complex. Pvalues, proposals and decisions are the slots of their rows.
 
-use crate::protocol::{FieldKey, FieldValue, NodeSet, Role, Setup};
+use crate::protocol::{FieldKey, FieldValue, NodeSet, Setup};
 use crate::scene::stage::card::{CardBuilder, Dots, Line};
 use crate::text::say;
-
-/// The number of pvalues on an acceptor's card. More would make the type too small, and the log grid has them all.
-pub(super) fn pvalues_shown(setup: &Setup) -> u8 {
-    match setup.nodes().filter(|&node| setup.role(node) == Role::Acceptor).count() {
-        0..=3 => 2,
-        4..=5 => 1,
-        _ => 0,
-    }
-}
 
 impl CardBuilder<'_> {
     /// Returns the lines for a replica's next slots and its application state.
@@ -39,20 +30,9 @@ impl CardBuilder<'_> {
         Some(Line { text, ..self.line(FieldKey::Store, String::new()) })
     }
 
-    /// Returns an acceptor's ballot and its last accepted pvalues, each as a slot, a ballot and a command.
-    pub(crate) fn pvalue_lines(&self) -> Vec<Line> {
-        let mut lines: Vec<Line> = self.labelled(FieldKey::Promised, "grid-ballot").into_iter().collect();
-        let shown = pvalues_shown(self.view.setup());
-        let Some(FieldValue::Pvalues(pvalues)) = self.field(FieldKey::Pvalues).filter(|_| shown > 0) else {
-            return lines;
-        };
-        let hidden = pvalues.len().saturating_sub(shown.into());
-        for pvalue in &pvalues[hidden..] {
-            let line = self.line(FieldKey::Pvalues, format!("{}:", pvalue.slot));
-            let text = self.view.notation().ballot(pvalue.round);
-            lines.push(Line { text, value: Some(self.pill(&pvalue.value)), ..line });
-        }
-        lines
+    /// Returns an acceptor's ballot. Its row has only one line.
+    pub(crate) fn acceptor_ballot(&self) -> String {
+        self.field(FieldKey::Promised).map_or_default(|ballot| self.view.notation().value(ballot))
     }
 
     /// Returns the headline that marks an active leader, or an empty string.

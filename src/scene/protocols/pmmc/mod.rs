@@ -8,7 +8,7 @@ use crate::protocol::pmmc::{Config, Rule};
 use crate::protocol::store::Application;
 use crate::protocol::synod::Adoption;
 use crate::protocol::{self, Cluster, NodeId, Role};
-use crate::scene::stage::card::{CardBuilder, Line, ValuePill};
+use crate::scene::stage::card::{CardBuilder, Line};
 use crate::sim::World;
 
 impl Depiction for Config {
@@ -34,7 +34,7 @@ impl Depiction for Config {
             Role::Client => (String::new(), builder.client_lines()),
             Role::Replica => (String::new(), builder.log_lines()),
             Role::Leader => (builder.leader_status(), builder.leader_lines()),
-            Role::Acceptor => (String::new(), builder.pvalue_lines()),
+            Role::Acceptor => (builder.acceptor_ballot(), Vec::new()),
             _ => unreachable!("this protocol has no {role:?}"),
         }
     }
@@ -48,22 +48,17 @@ impl Depiction for Config {
             }
             Role::Replica => {
                 let slots = crate::text::say("card-slots", &[("in", "4".into()), ("out", "4".into())]);
-                let rows = 1 + u8::from(self.application != Application::Nothing);
-                Template { headlines: Vec::new(), lines: vec![Line::plain(String::new(), slots)], rows }
+                let state =
+                    (self.application != Application::Nothing).then(|| samples.text("card-balance", "$400"));
+                let lines = [Line::plain(String::new(), slots)].into_iter().chain(state).collect();
+                Template { lines, ..Template::default() }
             }
             Role::Leader => Template {
                 headlines: vec![samples.word("card-active")],
                 lines: vec![ballot, samples.count("card-silence")],
-                // The third line has the silence of the active leader, or a reported pvalue.
-                rows: 3,
+                ..Template::default()
             },
-            _ => {
-                let command = Some(ValuePill { text: "no-op".to_owned(), slot: 0 });
-                let accepted = Line { label: "10:".to_owned(), value: command, ..ballot.clone() };
-                let pvalues = cards::pvalues_shown(samples.setup());
-                let lines = [vec![ballot], vec![accepted; pvalues.into()]].concat();
-                Template { headlines: Vec::new(), lines, rows: 1 + pvalues }
-            }
+            _ => Template { headlines: vec![ballot.text], ..Template::default() },
         }
     }
 

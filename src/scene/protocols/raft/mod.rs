@@ -1,4 +1,4 @@
-//! The display of Raft. A server's log is in the log grid.
+//! The display of Raft.
 
 pub(crate) mod comparison;
 mod differences;
@@ -57,8 +57,12 @@ impl Depiction for Config {
         }
         Template {
             headlines: vec![samples.word("card-candidate"), samples.word("card-deposed")],
-            lines: vec![samples.text("card-commit", "4000"), samples.count("card-promises")],
-            rows: 3,
+            lines: vec![
+                samples.text("card-round", "400"),
+                samples.text("card-commit", "400"),
+                samples.count("card-promises"),
+            ],
+            ..Template::default()
         }
     }
 

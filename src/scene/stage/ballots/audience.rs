@@ -3,19 +3,14 @@
 
 use super::measures::GAP;
 use super::{BallotColumn, Ballots};
-use crate::protocol::{NodeSet, Role};
+use crate::protocol::Role;
 use crate::scene::protocols::synod::state::first_choices;
-use crate::scene::stage::arrange::HEADER;
 use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::stage::piece::{Cue, Piece, PieceKind, Tint};
+use crate::scene::stage::piece::{Piece, PieceKind, Tint};
+use crate::scene::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
 use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Curve, Face, NodeLayout, Point, Rect, owner_slot};
+use crate::scene::{Curve, NodeLayout, Point, Rect, owner_slot};
 use crate::text::say;
-
-/// The height of a heading or a note at unit 1.
-pub(in crate::scene::stage) const NOTE_HEIGHT: f32 = 17.0;
-/// How far an outline reaches above and below its rows.
-const OUTLINE_MARGIN: f32 = 2.5;
 
 /// The way by which an adopted value has come from an acceptor's vote.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,67 +34,34 @@ impl Ribbon {
     }
 }
 
-/// Some acceptors in one column.
-struct Quorum {
-    key: String,
-    column: BallotColumn,
-    members: NodeSet,
-    tint: Tint,
-    /// The forms of its note, longest first.
-    notes: Vec<String>,
-    is_new: bool,
-}
+/// A quorum in one column, and the forms of its note, longest first.
+type Noted = (Quorum, Vec<String>);
 
 impl Ballots<'_> {
-    /// Returns the columns in the stage's coordinates.
-    pub fn columns(&self, nodes: &[NodeLayout]) -> Vec<BallotColumn> {
-        let Some(row) = nodes.iter().find(|node| node.face == Face::Row) else { return Vec::new() };
-        let place = |column: &BallotColumn| BallotColumn {
-            x: row.rect.x + column.x * self.unit,
-            width: column.width * self.unit,
-            ..*column
-        };
-        self.columns.ballots.iter().map(place).collect()
-    }
-
-    /// Returns the columns' headings and the legend, and takes their room.
-    pub fn headings(&self, nodes: &[NodeLayout], placer: &mut Placer) -> Vec<Piece> {
-        let Some(block) = bounds(&rows(nodes)) else { return Vec::new() };
-        let headings = self.ballot_headings(block);
-        placer.occupy(headings.iter().map(|piece| piece.rect));
-        [headings, self.legend(block, placer)].concat()
-    }
-
-    /// Returns what only the audience knows, and takes its room.
-    pub fn remarks(&self, nodes: &[NodeLayout], placer: &mut Placer) -> Vec<Piece> {
-        let rows = rows(nodes);
-        let Some(block) = bounds(&rows) else { return Vec::new() };
+    pub(super) fn quorums(&self, rows: &[&NodeLayout], block: Rect, placer: &mut Placer) -> Vec<Piece> {
         let mut pieces = Vec::new();
-        pieces
-            .extend(nodes.iter().filter(|node| node.card.is_down).filter_map(|node| self.down(node, placer)));
         let chosen = self.chosen_quorums();
         let promised =
-            self.promise_quorum().filter(|own| chosen.iter().all(|other| other.column != own.column));
-        for quorum in chosen.iter().chain(&promised) {
-            pieces.extend(self.outlines(quorum, &rows));
-            pieces.extend(self.count(quorum, block, placer));
+            self.promise_quorum().filter(|(own, _)| chosen.iter().all(|(other, _)| other.span != own.span));
+        for noted @ (quorum, _) in chosen.iter().chain(&promised) {
+            pieces.extend(quorum.outlines(rows, self.unit));
+            pieces.extend(self.count(noted, block, placer));
         }
-        if let Some((chosen, promised)) = chosen.first().zip(promised.as_ref()) {
+        if let Some(((chosen, _), (promised, _))) = chosen.first().zip(promised.as_ref()) {
             let in_both = chosen.members.intersection(promised.members);
             let is_new = chosen.is_new || promised.is_new;
             let meeting: Vec<&NodeLayout> =
                 rows.iter().copied().filter(|row| in_both.contains(row.card.node)).collect();
-            pieces.extend(self.meeting(&meeting, placer).into_iter().map(|piece| with_cue(piece, is_new)));
+            pieces.extend(self.meeting(&meeting, placer).into_iter().map(|piece| piece.appearing_if(is_new)));
         }
         pieces
     }
 
-    fn ballot_headings(&self, block: Rect) -> Vec<Piece> {
+    pub(super) fn ballot_headings(&self, block: Rect) -> Vec<Piece> {
         let notation = self.view.notation();
-        let place = |x, width| Rect { x, y: -NOTE_HEIGHT - OUTLINE_MARGIN - 1.0, width, height: NOTE_HEIGHT };
         let word = notation.say("card-number", &[]);
         let width = Font::STAGE.width(&word);
-        let corner = place(self.columns.start - width - GAP, width);
+        let corner = above_rows(self.columns.start - width - GAP, width);
         let has_corner = !self.columns.ballots.is_empty() && block.x + corner.x * self.unit >= 0.0;
         let corner = Piece::new("corner", PieceKind::Caption, corner, Tint::Neutral).with_text([word]);
         let ballots = self.columns.ballots.iter().map(|&BallotColumn { ballot, x, width }| {
@@ -107,13 +69,13 @@ impl Ballots<'_> {
             let heading = Piece::new(
                 key,
                 PieceKind::Note,
-                place(x + 1.0, width - 2.0),
+                above_rows(x + 1.0, width - 2.0),
                 Tint::Owner(owner_slot(ballot)),
             );
             heading.with_text(self.ballot_forms(ballot))
         });
         let folds = self.columns.folds.iter().enumerate().map(|(index, fold)| {
-            let rect = place(fold.start, fold.end - fold.start);
+            let rect = above_rows(fold.start, fold.end - fold.start);
             Piece::new(format!("fold {index}"), PieceKind::Note, rect, Tint::Neutral)
                 .with_text(["…".to_owned()])
         });
@@ -122,60 +84,22 @@ impl Ballots<'_> {
     }
 
     /// Returns the title of the rows, which explains the bar and the disc in the deck's words.
-    fn legend(&self, block: Rect, placer: &mut Placer) -> Vec<Piece> {
+    pub(super) fn legend(&self, block: Rect, placer: &mut Placer) -> Vec<Piece> {
         let notation = self.view.notation();
         let role = if self.view.setup().with_role(Role::Server).next().is_some() {
             Role::Server
         } else {
             Role::Acceptor
         };
-        let word = |key: &str, text: String, gap: f32| {
-            let rect = Rect { x: gap, y: 0.0, width: Font::STAGE.width(&text), height: NOTE_HEIGHT - 1.0 };
-            Piece { text, ..Piece::new(key, PieceKind::Caption, rect, Tint::Neutral) }
-        };
-        let sample = |key: &str, kind, width, height: f32| {
-            let rect = Rect { x: 3.0 * GAP, y: (NOTE_HEIGHT - 1.0 - height) / 2.0, width, height };
-            Piece::new(key, kind, rect, Tint::Neutral)
-        };
-        let whole = [
-            word("role", crate::text::plural_role(role), 0.0),
-            sample("sample bar", PieceKind::Bar, GAP, 14.0),
-            word("promised", notation.say("card-promised", &[]), GAP),
-            sample("sample vote", PieceKind::Vote, 12.0, 12.0),
-            word("accepted", notation.say("card-accepted", &[]), GAP),
+        let keys = [
+            Key::Word(crate::text::plural_role(role)),
+            Key::Sample(PieceKind::Bar, notation.say("card-promised", &[])),
+            Key::Sample(PieceKind::Vote, notation.say("card-accepted", &[])),
         ];
-        let forms = [&whole[..], &whole[1..], &whole[..1]].map(|pieces| {
-            // So far, each piece's x is the gap before it.
-            let mut x = 0.0;
-            let mut pieces = pieces.to_vec();
-            for piece in &mut pieces {
-                piece.rect.x += x;
-                x = piece.rect.right();
-            }
-            let centre = Point { x: block.centre().x, y: HEADER + (NOTE_HEIGHT - 1.0) / 2.0 * self.unit };
-            (
-                pieces,
-                placer.framed(Rect::around(centre, (x + GAP) * self.unit, (NOTE_HEIGHT - 1.0) * self.unit)),
-            )
-        });
-        let Some((pieces, Rect { x, y, .. })) = placer.place(forms) else { return Vec::new() };
-        pieces.into_iter().map(|piece| piece.placed(Point { x, y }, self.unit)).collect()
+        rows::legend(&[&keys, &keys[1..], &keys[..1]], block, self.unit, placer)
     }
 
-    fn down(&self, node: &NodeLayout, placer: &mut Placer) -> Option<Piece> {
-        let text = say("card-down", &[]);
-        let width = (Font::STAGE_BOLD.width(&text) + 2.0 * GAP) * self.unit;
-        let height = NOTE_HEIGHT * self.unit;
-        let card = node.rect;
-        let above = card.y - height + 2.0 * self.unit;
-        let corners =
-            [(card.x, above), (card.x - width, card.y), (card.right(), card.y), (card.x, card.bottom())];
-        let rect = placer.place_among(corners.map(|(x, y)| Rect { x, y, width, height }))?;
-        let key = format!("down {}", node.card.node.0);
-        Some(Piece { text, ..Piece::new(key, PieceKind::Note, rect, Tint::Fault) })
-    }
-
-    fn chosen_quorums(&self) -> Vec<Quorum> {
+    fn chosen_quorums(&self) -> Vec<Noted> {
         let world = self.view.world;
         let decided = if self.view.is_secret { Vec::new() } else { first_choices(world) };
         let tint = if decided.len() > 1 { Tint::Fault } else { Tint::Chosen };
@@ -187,19 +111,19 @@ impl Ballots<'_> {
                 ("have", members.len().into()),
                 ("of", self.config.acceptor_count().into()),
             ];
-            Some(Quorum {
+            let quorum = Quorum {
                 key: format!("chosen {index}"),
-                column: *self.columns.of(choice.proposal.ballot)?,
+                span: self.columns.of(choice.proposal.ballot)?.span(),
                 members,
                 tint,
-                notes: vec![say("quorum-chose", &args), say("quorum-chose-short", &args)],
                 is_new: self.recent.choices.contains(choice),
-            })
+            };
+            Some((quorum, vec![say("quorum-chose", &args), say("quorum-chose-short", &args)]))
         };
         decided.iter().enumerate().filter_map(quorum).collect()
     }
 
-    fn promise_quorum(&self) -> Option<Quorum> {
+    fn promise_quorum(&self) -> Option<Noted> {
         let quorum = self.promise_quorum.filter(|_| !self.view.is_secret)?;
         let word = self.view.notation().say("field-promises", &[]);
         let args = [
@@ -207,46 +131,26 @@ impl Ballots<'_> {
             ("have", quorum.members.len().into()),
             ("of", self.config.acceptor_count().into()),
         ];
-        Some(Quorum {
+        let outlined = Quorum {
             key: format!("promised {} {}", quorum.ballot.round, quorum.ballot.proposer.0),
-            column: *self.columns.of(quorum.ballot)?,
+            span: self.columns.of(quorum.ballot)?.span(),
             members: quorum.members,
             tint: Tint::Owner(owner_slot(quorum.ballot)),
-            notes: vec![say("quorum-promised", &args)],
-            is_new: self.recent.group.is_some_and(|group| quorum.since > group.start()),
-        })
-    }
-
-    /// Returns an outline for each run of members that are neighbours.
-    fn outlines(&self, quorum: &Quorum, rows: &[&NodeLayout]) -> Vec<Piece> {
-        let is_member = |row: &NodeLayout| quorum.members.contains(row.card.node);
-        let runs =
-            rows.chunk_by(|row, next| is_member(row) && is_member(next)).filter(|run| is_member(run[0]));
-        let outline = |run: &[&NodeLayout]| {
-            let top = run[0].rect;
-            let y = top.y - OUTLINE_MARGIN * self.unit;
-            let rect = Rect {
-                x: top.x + quorum.column.x * self.unit,
-                y,
-                width: quorum.column.width * self.unit,
-                height: run[run.len() - 1].rect.bottom() + OUTLINE_MARGIN * self.unit - y,
-            };
-            let key = format!("{} from {}", quorum.key, run[0].card.node.0);
-            with_cue(Piece::new(key, PieceKind::Outline, rect, quorum.tint), quorum.is_new)
+            is_new: quorum.since > self.recent.group.start(),
         };
-        runs.map(outline).collect()
+        Some((outlined, vec![say("quorum-promised", &args)]))
     }
 
     /// Places a quorum's count at an end of its column: a choice at the top, and promises at the bottom.
-    fn count(&self, quorum: &Quorum, block: Rect, placer: &mut Placer) -> Option<Piece> {
+    fn count(&self, (quorum, notes): &Noted, block: Rect, placer: &mut Placer) -> Option<Piece> {
         let unit = self.unit;
         let height = NOTE_HEIGHT * unit;
         let above = block.y - 2.0 * height - (OUTLINE_MARGIN + 1.5) * unit;
         let below = block.bottom() + (OUTLINE_MARGIN + 1.0) * unit;
         let ends = if matches!(quorum.tint, Tint::Owner(_)) { [below, above] } else { [above, below] };
-        let middle = block.x + quorum.column.middle() * unit;
+        let middle = block.x + quorum.span.start.midpoint(quorum.span.end) * unit;
         let mut spots = Vec::new();
-        for text in &quorum.notes {
+        for text in notes {
             let width = (Font::STAGE_BOLD.width(text) + GAP) * unit;
             spots.extend(
                 ends.map(|y| {
@@ -256,7 +160,7 @@ impl Ballots<'_> {
         }
         let (text, rect) = placer.place(spots)?;
         let note = Piece::new(quorum.key.clone(), PieceKind::Note, rect, quorum.tint);
-        Some(with_cue(Piece { text, ..note }, quorum.is_new))
+        Some(Piece { text, ..note }.appearing_if(quorum.is_new))
     }
 
     /// Rings the names of the acceptors that are in both quorums, and says so beside the first that has room.
@@ -282,17 +186,4 @@ impl Ballots<'_> {
             .map(|(text, rect)| Piece { text, ..Piece::new("both", PieceKind::Note, rect, Tint::Chosen) });
         rows.iter().map(ring).chain(note).collect()
     }
-}
-
-fn rows(nodes: &[NodeLayout]) -> Vec<&NodeLayout> {
-    nodes.iter().filter(|node| node.face == Face::Row).collect()
-}
-
-fn bounds(rows: &[&NodeLayout]) -> Option<Rect> {
-    let first = rows.first()?.rect;
-    Some(Rect { height: rows.last()?.rect.bottom() - first.y, ..first })
-}
-
-fn with_cue(piece: Piece, is_new: bool) -> Piece {
-    Piece { cue: if is_new { Cue::Appear } else { Cue::Stay }, ..piece }
 }

@@ -28,6 +28,10 @@ pub struct BallotColumn {
 }
 
 impl BallotColumn {
+    pub(super) fn span(&self) -> std::ops::Range<f32> {
+        self.x..self.x + self.width
+    }
+
     pub(super) fn middle(&self) -> f32 {
         self.x + self.width / 2.0
     }
@@ -101,7 +105,7 @@ impl Columns {
 
 /// Returns the ballots that have been prepared or proposed lately, oldest first.
 fn past_ballots(recent: &Recent<'_>) -> Vec<Ballot> {
-    let Some(group) = recent.group else { return Vec::new() };
+    let group = recent.group;
     let steps = (group.end().saturating_sub(STEPS_MAX)..=group.end()).filter_map(|at| group.step_at(at));
     let messages =
         steps.filter_map(|step| step.sent.first().or(step.lost.first())).map(|packet| &packet.message);

@@ -6,13 +6,12 @@ use crate::scene::View;
 use crate::scene::protocols::depiction;
 use crate::scene::stage::card_size::{CardSize, Widths};
 use crate::scene::stage::fit::{Fitter, SHORT_LENGTH};
-use crate::scene::stage::piece::STAR_WIDTH;
+use crate::scene::stage::piece::{DISC_PADDING, STAR_WIDTH};
 use crate::scene::typesetting::{Font, ShortForms, count};
 
 pub(super) const PADDING: f32 = 8.0;
 pub(super) const GAP: f32 = 4.0;
 pub(super) const DISC: f32 = 28.0;
-pub(super) const DISC_PADDING: f32 = 10.0;
 pub(super) const VALUE_FONT_SIZE: u8 = 15;
 /// The heights of a desk's lines, from the top.
 pub(in crate::scene::stage) const HEAD: f32 = 22.0;

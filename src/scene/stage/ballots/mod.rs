@@ -3,7 +3,7 @@
 //!
 //! Pieces are laid out at unit 1, relative to their card.
 
-pub(super) mod audience;
+mod audience;
 mod columns;
 mod desk;
 pub(super) mod measures;
@@ -18,12 +18,12 @@ use super::card::{Card, Line};
 use super::frame::Frame;
 use super::piece::{Cue, Piece, PieceKind, Tint};
 use super::reports::{ReportedVote, reports};
+use super::rows::{Ends, Rows};
 use super::{Effect, NodeLayout, Point, Recent, Rect};
 use crate::protocol::synod::Config;
 use crate::protocol::{Ballot, NodeId, Phase, Role, Value};
-use crate::scene::protocols::depiction;
 use crate::scene::protocols::synod::state::{PromiseQuorum, adopted, latest_promise_quorum};
-use crate::scene::typesetting::ShortForms;
+use crate::scene::typesetting::{Placer, ShortForms};
 use crate::scene::{Severity, View, value_slot};
 use crate::sim::World;
 use columns::Columns;
@@ -53,25 +53,24 @@ struct Subject<'a> {
 }
 
 impl<'a> Ballots<'a> {
-    /// Returns `None` unless the protocol is single-decree Paxos.
-    pub fn new(view: &'a View<'a>, recent: &'a Recent<'a>, frame: &Frame) -> Option<Self> {
-        let config = depiction(view.setup()).paxos()?;
+    pub fn new(view: &'a View<'a>, recent: &'a Recent<'a>, frame: &Frame, config: &'a Config) -> Self {
         let measures = Measures::new(view, config, frame.is_narrow);
-        let promise_quorum = latest_promise_quorum(view.world, recent.group.as_ref(), config);
+        let promise_quorum = latest_promise_quorum(view.world, Some(&recent.group), config);
         let row = frame.rows.iter().next().map_or(0.0, |node| frame.rects[node.index()].width / frame.unit);
         let track = measures.track(row);
         let columns = Columns::new(view, recent, promise_quorum, &measures, track);
         let short = ShortForms::new(view);
-        Some(Ballots { view, recent, config, unit: frame.unit, measures, short, columns, promise_quorum })
+        Ballots { view, recent, config, unit: frame.unit, measures, short, columns, promise_quorum }
+    }
+}
+
+impl Rows for Ballots<'_> {
+    fn ends(&self) -> Ends {
+        Ends { head: self.measures.name, tail: 0.0 }
     }
 
-    /// The room for the text at the start of a row, at unit 1.
-    pub fn name_room(&self) -> f32 {
-        self.measures.name - 2.0 * measures::PADDING + 1.0
-    }
-
-    /// Leaves on a card only what no piece shows: the ballot that the node runs, or its part in an election.
-    pub fn shorten(&self, card: &mut Card) {
+    /// Leaves the ballot that the node runs, or its part in an election.
+    fn shorten(&self, card: &mut Card) {
         let notation = self.view.notation();
         let node = self.view.world.node(card.node);
         let first_line = std::mem::take(&mut card.lines).into_iter().next();
@@ -95,8 +94,7 @@ impl<'a> Ballots<'a> {
         }
     }
 
-    /// Gives each node its pieces, and returns the ribbons along which adopted values have come.
-    pub fn furnish(&self, nodes: &mut [NodeLayout]) -> Vec<Ribbon> {
+    fn furnish(&self, nodes: &mut [NodeLayout]) -> Vec<Ribbon> {
         for node in nodes.iter_mut() {
             node.pieces = self.cued_pieces(node);
         }
@@ -106,6 +104,27 @@ impl<'a> Ballots<'a> {
         adoptions.filter_map(|(node, source)| self.adopt(node, source?)).collect()
     }
 
+    fn headings(&self, block: Rect, placer: &mut Placer) -> Vec<Piece> {
+        let headings = self.ballot_headings(block);
+        placer.occupy(headings.iter().map(|piece| piece.rect));
+        [headings, self.legend(block, placer)].concat()
+    }
+
+    fn remarks(&self, rows: &[&NodeLayout], block: Rect, placer: &mut Placer) -> Vec<Piece> {
+        self.quorums(rows, block, placer)
+    }
+
+    fn ballots(&self, block: Rect) -> Vec<BallotColumn> {
+        let place = |column: &BallotColumn| BallotColumn {
+            x: block.x + column.x * self.unit,
+            width: column.width * self.unit,
+            ..*column
+        };
+        self.columns.ballots.iter().map(place).collect()
+    }
+}
+
+impl Ballots<'_> {
     fn pieces(&self, world: &World, layout: &NodeLayout, reports: &[ReportedVote]) -> Vec<Piece> {
         let Rect { x, y, width, height } = layout.rect;
         let node = layout.card.node;
@@ -173,16 +192,7 @@ impl<'a> Ballots<'a> {
     fn disc(&self, key: String, kind: PieceKind, value: &Value, room: Rect) -> Piece {
         let font_size = if room.height >= measures::DISC { measures::VALUE_FONT_SIZE } else { 13 };
         let tint = Tint::Value(value_slot(self.view.world, value));
-        let piece = Piece { font_size, ..Piece::new(key, kind, room, tint) };
-        let cut = piece.font().truncated(value.as_str(), room.width - measures::DISC_PADDING / 2.0);
-        let forms = [usize::MAX, 12, 7, 5, 3].map(|length| self.short.value(value.as_str(), length));
-        let initial = value.as_str().chars().take(1).collect();
-        let piece = piece.with_text(
-            forms.into_iter().chain([cut, initial]).filter(|form| !matches!(form.as_str(), "" | "…")),
-        );
-        let width =
-            (piece.font().width(&piece.text) + measures::DISC_PADDING).max(room.height).min(room.width);
-        Piece { rect: Rect::around(room.centre(), width, room.height), ..piece }
+        Piece { font_size, ..Piece::new(key, kind, room, tint) }.with_value(value.as_str(), &self.short)
     }
 
     /// Returns the ways to write a ballot, longest first.

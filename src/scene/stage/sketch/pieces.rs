@@ -18,10 +18,14 @@ impl Pen {
         let radius = match kind {
             _ if piece.cue == Cue::Fall || rect.width <= 0.0 => return,
             PieceKind::Caption | PieceKind::Note => None,
-            PieceKind::Closed | PieceKind::Promise | PieceKind::Bar => Some(2.0 * self.unit),
-            PieceKind::Learned | PieceKind::PromiseSeat | PieceKind::EmptySeat | PieceKind::Outline => {
-                Some(5.0 * self.unit)
+            PieceKind::Closed | PieceKind::Promise | PieceKind::Bar | PieceKind::Executed => {
+                Some(2.0 * self.unit)
             }
+            PieceKind::Learned
+            | PieceKind::Slot
+            | PieceKind::PromiseSeat
+            | PieceKind::EmptySeat
+            | PieceKind::Outline => Some(5.0 * self.unit),
             _ => Some(rect.height.min(rect.width) / 2.0),
         };
         if let Some(radius) = radius {

@@ -8,7 +8,7 @@ pub(crate) mod one_line;
 pub(in crate::scene) mod records;
 pub(crate) mod proof;
 pub(crate) mod sketch;
-mod slots;
+pub(in crate::scene) mod slots;
 mod takeover;
 pub(crate) mod terms;
 mod window;

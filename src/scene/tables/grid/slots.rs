@@ -33,7 +33,11 @@ pub(super) fn log_grid(
     let change = depiction(setup).change_of_members(view.world);
     let end = end
         .max(change.as_ref().and_then(ChangeOfMembers::last_known_slot).map_or(0, |slot| slot as usize + 1));
-    let focus = takeover.as_ref().map(|latest| latest.first_open as usize).or_else(|| active_slot(view));
+    let focus = takeover
+        .as_ref()
+        .map(|latest| latest.first_open)
+        .or_else(|| active_slot(view))
+        .map(|slot| slot as usize);
     let first = window.first.or(focus).unwrap_or(end).min(end.saturating_sub(length)).max(start);
     let slots: Vec<u32> = (u32::try_from(first).ok()?..).take(length).collect();
     let cells = Cells { history, view };
@@ -93,22 +97,22 @@ pub(super) fn log_grid(
 }
 
 /// Returns the slot that the last step concerned.
-fn active_slot(view: &View<'_>) -> Option<usize> {
+pub(in crate::scene) fn active_slot(view: &View<'_>) -> Option<u32> {
     let step = view.step?;
     let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.slot());
     let executed = || {
         let done = |world: &World| Some(world.node(step.place()?).server()?.done);
         done(view.world).filter(|&now| view.before.and_then(done) != Some(now))
     };
-    of_message.or_else(executed).map(|slot| slot as usize)
+    of_message.or_else(executed)
 }
 
 fn entry(world: &World, node: NodeId, slot: u32) -> Option<Entry> {
     world.node(node).log_entry(world.setup(), node, slot)
 }
 
-pub(super) struct Cells<'a> {
-    history: &'a History,
+pub(in crate::scene) struct Cells<'a> {
+    pub history: &'a History,
     pub view: &'a View<'a>,
 }
 
@@ -123,8 +127,6 @@ impl Cells<'_> {
             Status::Learned => CellState::Learned,
             Status::Executed => CellState::Executed,
         };
-        let is_conflict =
-            !self.view.is_secret && held.status > Status::Proposed && self.contradicts(&held.command, slot);
         GridCell {
             state,
             value: Some(self.pill(&held.command)),
@@ -141,12 +143,12 @@ impl Cells<'_> {
             step: Some(step_that_made(self.history, |world| {
                 self.shown_entry(world, node, slot).as_ref() == Some(&held)
             })),
-            emphasis: is_conflict.then(|| self.judge_conflict(&held, slot)).flatten(),
+            emphasis: self.conflict(&held, slot),
         }
     }
 
     /// On the ladder, "learned" is a conclusion from counting votes, which an open question may ask for.
-    fn shown_entry(&self, world: &World, node: NodeId, slot: u32) -> Option<Entry> {
+    pub fn shown_entry(&self, world: &World, node: NodeId, slot: u32) -> Option<Entry> {
         let held = entry(world, node, slot)?;
         if self.view.is_secret && held.status == Status::Learned && world.node(node).server().is_some() {
             let vote = world.node(node).accepted_in(slot)?;
@@ -155,7 +157,7 @@ impl Cells<'_> {
         Some(held)
     }
 
-    fn vacant(&self, id: NodeId, slot: u32) -> GridCell {
+    pub fn vacant(&self, id: NodeId, slot: u32) -> GridCell {
         let node = self.view.world.node(id);
         let setup = self.view.setup();
         let needs_slot =
@@ -180,7 +182,10 @@ impl Cells<'_> {
 
     /// Marks an entry that differs from its slot's decision. One that is not harmless, but has broken no property yet,
     /// gets no mark.
-    fn judge_conflict(&self, held: &Entry, slot: u32) -> Option<Emphasis> {
+    pub fn conflict(&self, held: &Entry, slot: u32) -> Option<Emphasis> {
+        if self.view.is_secret || held.status == Status::Proposed || !self.contradicts(&held.command, slot) {
+            return None;
+        }
         if self.is_stale(held, slot) {
             return Some(Emphasis::Stale);
         }

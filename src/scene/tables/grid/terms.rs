@@ -13,7 +13,7 @@ const INDICES_MIN: usize = 4;
 /// With more columns, a cell has room only for its term.
 const COMMANDS_MAX: usize = 5;
 /// The number of colours for terms in `tokens.css`.
-const COLOURS: usize = 12;
+pub(crate) const COLOURS: usize = 12;
 
 pub(super) fn applies(setup: &Setup) -> bool {
     depiction(setup).style().entries == Some(LogStyle::Terms)

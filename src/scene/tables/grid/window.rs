@@ -7,14 +7,17 @@ use crate::scene::protocols::ChangeOfMembers;
 use crate::text::say;
 
 impl ChangeOfMembers {
+    /// Whether a server is known to be no member in a slot.
+    pub(in crate::scene) fn excludes(&self, view: &View<'_>, node: NodeId, slot: u32) -> bool {
+        // A change that is still to come may alter the members of any slot beyond the window.
+        let is_known = self.first_new_slot.is_some() || Some(slot) <= self.last_known_slot();
+        is_known && view.world.quorums_in(slot).is_some_and(|quorums| !quorums.voters.contains(node))
+    }
+
     /// Closes a server's empty cells in the slots of which it is no member.
     pub(super) fn close_cells(&self, view: &View<'_>, node: NodeId, slots: &[u32], row: &mut GridRow) {
-        // A change that is still to come may alter the members of any slot beyond the window.
-        let is_known = |slot: u32| self.first_new_slot.is_some() || Some(slot) <= self.last_known_slot();
-        let is_outsider =
-            |slot: u32| view.world.quorums_in(slot).is_some_and(|quorums| !quorums.voters.contains(node));
         for (cell, &slot) in row.cells.iter_mut().zip(slots) {
-            if cell.state == CellState::Empty && is_known(slot) && is_outsider(slot) {
+            if cell.state == CellState::Empty && self.excludes(view, node, slot) {
                 *cell = GridCell {
                     state: CellState::Closed,
                     lines: vec![say("card-outside", &[])],

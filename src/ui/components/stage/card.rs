@@ -42,7 +42,9 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let rect = placed.rect;
     let target = Target::Node(placed.card.node);
     let [x, y, width, height] = [rect.x, rect.y, rect.width, rect.height].map(px);
-    let style = format!("translate:{x}px {y}px;width:{width}px;height:{height}px");
+    let [head, tail] = [placed.ends.head, placed.ends.tail].map(px);
+    let style =
+        format!("translate:{x}px {y}px;width:{width}px;height:{height}px;--head:{head}px;--tail:{tail}px");
     let role = card.role.key();
     // The inspected node cannot observe another node's state.
     let is_observable = last_message.is_none();
@@ -84,7 +86,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
             if !placed.pieces.is_empty() { { pieces(placed.pieces.iter(), !is_observable) } }
             if props.is_own {
                 // The ballots' headings lie above a row.
-                <span class="own-tag" style={format!("left:{x}px;top:{}px", px(rect.y + if placed.face == Face::Row { rect.height + 12.0 } else { 0.0 }))}>{ localized("practice-you") }</span>
+                <span class="own-tag" style={format!("left:{x}px;top:{}px", px(rect.y + if placed.face.is_row() { rect.height + 12.0 } else { 0.0 }))}>{ localized("practice-you") }</span>
             }
             if effect == Some(Effect::Timeout) {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>

@@ -1,0 +1,114 @@
+//! What a row shows in one slot.
+
+use super::Logs;
+use crate::protocol::log_entry::Status;
+use crate::protocol::{Ballot, NodeId, Value};
+use crate::scene::stage::piece::{PieceKind, Tint};
+use crate::scene::tables::grid::terms::COLOURS;
+use crate::scene::{CellState, Emphasis, owner_slot};
+use crate::sim::World;
+
+/// A command, with the ballot in which it was accepted.
+#[derive(Clone, PartialEq)]
+pub(super) struct Held {
+    pub kind: PieceKind,
+    pub text: String,
+    pub tint: Tint,
+    pub ballot: Option<(String, Tint)>,
+}
+
+/// What a node that is taking over will propose in a slot, as far as it knows.
+pub(super) struct Incoming {
+    pub held: Held,
+    /// The other node that has reported it in the current step.
+    pub just_from: Option<NodeId>,
+}
+
+/// What lies behind a slot's command.
+pub(super) enum Ground {
+    Plain,
+    Executed,
+    /// The node does not vote on the slot, or another command has been chosen instead of its vote.
+    Hatched,
+    /// The command contradicts the slot's decision.
+    Conflict,
+    /// The slot is empty, for this reason.
+    Vacant(String),
+}
+
+impl Logs<'_> {
+    fn command(&self, kind: PieceKind, command: &Value, ballot: Option<Ballot>) -> Held {
+        if let Some(Ballot { round: term, .. }) = ballot.filter(|_| self.is_by_term) {
+            let tint = Tint::Value((term as usize).saturating_sub(1) % COLOURS);
+            return Held { kind, text: term.to_string(), tint, ballot: None };
+        }
+        let tag = |ballot: Ballot| {
+            let text = self.short.within(&self.entries.ballot_note(ballot), 3).replace(['(', ')', ' '], "");
+            // An entry does not record the leader of its term.
+            let tint = if self.has_terms() { Tint::Neutral } else { Tint::Owner(owner_slot(ballot)) };
+            (!text.is_empty()).then_some((text, tint))
+        };
+        let pill = self.entries.pill(command);
+        Held { kind, text: pill.text, tint: Tint::Value(pill.slot), ballot: ballot.and_then(tag) }
+    }
+
+    /// Returns a node's command in a slot.
+    pub(super) fn held(&self, world: &World, node: NodeId, slot: u32) -> Option<Held> {
+        let entry = self.entries.shown_entry(world, node, slot)?;
+        let kind = match entry.status {
+            Status::Proposed => PieceKind::Proposal,
+            Status::Accepted => PieceKind::Vote,
+            // An open question may ask which entries are committed.
+            _ if self.has_terms() && self.view.is_secret => PieceKind::Vote,
+            Status::Learned | Status::Executed => PieceKind::Learned,
+        };
+        // Once a command is executed, its ballot no longer matters. A term does, in every election.
+        let ballot = entry.ballot.filter(|_| entry.status != Status::Executed || self.has_terms());
+        Some(self.command(kind, &entry.command, ballot))
+    }
+
+    /// Returns the highest vote that has been reported to a node, or the no-op with which it will fill the slot.
+    pub(super) fn incoming(&self, node: NodeId, slot: u32) -> Option<Incoming> {
+        let state = self.view.world.node(node);
+        // An open question may ask what the node must propose.
+        if self.view.is_secret || state.knows_decision(self.view.setup(), node, slot) {
+            return None;
+        }
+        let reports = self.reports.get(&node)?.iter().filter(|report| report.slot == Some(slot));
+        let votes = reports.filter_map(|report| Some((report, report.vote.as_ref()?)));
+        let Some((report, vote)) = votes.rev().max_by_key(|(report, vote)| (report.wins, vote.ballot)) else {
+            let filler = &state.server()?.resend.get(&slot)?.value;
+            let is_sent = state.accepted_in(slot).is_some_and(|vote| vote.value == *filler);
+            let held = self.command(PieceKind::Proposal, filler, None);
+            return (!is_sent).then_some(Incoming { held, just_from: None });
+        };
+        let other = report.from.iter().find(|&reporter| reporter != node);
+        let kind = if report.wins { PieceKind::Winner } else { PieceKind::Report };
+        let held = self.command(kind, &vote.value, Some(vote.ballot));
+        // The row already shows the node's own vote.
+        (report.wins || other.is_some())
+            .then(|| Incoming { held, just_from: other.filter(|_| report.is_new) })
+    }
+
+    pub(super) fn ground(&self, node: NodeId, slot: u32) -> Ground {
+        let view = self.view;
+        let Some(entry) = self.entries.shown_entry(view.world, node, slot) else {
+            let vacant = self.entries.vacant(node, slot);
+            let is_outsider = |change: &super::ChangeOfMembers| change.excludes(view, node, slot);
+            return match vacant.state {
+                CellState::Empty if !view.is_secret && self.change.as_ref().is_some_and(is_outsider) => {
+                    Ground::Hatched
+                }
+                _ if vacant.note.is_empty() => Ground::Plain,
+                _ => Ground::Vacant(vacant.note),
+            };
+        };
+        let is_told = !(self.has_terms() && view.is_secret);
+        match self.entries.conflict(&entry, slot) {
+            Some(Emphasis::Conflict) => Ground::Conflict,
+            Some(_) => Ground::Hatched,
+            None if entry.status == Status::Executed && is_told => Ground::Executed,
+            None => Ground::Plain,
+        }
+    }
+}

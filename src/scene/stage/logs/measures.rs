@@ -1,0 +1,54 @@
+//! The size of a log's row at unit 1. It follows from the cluster alone, so no step moves a row.
+
+use crate::protocol::{NodeId, Role};
+use crate::scene::View;
+use crate::scene::protocols::depiction;
+use crate::scene::stage::card_size::{CardSize, Samples, Widths};
+use crate::scene::stage::fit::{Brevity, Fitter, GAP, PADDING_X, head_width, line_width};
+use crate::scene::stage::node::Face;
+use crate::scene::stage::rows::Ends;
+use crate::scene::typesetting::ShortForms;
+
+/// A row has one line below its name, and two at its other end.
+pub(in crate::scene::stage) const LINES_MAX: usize = 3;
+/// The least room for the slots.
+const TRACK: Widths = Widths { wide: 250.0, narrow: 130.0 };
+const NARROW_HEAD: f32 = 80.0;
+
+/// Returns the widths at the ends of a row. All roles share them, so that their slots line up.
+pub(super) fn ends(view: &View<'_>, is_narrow: bool) -> Ends {
+    let setup = view.setup();
+    let samples = Samples::new(view);
+    let fitter = Fitter::with_forms(view, ShortForms::with_values(view, std::iter::empty()), is_narrow);
+    let name = |node: NodeId| fitter.name(&view.notation().node(node));
+    let mut head = if is_narrow { NARROW_HEAD - PADDING_X } else { 0.0 };
+    let mut tail = 0.0_f32;
+    for role in setup.cluster().roles().into_iter().filter(|&role| Face::of(setup, role) == Face::Log) {
+        let template = depiction(setup).template(&samples, role);
+        let headlines = template.headlines.iter().filter(|_| !is_narrow).map(String::as_str).chain([""]);
+        for headline in headlines {
+            head = setup.with_role(role).map(|node| head_width(&name(node), headline)).fold(head, f32::max);
+        }
+        let lines = template.lines.iter().filter(|_| !is_narrow);
+        let mut widths = lines.map(|line| line_width(&fitter.line(line, Brevity::Value)));
+        head = head.max(widths.next().unwrap_or(0.0));
+        tail = widths.fold(tail, f32::max);
+    }
+    Ends {
+        head: (head + PADDING_X).ceil() + 1.0,
+        tail: if tail > 0.0 { (tail + PADDING_X).ceil() } else { GAP },
+    }
+}
+
+pub(in crate::scene::stage) fn card_size(view: &View<'_>, role: Role) -> CardSize {
+    let [wide, narrow] = [(false, TRACK.wide), (true, TRACK.narrow)].map(|(is_narrow, track)| {
+        let Ends { head, tail } = ends(view, is_narrow);
+        head + track + tail
+    });
+    let height = match role {
+        Role::Acceptor => 30.0,
+        Role::Replica => 40.0,
+        _ => 46.0,
+    };
+    CardSize { height, stacked: Widths { wide, narrow }, flat: Widths { wide, narrow } }
+}
