@@ -80,7 +80,6 @@ pub use stage::piece::{Cue, Piece, PieceKind, Tint};
 pub use stage::place::{Point, Rect, bounded};
 pub use stage::popover::beside;
 pub use stage::refusals::{RefusalTag, Severity};
-pub use stage::reports::ReportLine;
 pub use stage::route::Curve;
 pub use stage::rows::Ends;
 pub(crate) use stage::tokens::hue;

@@ -4,7 +4,8 @@ use crate::common::lessons::{for_every_step, played};
 use crate::common::stage::{DUEL, LAPTOP, after, layout};
 use paxoscope::protocol::{Act, MessageKind, NodeId};
 use paxoscope::scene::{
-    Medium, NodeLayout, PieceKind, Severity, Size, StageLayout, StepGroup, View, card_offers,
+    Medium, NodeLayout, PieceKind, Severity, Size, StageLayout, StepGroup, Tint, View, card_offers,
+    value_slot,
 };
 use paxoscope::sim::{Event, History};
 use paxoscope::text::Terms;
@@ -111,12 +112,8 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
             Medium::Screen,
         );
         for node in &stage.nodes {
-            let winners: Vec<_> = node
-                .reports
-                .iter()
-                .filter(|it| it.wins && !it.line.label.starts_with("slot"))
-                .filter_map(|it| it.line.value.as_ref())
-                .collect();
+            let winners: Vec<_> =
+                node.pieces.iter().filter(|piece| piece.kind == PieceKind::Winner).collect();
             let id = node.card.node;
             let next = [Act::SendAccept, Act::Resend { place: 0 }]
                 .into_iter()
@@ -127,19 +124,14 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
                 .into_iter()
                 .flat_map(|step| &step.sent)
                 .find(|it| it.message.kind() == MessageKind::Accept);
-            let value =
-                accept.and_then(|it| it.message.request().or(it.message.proposal().map(|it| &it.value)));
-            if let Some(value) = value.filter(|_| !winners.is_empty()) {
-                let initial = |text: &str| (text.chars().next(), text.chars().last());
-                let is_starred = winners.iter().any(|it| {
-                    let in_pair = it.text.strip_suffix(')').and_then(|pair| pair.rsplit(", ").next());
-                    initial(in_pair.unwrap_or(&it.text)) == initial(value.as_str())
-                });
-                assert!(
-                    is_starred,
-                    "{slug} after {} events: {value} is not among {winners:?}",
-                    history.position()
-                );
+            let Some(message) = accept.map(|packet| &packet.message) else { continue };
+            let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
+            let key = format!("report {} ", message.slot().unwrap_or_default());
+            if let Some((value, winner)) =
+                value.zip(winners.iter().find(|winner| winner.key.starts_with(&key)))
+            {
+                let colour = Tint::Value(value_slot(view.world, value));
+                assert_eq!(winner.tint, colour, "{slug} after {} events: {value}", history.position());
                 protocols.insert(format!("{:?}", std::mem::discriminant(view.setup())));
             }
         }
@@ -148,19 +140,21 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
 }
 
 #[test]
-fn preempted_leader_shows_no_reports_and_a_decided_slot_is_named() {
-    let mut named = 0;
+fn preempted_leader_shows_no_reports() {
+    let mut shown = 0;
     for_every_step(|slug, history, view| {
         if slug.starts_with("pmmc") {
             let stage = StageLayout::new(view, &StepGroup::last(history), LAPTOP, Medium::Screen);
-            for node in stage.nodes.iter().filter(|node| !node.reports.is_empty()) {
+            let has_report =
+                |node: &&NodeLayout| node.pieces.iter().any(|piece| piece.key.starts_with("report"));
+            for node in stage.nodes.iter().filter(has_report) {
                 let has_scout = node.card.lines.iter().any(|line| line.dots.is_some());
                 assert!(has_scout || node.card.is_active, "{slug} after {} events", history.position());
-                named += usize::from(node.reports[0].line.label == "slot 1");
+                shown += 1;
             }
         }
     });
-    assert!(named > 0);
+    assert!(shown > 0);
 }
 
 #[test]

@@ -12,6 +12,9 @@ fn assert_legible(size: Size, medium: Medium, min_font_size: f32) {
     let whole = Rect { x: 0.0, y: 0.0, width: size.width, height: size.height };
     for_every_step(|slug, history, view| {
         let stage = StageLayout::new(view, &StepGroup::last(history), size, medium);
+        // More than six rows are limited by the height of a slide.
+        let is_tall = stage.nodes.iter().filter(|node| node.face.is_row()).count() > 6;
+        let min_font_size = if is_tall { min_font_size.min(20.0) } else { min_font_size };
         let widths: Vec<f32> = stage.nodes.iter().map(|node| node.rect.width).collect();
         if history.position() == 0 {
             first_widths.clone_from(&widths);

@@ -64,15 +64,13 @@ fn shared_label_counts_only_senders() {
 }
 
 #[test]
-fn pmmc_acceptor_lists_its_pvalues_whole() {
+fn pmmc_acceptor_shows_its_highest_pvalue_in_each_slot() {
     let state = crate::common::student::at("#/lesson/pmmc-invariant/37");
     for (width, height) in SIZES {
         let nodes = last(&state.session().expect("a run").history, Size { width, height }).nodes;
-        let card = &nodes.iter().find(|node| node.card.name == "a₂").expect("an acceptor").card;
-        let pills: Vec<&str> =
-            card.lines.iter().filter_map(|line| Some(&*line.value.as_ref()?.text)).collect();
-        assert!(pills.len() == 2 && pills.iter().all(|pill| *pill == "A"), "{width}: {pills:?}");
-        let ballots: Vec<&str> = card.lines[1..].iter().map(|line| &*line.text).collect();
-        assert!(width < 400.0 || ballots == ["(0,L₁)", "(1,L₀)"], "{width}: {ballots:?}");
+        let row = nodes.iter().find(|node| node.card.name == "a₂").expect("an acceptor");
+        let texts: Vec<&str> =
+            row.pieces.iter().map(|piece| &*piece.text).filter(|text| !text.is_empty()).collect();
+        assert_eq!(texts, ["A", "1,L₀"], "{width}");
     }
 }

@@ -86,7 +86,7 @@ fn text_fault(stage: &StageLayout) -> Option<String> {
     let has_legend = stage.is_flat && stage.is_narrow;
     let mut names = BTreeSet::new();
     let faulty = stage.nodes.iter().find(|node| {
-        let lacks_label = node.lines().any(|(line, _)| line.value.is_some() && line.label.is_empty());
+        let lacks_label = node.card.lines.iter().any(|line| line.value.is_some() && line.label.is_empty());
         !stage.has_room_for(node) || lacks_label && !has_legend || !names.insert(&node.card.name)
     });
     faulty.map(|node| format!("{:?}", node.card))

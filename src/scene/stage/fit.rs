@@ -120,16 +120,11 @@ impl Fitter {
         line
     }
 
-    /// Returns the fullest form of a line that fits, going no further than `last`.
-    pub fn fitting(&self, line: &Line, last: Brevity, room: f32) -> Option<Line> {
-        let allowed = Brevity::ALL.into_iter().filter(|&brevity| brevity <= last);
-        allowed.map(|brevity| self.line(line, brevity)).find(|form| line_width(form) <= room)
-    }
-
     /// Returns the fullest form of a line that fits, or else cuts the shortest.
     pub fn fitted(&self, line: &Line, room: f32) -> Line {
+        let mut forms = Brevity::ALL.into_iter().map(|brevity| self.line(line, brevity));
         let mut line =
-            self.fitting(line, Brevity::Label, room).unwrap_or_else(|| self.line(line, Brevity::Label));
+            forms.find(|form| line_width(form) <= room).unwrap_or_else(|| self.line(line, Brevity::Label));
         let excess = line_width(&line) - room;
         cut(&mut line, excess);
         line
@@ -167,12 +162,6 @@ fn cut(line: &mut Line, excess: f32) {
     }
 }
 
-/// Returns the number of lines that a card of this height has left below its heading and its own lines.
-pub(super) fn spare_lines(height: f32, used: usize) -> usize {
-    const SPARE_MAX: usize = 4;
-    (used + 2..).take(SPARE_MAX).take_while(|&lines| count(lines) * LINE_HEIGHT < height).count()
-}
-
 /// Writes a count as a number, beside its dots or in their place.
 fn with_tally(mut line: Line, brevity: Brevity) -> Line {
     let Some(dots) = line.dots else { return line };
@@ -203,10 +192,7 @@ pub(crate) fn short_label(Line { label, text, .. }: &Line) -> String {
 
 impl StageLayout {
     /// Whether all of a card's text fits.
-    pub fn has_room_for(
-        &self,
-        NodeLayout { card, reports, rect, pieces, face, ends, .. }: &NodeLayout,
-    ) -> bool {
+    pub fn has_room_for(&self, NodeLayout { card, rect, pieces, face, ends, .. }: &NodeLayout) -> bool {
         let is_inside = |piece: &Piece| piece.rect.overlap(rect) >= piece.rect.area() - 1.0;
         if !pieces.iter().all(|piece| is_inside(piece) && piece.holds_text(self.unit)) {
             return false;
@@ -218,13 +204,12 @@ impl StageLayout {
             return card.lines.len() <= LINES_MAX && widths.zip(rooms).all(|(width, room)| width <= room);
         }
         let room = rect.width / self.unit - PADDING_X + 0.5;
-        let lines = card.lines.iter().chain(reports.iter().map(|report| &report.line));
-        let mut widths = lines.map(line_width).chain([head_width(&card.name, &card.headline)]);
+        let mut widths = card.lines.iter().map(line_width).chain([head_width(&card.name, &card.headline)]);
         if self.is_flat && card.role == Role::Acceptor {
             return widths.sum::<f32>() + GAP * count(card.lines.len()) <= room;
         }
         widths.all(|width| width <= room)
-            && count(card.lines.len() + reports.len() + 1) * LINE_HEIGHT < rect.height / self.unit
+            && count(card.lines.len() + 1) * LINE_HEIGHT < rect.height / self.unit
     }
 }
 

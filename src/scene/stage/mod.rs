@@ -322,11 +322,7 @@ impl StageLayout {
             node.pieces.retain(|piece| piece.cue != Cue::Fall);
             node.pieces.iter_mut().for_each(|piece| piece.cue = Cue::Stay);
             node.effect = later.effect.filter(|effect| *effect == Effect::Timeout);
-            for line in
-                node.card.lines.iter_mut().chain(node.reports.iter_mut().map(|report| &mut report.line))
-            {
-                line.is_changed = false;
-            }
+            node.card.lines.iter_mut().for_each(|line| line.is_changed = false);
         }
         stage
     }

@@ -2,13 +2,13 @@
 
 use super::Recent;
 use super::annotations::Note;
-use super::card::{Card, Line, card};
-use super::fit::{Fitter, PADDING_X, ROW_PADDING, head_width, spare_lines};
+use super::card::{Card, card};
+use super::fit::{Fitter, PADDING_X, ROW_PADDING, head_width};
 use super::frame::Frame;
 use super::piece::Piece;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
-use super::reports::{ReportLine, lines, reports};
+use super::reports::{descriptions, reports};
 use super::rows::{Ends, Rows};
 use super::tray::PlacedButton;
 use crate::protocol::{NodeId, Role, Timer, saturating_u32};
@@ -16,8 +16,6 @@ use crate::scene::typesetting::Font;
 use crate::scene::{Flow, View, value_slot};
 use crate::sim::{Event, World};
 use crate::text::say;
-
-const DESCRIBED_REPORTS_MAX: usize = 5;
 
 /// A node's card and its position.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,8 +28,6 @@ pub struct NodeLayout {
     pub ends: Ends,
     /// The state of a row or desk.
     pub pieces: Vec<Piece>,
-    /// The reports that a new leader holds.
-    pub reports: Vec<ReportLine>,
     /// The card's bounds.
     pub rect: Rect,
     /// The reason why the node ignored or refused a message in the current step.
@@ -88,16 +84,6 @@ impl NodeLayout {
             is_in_both.then_some("card-meets-short").into_iter().chain(["card-in-quorum", "card-quorum"]);
         Font::STAGE.fitting(keys.map(|key| say(key, &[])).chain([String::new()]), self.head_room - TICK_WIDTH)
     }
-
-    /// Returns the card's lines from top to bottom, each with whether it is a winning report. The reports follow the line
-    /// that counts their promises.
-    pub fn lines(&self) -> impl Iterator<Item = (&Line, bool)> {
-        let own = &self.card.lines;
-        let (above, below) =
-            own.split_at(own.iter().rposition(|line| line.dots.is_some()).map_or(own.len(), |at| at + 1));
-        let reports = self.reports.iter().map(|report| (&report.line, report.wins));
-        above.iter().map(|line| (line, false)).chain(reports).chain(below.iter().map(|line| (line, false)))
-    }
 }
 
 /// An event at a node that has a motion of its own.
@@ -121,7 +107,7 @@ impl Effect {
     }
 }
 
-/// Lays out the visible nodes, without their pieces. A leader's reports get the lines that its card has to spare.
+/// Lays out the visible nodes, without their pieces.
 pub(super) fn nodes(
     view: &View<'_>,
     recent: &Recent<'_>,
@@ -130,7 +116,6 @@ pub(super) fn nodes(
 ) -> Vec<NodeLayout> {
     let fitter = &Fitter::new(view, frame.is_narrow);
     let layout = |node: NodeId| {
-        let reports = reports(view, recent, node);
         let rect = frame.rects[node.index()];
         let whole = rect.width / frame.unit - PADDING_X;
         let face = Face::of(view.setup(), view.setup().role(node));
@@ -147,12 +132,11 @@ pub(super) fn nodes(
         let mut card = fitter.card(card, room, is_flat);
         card.lines.extend(tail.iter().map(|line| fitter.fitted(line, ends.tail - ROW_PADDING)));
         card.is_active = recent.last_wave().iter().any(|step| step.place() == Some(node));
-        for report in lines(view, fitter, &reports, DESCRIBED_REPORTS_MAX, f32::INFINITY) {
-            card.description = format!("{}. {}", card.description, description(&report));
+        for report in descriptions(view, &reports(view, recent, node)) {
+            card.description = format!("{}. {report}", card.description);
         }
         // An outline shows the rows that have chosen a value.
         card.chose = card.chose.filter(|_| has_lines);
-        let limit = if has_lines { spare_lines(rect.height / frame.unit, card.lines.len()) } else { 0 };
         NodeLayout {
             footprint: Rect { height: rect.height + frame.tray_height(face, card.role), ..rect },
             head_room: if is_flat || card.is_down || !has_lines {
@@ -164,7 +148,6 @@ pub(super) fn nodes(
             face,
             ends,
             pieces: Vec::new(),
-            reports: lines(view, fitter, &reports, limit, room),
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node)
@@ -194,13 +177,6 @@ fn countdown(world: &World, node: NodeId, flow: Flow) -> Option<Countdown> {
     )?;
     let wait = world.next_timeout().filter(|_| world.is_quiet()).map_or(0, |(_, wait)| wait);
     Some(Countdown { now: 100 * left / longest, next: 100 * (left - wait) / longest })
-}
-
-fn description(ReportLine { line, wins }: &ReportLine) -> String {
-    let words = [Some(&line.label), Some(&line.text), line.value.as_ref().map(|value| &value.text)];
-    let text =
-        words.into_iter().flatten().filter(|word| !word.is_empty()).cloned().collect::<Vec<_>>().join(" ");
-    if *wins { format!("{text} ({})", say("card-wins", &[])) } else { text }
 }
 
 fn effect(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Option<Effect> {

@@ -3,10 +3,8 @@
 //! A proposer stores only the winning report, so the others are read from the promises in the history.
 
 use super::Recent;
-use super::card::{Line, ValuePill, vote_pill};
-use super::fit::{Brevity, Fitter};
 use crate::protocol::{
-    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, NodeSet, Phase, Proposal, Set,
+    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, Phase, Proposal,
 };
 use crate::scene::protocols::depiction;
 use crate::scene::{StepGroup, View};
@@ -15,26 +13,15 @@ use crate::text::say;
 
 /// The number of steps searched for a ballot's promises.
 const STEPS_MAX: usize = 500;
-
-/// A line of a proposer's card that shows what one or more promises reported.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ReportLine {
-    /// The line's content, such as "A₁ voted (1, x)".
-    pub line: Line,
-    /// Whether the proposer adopts this report's value.
-    pub wins: bool,
-}
+const DESCRIBED_MAX: usize = 9;
 
 /// One acceptor's vote in one slot, or its report that it has none.
-#[derive(Clone)]
 pub(super) struct ReportedVote {
-    pub from: NodeSet,
+    pub from: NodeId,
     pub slot: Option<u32>,
     pub vote: Option<Proposal>,
     pub is_new: bool,
     pub wins: bool,
-    /// Whether the vote would mislead without its slot, because the leader's next accept may be for another one.
-    needs_slot: bool,
 }
 
 /// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
@@ -50,12 +37,6 @@ pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec
         return Vec::new();
     }
     let mut reports = collect(group, node, ballot);
-    for report in &mut reports {
-        report.needs_slot = report.slot.is_some_and(|slot| {
-            Some(slot) != view.setup().first_slot()
-                || view.world.node(node).knows_decision(view.setup(), node, slot)
-        });
-    }
     // No report wins before the quorum is complete, and the winner would answer an open question.
     if depiction(view.setup()).style().adopts_reports
         && !lacks_quorum(view.world, &fields, node)
@@ -189,14 +170,7 @@ fn own_votes(world: &World, node: NodeId) -> Option<Vec<(Option<u32>, Proposal)>
 }
 
 fn reports_of(from: NodeId, votes: Vec<(Option<u32>, Proposal)>, is_new: bool) -> Vec<ReportedVote> {
-    let report = |slot, vote| ReportedVote {
-        from: [from].into_iter().collect(),
-        slot,
-        vote,
-        is_new,
-        wins: false,
-        needs_slot: false,
-    };
+    let report = |slot, vote| ReportedVote { from, slot, vote, is_new, wins: false };
     if votes.is_empty() {
         return vec![report(None, None)];
     }
@@ -214,94 +188,16 @@ fn wins(report: &ReportedVote, all: &[ReportedVote], fields: &[Field]) -> bool {
     rivals.all(|other| other.ballot <= vote.ballot)
 }
 
-/// Whether a card has a line per slot instead of one per acceptor.
-fn lists_slots(reports: &[ReportedVote]) -> bool {
-    reports.iter().any(|report| report.needs_slot)
-}
-
-/// Reduces the reports to at most `limit`. Equal reports are merged first, and the highest ones are the last to go.
-fn condensed(mut reports: Vec<ReportedVote>, limit: usize) -> Vec<ReportedVote> {
-    let is_by_slot = lists_slots(&reports);
-    if is_by_slot {
-        let has_winners = reports.iter().any(|report| report.wins);
-        reports.retain(|report| report.vote.is_some() && (report.wins || !has_winners));
-        reports.sort_by_key(|report| report.slot);
-    } else if reports.len() <= limit {
-        return reports;
-    }
-    let mut merged: Vec<ReportedVote> = Vec::new();
-    for report in reports {
-        match merged.iter_mut().find(|known| (known.slot, &known.vote) == (report.slot, &report.vote)) {
-            Some(equal) => {
-                equal.from = equal.from.iter().chain(report.from.iter()).collect();
-                equal.is_new |= report.is_new;
-                equal.wins |= report.wins;
-            }
-            None => merged.push(report),
-        }
-    }
-    while merged.len() > limit {
-        let least = (0..merged.len())
-            .min_by_key(|&at| (merged[at].wins, merged[at].vote.as_ref().map(|vote| vote.ballot)));
-        merged.remove(least.unwrap_or(0));
-    }
-    merged
-}
-
-/// The width of the winner's star and the gap before it, at unit 1.
-const STAR_WIDTH: f32 = 18.0;
-
-/// Formats the reports for a card with this much room for text, at unit 1.
-pub(super) fn lines(
-    view: &View<'_>,
-    fitter: &Fitter,
-    reports: &[ReportedVote],
-    limit: usize,
-    room: f32,
-) -> Vec<ReportLine> {
-    let votes = |reports: &[ReportedVote]| -> Set<Proposal> {
-        reports.iter().filter_map(|report| report.vote.clone()).collect()
-    };
-    let shown = condensed(reports.to_vec(), limit);
-    // Picking the highest of several votes would answer an open question.
-    if view.is_secret && votes(&shown) != votes(reports) {
-        return Vec::new();
-    }
-    let is_by_slot = lists_slots(reports);
-    let format = |report: ReportedVote| {
-        let room = room - if report.vote.is_some() { STAR_WIDTH } else { 0.0 };
-        // A line that names a slot has no room for a ballot.
-        let value = report.vote.as_ref().map(|vote| match vote_pill(view, vote) {
-            pill if is_by_slot => ValuePill { text: vote.value.to_string(), ..pill },
-            pill => pill,
-        });
-        let mut forms = labels(view, &report, is_by_slot).into_iter().map(|label| Line {
-            label,
-            text: String::new(),
-            value: value.clone(),
-            dots: None,
-            is_changed: report.is_new,
-        });
-        let line = forms.find_map(|line| fitter.fitting(&line, Brevity::Names, room))?;
-        Some(ReportLine { line, wins: report.wins })
-    };
-    shown.into_iter().filter_map(format).collect()
-}
-
-/// Returns the labels that can precede a report's vote, longest first.
-fn labels(view: &View<'_>, report: &ReportedVote, is_by_slot: bool) -> Vec<String> {
+/// Describes the reports for a screen reader. Of many, it names those that win.
+pub(super) fn descriptions(view: &View<'_>, reports: &[ReportedVote]) -> Vec<String> {
     let notation = view.notation();
-    if let Some(slot) = report.slot.filter(|_| is_by_slot) {
-        return vec![notation.slot(slot), format!("{slot}:")];
-    }
-    let all = notation.nodes(report.from.iter());
-    let with = |key, names: &str| notation.say(key, &[("nodes", names.into())]);
-    if report.vote.is_none() {
-        return vec![
-            with("card-no-vote", &all),
-            with("card-no-vote", &report.from.len().to_string()),
-            format!("{all}: OK"),
-        ];
-    }
-    vec![with("card-voted", &all), format!("{all}:"), say("token-voted", &[])]
+    let describe = |report: &ReportedVote| {
+        let sender = [("nodes", notation.node(report.from).into())];
+        let Some(vote) = &report.vote else { return notation.say("card-no-vote", &sender) };
+        let slot = report.slot.map_or_default(|slot| format!("{}: ", notation.slot(slot)));
+        let verdict = if report.wins { format!(" ({})", say("card-wins", &[])) } else { String::new() };
+        format!("{slot}{} {}{verdict}", notation.say("card-voted", &sender), notation.proposal(vote))
+    };
+    let named = reports.iter().filter(|report| report.wins || reports.len() <= DESCRIBED_MAX);
+    named.take(DESCRIBED_MAX).map(describe).collect()
 }

@@ -157,7 +157,7 @@ impl Pen {
                 Ink::Quiet,
             );
         }
-        for (index, (line, wins)) in node.lines().filter(|_| !(is_flat && card.is_down)).enumerate() {
+        for (index, line) in card.lines.iter().filter(|_| !(is_flat && card.is_down)).enumerate() {
             if node.face == Face::Log && index > 0 {
                 let x = rect.right() - (node.ends.tail - PADDING_X / 2.0) * unit;
                 cursor = Point { x, y: top + count(index - 1) * LINE_HEIGHT * unit };
@@ -170,12 +170,8 @@ impl Pen {
                 width + GAP * unit,
                 LINE_HEIGHT * unit,
             );
-            let marks = wins
-                .then_some(Ink::Card(card.owner))
-                .into_iter()
-                .chain(line.is_changed.then_some(Ink::Fresh));
-            for ink in marks {
-                self.add(Shape::Rect(bounds, GAP * unit), ink);
+            if line.is_changed {
+                self.add(Shape::Rect(bounds, GAP * unit), Ink::Fresh);
             }
             self.line(&mut cursor, card, line);
         }

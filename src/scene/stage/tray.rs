@@ -118,6 +118,10 @@ pub(super) fn place_buttons(
     for node in nodes {
         let rows = frame.trays.rows(node.card.role);
         let mut buttons = card_buttons(view, node.card.node);
+        // Between rows without a tray, a button would cover the next one. The node's menu has its actions.
+        if rows == 0 && TrayPlace::of(node.face, node.card.role, frame.size) == TrayPlace::Along {
+            continue;
+        }
         let is_low_row = node.face.is_row() && !has_two_seats(node);
         if rows == 0 || is_low_row {
             buttons.sort_by_key(|button| !button.is_natural);

@@ -166,7 +166,7 @@ impl Ballots<'_> {
         let vote =
             adopted(world, node).filter(|_| !self.view.is_secret && self.shows_promises(world, node))?;
         let reporter = reports(self.view, self.recent, node).into_iter().find(|report| report.wins)?.from;
-        let row = nodes.iter().find(|layout| reporter.contains(layout.card.node))?.rect;
+        let row = nodes.iter().find(|layout| layout.card.node == reporter)?.rect;
         let x = self.columns.of(vote.ballot)?.middle();
         Some(Point { x: row.x + x * self.unit, y: row.centre().y })
     }

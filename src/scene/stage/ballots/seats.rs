@@ -54,7 +54,7 @@ impl Ballots<'_> {
             let seat = place(index);
             let piece = Piece::new(seat_key(seats.kind, from), seats.kind, seat, seats.tint);
             pieces.push(piece.with_text(self.name_forms(from)));
-            let report = reports.iter().find(|report| report.from.contains(from));
+            let report = reports.iter().find(|report| report.from == from);
             seated.extend(report.and_then(|report| {
                 Some(Seated { from, vote: report.vote.as_ref()?, wins: report.wins, seat })
             }));

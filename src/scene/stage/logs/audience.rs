@@ -149,7 +149,7 @@ impl Logs<'_> {
                 || self.recent.group.before().node(**node).phase() != Phase::Accepting
         });
         let (&candidate, reports) = candidates.max_by_key(|(node, _)| world.node(**node).promised())?;
-        let members: NodeSet = reports.iter().flat_map(|report| report.from.iter()).collect();
+        let members: NodeSet = reports.iter().map(|report| report.from).collect();
         let end = self.columns.last()?.span().end;
         Some(Quorum {
             key: format!("promised {}", candidate.0),

@@ -82,7 +82,7 @@ impl Logs<'_> {
             let held = self.command(PieceKind::Proposal, filler, None);
             return (!is_sent).then_some(Incoming { held, just_from: None });
         };
-        let other = report.from.iter().find(|&reporter| reporter != node);
+        let other = (report.from != node).then_some(report.from);
         let kind = if report.wins { PieceKind::Winner } else { PieceKind::Report };
         let held = self.command(kind, &vote.value, Some(vote.ballot));
         // The row already shows the node's own vote.

@@ -13,7 +13,7 @@ use crate::scene::typesetting::ShortForms;
 pub(in crate::scene::stage) const LINES_MAX: usize = 3;
 /// The least room for the slots.
 const TRACK: Widths = Widths { wide: 250.0, narrow: 130.0 };
-const NARROW_HEAD: f32 = 80.0;
+const NARROW_HEAD: f32 = 84.0;
 
 /// Returns the widths at the ends of a row. All roles share them, so that their slots line up.
 pub(super) fn ends(view: &View<'_>, is_narrow: bool) -> Ends {
@@ -46,8 +46,9 @@ pub(in crate::scene::stage) fn card_size(view: &View<'_>, role: Role) -> CardSiz
         head + track + tail
     });
     let height = match role {
-        Role::Acceptor => 30.0,
-        Role::Replica => 40.0,
+        Role::Acceptor => 26.0,
+        Role::Replica => 38.0,
+        Role::Leader => 44.0,
         _ => 46.0,
     };
     CardSize { height, stacked: Widths { wide, narrow }, flat: Widths { wide, narrow } }

@@ -9,7 +9,7 @@ use crate::scene::stage::piece::{Cue, Piece, PieceKind, Tint};
 use crate::scene::{Effect, NodeLayout, Point, Rect};
 
 const DISC: f32 = 26.0;
-const MARGIN: f32 = 3.0;
+const MARGIN: f32 = 2.5;
 
 impl Logs<'_> {
     /// Returns a node's pieces in the stage's coordinates. `rows` has the bounds of each node.

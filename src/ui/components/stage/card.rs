@@ -80,7 +80,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
                         <span class="card-down">{ localized("card-down") }</span>
                     }
                 </span>
-                { for placed.lines().map(|(line, wins)| line_html(line, wins)) }
+                { for card.lines.iter().map(line_html) }
                 { for placed.countdown.filter(|_| is_observable).map(stopwatch) }
             </button>
             if !placed.pieces.is_empty() { { pieces(placed.pieces.iter(), !is_observable) } }
@@ -136,10 +136,9 @@ fn stopwatch(left: Countdown) -> Html {
     }
 }
 
-fn line_html(line: &Line, wins: bool) -> Html {
+fn line_html(line: &Line) -> Html {
     html! {
-        <span class="card-line" aria-hidden="true" data-changed={flag(line.is_changed)} data-wins={wins.then_some("true")}
-            title={wins.then(|| say("card-wins", &[]))}>
+        <span class="card-line" aria-hidden="true" data-changed={flag(line.is_changed)}>
             { for line.dots.map(dots) }
             if !line.label.is_empty() {
                 <span class="card-label">{ &line.label }</span>
@@ -148,7 +147,6 @@ fn line_html(line: &Line, wins: bool) -> Html {
                 <span class="card-text">{ &line.text }</span>
             }
             { for line.value.iter().map(value_pill) }
-            if wins { { icon("star") } }
         </span>
     }
 }

@@ -1,4 +1,4 @@
-//! Records the README's animation of a duel on the diagram as an animated PNG: `animation FILE`.
+//! Records the README's animation of a duel on the stage as an animated PNG: `animation FILE`.
 //!
 //! The page's animations are paused and advanced frame by frame, so the result does not depend on the machine's speed.
 
@@ -10,26 +10,33 @@ use paxoscope_browser::{Browser, PageServer, Scheme, Session, Viewport};
 use serde_json::json;
 
 const ROUTE: &str = "/#/sandbox?numbers=plain&learners=0";
-const VIEWPORT: Viewport = Viewport { width: 1100, height: 640 };
-/// The buttons to press, by the start of their names. B's prepare overtakes A's accept at A₂, and bar is chosen.
-const BUTTONS: [&str; 13] = [
-    "A: Prepare 1",
-    "Deliver: prepare 1, in",
-    "Deliver: promise 1, in",
-    "A: Propose foo",
-    "Deliver: accept (1, foo), A to A₁",
-    "Drop: accept (1, foo), A to A₃",
-    "B: Prepare 2",
-    "Drop: prepare 2, B to A₁",
-    "Deliver: prepare 2, in",
-    "Deliver: promise 2, in",
-    "Deliver: accept (1, foo), A to A₂",
-    "B: Propose bar",
-    "Deliver: accept (2, bar), in",
+const VIEWPORT: Viewport = Viewport { width: 1100, height: 720 };
+
+/// A move on the stage, by the start of an element's name.
+#[derive(Clone, Copy, Debug)]
+enum Move {
+    Press(&'static str),
+    /// The first click selects a message, and the second delivers it.
+    Deliver(&'static str),
+}
+
+/// B's prepare overtakes A's accept at A₃. It finds foo at A₂, so B adopts it.
+const ADOPTION: [Move; 13] = [
+    Move::Press("A: Prepare 1"),
+    Move::Press("A: Deliver all"),
+    Move::Press("A: Deliver all"),
+    Move::Press("A: Propose foo"),
+    Move::Deliver("accept (1, foo), A to A₁"),
+    Move::Deliver("accept (1, foo), A to A₂"),
+    Move::Press("B: Prepare 2"),
+    Move::Deliver("prepare 2, B to A₃"),
+    Move::Deliver("accept (1, foo), A to A₃"),
+    Move::Deliver("prepare 2, B to A₂"),
+    Move::Deliver("prepare 2, B to A₁"),
+    Move::Press("B: Deliver only A₃"),
+    Move::Press("B: Deliver only A₂"),
 ];
-/// Then that accept is dragged before that prepare, and foo is chosen.
-const ACCEPT: &str = ".diagram [aria-label^='accept (1, foo), A to A₂']";
-const PREPARE: &str = ".diagram [aria-label^='prepare 2, B to A₂']";
+const END: [Move; 2] = [Move::Press("B: Propose foo"), Move::Press("B: Deliver all")];
 
 const FRAME_MS: u16 = 50;
 /// The time for which the result of a step stays, and the final result.
@@ -39,7 +46,8 @@ const END_MS: u16 = 3500;
 const PAUSE: &str = "const sheet = new CSSStyleSheet();
     sheet.replaceSync('* { animation-play-state: paused !important; transition: none !important; }');
     document.adoptedStyleSheets = [sheet];";
-const PRESS: &str = "document.querySelector(`.diagram button[aria-label^='${arguments[0]}']`).click();";
+const PRESS: &str = "const name = button => button.ariaLabel ?? button.textContent;
+    [...document.querySelectorAll('.network button')].find(button => name(button).startsWith(arguments[0])).click();";
 /// Advances the animations by one frame, and returns whether the page still moves.
 const ADVANCE: &str = "const [ms, done] = arguments;
     for (const animation of document.getAnimations()) {
@@ -65,36 +73,42 @@ async fn main() -> Result<()> {
     session.prefer_scheme(Scheme::Light).await?;
     session.resize(VIEWPORT).await?;
     session.open(&server.url(ROUTE)).await?;
-    session.click("button", "Enlarge").await?;
     session.hover(&session.wait_for(".narration").await?).await?;
     session.client.execute(PAUSE, Vec::new()).await?;
-    let mut frames = Vec::new();
-    for button in BUTTONS {
-        // The page does not animate a step that follows another at once.
-        tokio::time::sleep(std::time::Duration::from_millis(200)).await;
-        session
-            .client
-            .execute(PRESS, vec![json!(button)])
-            .await
-            .with_context(|| format!("cannot press {button}"))?;
-        while session.client.execute_async(ADVANCE, vec![json!(FRAME_MS)]).await? == json!(true) {
-            frames.push(capture(&session, FRAME_MS).await?);
-        }
-        frames.push(capture(&session, REST_MS).await?);
-    }
-    let duel = capture(&session, 2 * REST_MS).await?;
+    let mut frames = record(&session, &ADOPTION).await?;
+    let adoption = capture(&session, 2 * REST_MS).await?;
     // A viewer that does not animate shows the first frame.
-    frames.insert(0, duel.clone());
-    frames.push(duel);
-    let (left, ..) = session.wait_for(PREPARE).await?.rectangle().await?;
-    session.drag(&session.wait_for(ACCEPT).await?, left).await?;
-    frames.push(capture(&session, 3 * REST_MS).await?);
-    session.let_go().await?;
-    session.wait_for(".what-if .diagram").await?;
+    frames.insert(0, adoption.clone());
+    frames.push(adoption);
+    frames.extend(record(&session, &END).await?);
     frames.push(capture(&session, END_MS).await?);
     write(File::create(&path).with_context(|| format!("cannot write {}", path.display()))?, &frames)?;
     println!("{} frames are in {}", frames.len(), path.display());
     Ok(())
+}
+
+async fn record(session: &Session, moves: &[Move]) -> Result<Vec<Frame>> {
+    let mut frames = Vec::new();
+    for &step in moves {
+        let (name, clicks) = match step {
+            Move::Press(name) => (name, 1),
+            Move::Deliver(name) => (name, 2),
+        };
+        for _ in 0..clicks {
+            // The page ignores a double click, and does not animate a step that follows another at once.
+            tokio::time::sleep(std::time::Duration::from_millis(600)).await;
+            session
+                .client
+                .execute(PRESS, vec![json!(name)])
+                .await
+                .with_context(|| format!("cannot play {step:?}"))?;
+        }
+        while session.client.execute_async(ADVANCE, vec![json!(FRAME_MS)]).await? == json!(true) {
+            frames.push(capture(session, FRAME_MS).await?);
+        }
+        frames.push(capture(session, REST_MS).await?);
+    }
+    Ok(frames)
 }
 
 async fn capture(session: &Session, ms: u16) -> Result<Frame> {

@@ -66,6 +66,19 @@ const PLAYING_FAST: [Step; 8] = {
     steps
 };
 
+/// Takes hold of a message, and moves it in every frame.
+const DRAGGING: [Step; 3] = [
+    Step::Press("1"),
+    Step::Wait(2000),
+    Step::Script(
+        "const pill = document.querySelector('.canvas .pill'), { x, y } = pill.getBoundingClientRect(); \
+         const send = (type, angle) => pill.dispatchEvent(new PointerEvent(type, \
+           { bubbles: true, isPrimary: true, clientX: x + 90 * Math.sin(angle), clientY: y + 90 * Math.cos(angle) })); \
+         const move = ms => { send('pointermove', ms / 300); requestAnimationFrame(move); }; \
+         send('pointerdown', 0); requestAnimationFrame(move);",
+    ),
+];
+
 /// Makes every client send a request, then plays. The first two actions offered are elections, and the third is always
 /// the next client that has not sent one.
 const ALL_CLIENTS_REQUEST: [Step; 4] =
@@ -173,6 +186,24 @@ const ROWS: &[Row] = &[
         title: "17 nodes of Paxos Made Moderately Complex, all four clients asking, playing at 1×",
         start: Start { route: "#/start/pmmc-large", steps: &ALL_CLIENTS_REQUEST },
         kind: Kind::Activity(Duration::from_secs(40)),
+    },
+    Row {
+        title: "frames of a duel on the stage",
+        start: Start { route: DUEL, steps: &DUELLING },
+        kind: Kind::Frames(SECONDS),
+    },
+    Row {
+        title: "frames of five logs on the stage",
+        start: Start {
+            route: "#/sandbox?protocol=textbook-multi-paxos&servers=5",
+            steps: &[Step::Press(" ")],
+        },
+        kind: Kind::Frames(SECONDS),
+    },
+    Row {
+        title: "frames while a message is dragged on the stage",
+        start: Start { route: CROWDED, steps: &DRAGGING },
+        kind: Kind::Frames(SECONDS),
     },
     Row {
         title: "playing at 1× while a search runs beside",
