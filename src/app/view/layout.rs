@@ -322,13 +322,13 @@ impl AppState {
     }
 }
 
-/// The tab that shows a view. The grid and the costs have none.
+/// The tab that shows a view. The grid has none, and the costs are below the picture.
 fn tab_for(view: Beside) -> Option<TimeTab> {
     match view {
-        Beside::Diagram => Some(TimeTab::Diagram),
+        Beside::Diagram | Beside::Costs => Some(TimeTab::Diagram),
         Beside::Log => Some(TimeTab::Log),
         Beside::Rules => Some(TimeTab::Rules),
         Beside::Spec => Some(TimeTab::Spec),
-        Beside::Costs | Beside::Grid => None,
+        Beside::Grid => None,
     }
 }

@@ -37,6 +37,8 @@ const WIDE_GAP: f32 = 150.0;
 const ASIDE: f32 = 110.0;
 /// The width of the gutter for a stack's messages.
 const GUTTER: std::ops::RangeInclusive<f32> = 84.0..=260.0;
+/// The width that the gutter keeps before rows grow.
+const ROOMY_GUTTER: f32 = 190.0;
 
 /// The place where the stage is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,7 +94,9 @@ impl Group {
     fn pitch(&self, style: Style) -> f32 {
         let tray = style.trays.height(self.role, style.unit, self.tray_place);
         let has_full_tray = tray > 0.0 && style.trays != Trays::Short && !self.has_rows();
-        self.card(style).height + tray + style.unit * if has_full_tray { AFTER_TRAY } else { BETWEEN_CARDS }
+        let gap = style.unit * if has_full_tray { AFTER_TRAY } else { BETWEEN_CARDS };
+        let beside = style.trays.height_beside(self.role, style.unit, self.tray_place);
+        (self.card(style).height + tray + gap).max(beside)
     }
 }
 
@@ -257,7 +261,7 @@ impl Arrangement {
         let free = area.width - before - rows[0].card(self.style).width - side;
         let least = (1.3 * gap).max(*GUTTER.start()) * unit;
         self.fits &= free >= least;
-        self.grow_rows(rows[0], 0.5 * (free - least));
+        self.grow_rows(rows[0], 0.7 * (free - least.max(ROOMY_GUTTER * unit)));
         let free = free - self.row_growth;
         let gutter = free.min(GUTTER.end() * unit);
         self.topology = Topology::Stack { gutter };

@@ -76,6 +76,12 @@ impl Trays {
         (ROW_HEIGHT * unit).max(if self == Trays::Touch { FINGER_TARGET } else { POINTER_TARGET })
     }
 
+    /// The height that a row's buttons take beside it.
+    pub(super) fn height_beside(self, role: Role, unit: f32, place: TrayPlace) -> f32 {
+        let has_buttons = place == TrayPlace::Beside && self != Trays::None;
+        if has_buttons { f32::from(Trays::Full.rows(role)) * self.row_height(unit) } else { 0.0 }
+    }
+
     /// The height that a tray takes below its card.
     pub(super) fn height(self, role: Role, unit: f32, place: TrayPlace) -> f32 {
         let rows = match place {
@@ -140,6 +146,10 @@ pub(super) fn place_buttons(
             // In a task, any move that is allowed may be the one to find.
             button.is_natural = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
             let Note { text, rect } = label(frame, node, seat, &button.offer.label);
+            // A tiny card must stay a target itself.
+            if seat == Seat::Heading && rect.height > node.rect.height / 2.0 {
+                continue;
+            }
             node.buttons.push(PlacedButton { button, seat, label: Note { text, rect: placer.framed(rect) } });
         }
         // The second row hangs from the first.

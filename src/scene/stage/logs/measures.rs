@@ -48,8 +48,7 @@ pub(in crate::scene::stage) fn card_size(view: &View<'_>, role: Role) -> CardSiz
     let height = match role {
         Role::Acceptor => 26.0,
         Role::Replica => 38.0,
-        Role::Leader => 44.0,
-        _ => 46.0,
+        _ => 42.0,
     };
     CardSize { height, stacked: Widths { wide, narrow }, flat: Widths { wide, narrow } }
 }

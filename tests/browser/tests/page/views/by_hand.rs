@@ -127,9 +127,12 @@ pub async fn tell(page: &Visit, story: &str, clicks_max: usize) -> Result<()> {
     Ok(())
 }
 
-/// Returns each row of the log grid, with its entries separated by commas.
+/// Returns the texts in each server's row, and then the chosen commands.
 async fn logs(page: &Visit) -> Result<Vec<String>> {
-    page.list("[...document.querySelectorAll('.grid tbody tr')].map(row => [...row.querySelectorAll('td b')].map(it => it.textContent).join())").await
+    const TEXTS: &str = "const texts = pieces => [...pieces].map(piece => piece.textContent).filter(Boolean).join(' ');
+        return [...document.querySelectorAll('.card[data-face=log] + .pieces')].map(row => texts(row.children))
+            .concat(texts(document.querySelectorAll('.surroundings [data-verdict=chosen]')));";
+    page.list(&format!("(() => {{ {TEXTS} }})()")).await
 }
 
 #[tokio::test]
@@ -165,7 +168,7 @@ async fn takeover_with_a_gap_takes_twelve_clicks() -> Result<()> {
         S₁: Deliver only S₃; server S₁; Crash; S₂: Take over; S₂: Deliver all; S₂: Deliver all; Run to the end";
     first_visit("?present#/sandbox?protocol=textbook-multi-paxos&servers=5", async |page| {
         tell(page, STORY, 12).await?;
-        assert_eq!(logs(page).await?[5], "no-op,m2,m1");
+        assert_eq!(logs(page).await?[5], "no-op m2 m1");
         Ok(())
     })
     .await
@@ -181,9 +184,9 @@ async fn figure_8_takes_twenty_nine_clicks() -> Result<()> {
     const OVERWRITE: &str = "server S₁; Crash; S₅: Restart; S₅: Start election; S₅: Start election; S₅: Deliver all; S₅: Deliver all; Run to the end";
     first_visit("?present#/sandbox?protocol=raft&servers=5", async |page| {
         tell(page, UNTIL_MAJORITY, 21).await?;
-        assert_eq!(logs(page).await?, ["t1 a", "t1 a", "t1 a", "", "t2 b", ""]);
+        assert_eq!(logs(page).await?, ["a 1", "a 1", "a 1", "", "b 2", ""]);
         tell(page, OVERWRITE, 8).await?;
-        assert_eq!(logs(page).await?, ["t1 a", "t2 b", "t2 b", "t2 b", "t2 b", ""]);
+        assert_eq!(logs(page).await?, ["a 1", "b 2", "b 2", "b 2", "b 2", ""]);
         Ok(())
     })
     .await

@@ -5,10 +5,10 @@ use anyhow::{Result, ensure};
 use super::overview::{LAPTOP, press, wait_for_text};
 use crate::support::{PHONE, first_visit};
 
-/// The visible controls, apart from nodes, messages, cells and the links within the text.
+/// The visible controls, apart from nodes, messages, lanes, the answers to a duel and the links within the text.
 const CONTROLS: &str = "[...document.querySelectorAll('button, a, input, select, summary')]
     .filter(control => control.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
-    .filter(control => !control.closest('.card, .pill, table, .skips, .told'))
+    .filter(control => !control.closest('.card, .pill, .diagram, .duel-answers, .skips, .told'))
     .map(control => control.ariaLabel ?? control.textContent)";
 
 #[tokio::test]

@@ -84,6 +84,7 @@ async fn keys_deliver_to_chosen_nodes_and_drop_a_round() -> Result<()> {
 #[tokio::test]
 async fn grid_explains_a_ballot_and_jumps_to_its_step() -> Result<()> {
     first_visit("#/lesson/two-proposers/45", async |page| {
+        page.click("button", "Ballots").await?;
         press(page, ".grid tbody tr:last-child th button").await?;
         wait_for_text(page, ".grid-notes", "So A proposed bar.").await?;
         page.check_light_and_dark("a selected ballot").await?;
@@ -119,7 +120,7 @@ async fn badge_opens_on_a_violation_and_a_menu_opens_the_inspector() -> Result<(
         page.choose("Show state").await?;
         page.shows("Inspector", "slot 1: m1").await?;
         page.key("Escape").await?;
-        wait_for_text(page, ".grid", "conflict").await
+        page.wait_for(".pieces [data-piece=outline][data-verdict=fault]").await.map(drop)
     })
     .await
 }

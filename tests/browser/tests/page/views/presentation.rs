@@ -373,9 +373,9 @@ async fn toolbar_buttons_report_their_pressed_state() -> Result<()> {
     visit("#/lesson/duel/2", async |page| {
         page.key("f").await?;
         let pressed = "[...document.querySelectorAll('.presentation-tools button')].map(button => button.ariaPressed ?? '-').join(' ')";
-        assert_eq!(page.eval_text(pressed).await?, "- - false true false false - - - false false false -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false false false false - - - false false false -");
         page.keys(&["i", "b"]).await?;
-        assert_eq!(page.eval_text(pressed).await?, "- - false true false false - - - false true true -");
+        assert_eq!(page.eval_text(pressed).await?, "- - false false false false - - - false true true -");
         Ok(())
     })
     .await

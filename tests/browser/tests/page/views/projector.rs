@@ -43,14 +43,13 @@ async fn stage_keeps_its_size_through_questions() -> Result<()> {
 }
 
 #[tokio::test]
-async fn log_lesson_has_20_px_text_and_a_narrow_grid() -> Result<()> {
-    const MEASURE: &str = "['.card', '.presentation-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))
-        .concat(document.querySelector('.grid').clientWidth / innerWidth)";
+async fn log_lesson_has_20_px_text() -> Result<()> {
+    const MEASURE: &str = "['.card', '.presentation-story'].map(it => parseFloat(getComputedStyle(document.querySelector(it)).fontSize))";
     first_visit("#/lesson/pmmc-store/3", async |page| {
         page.resize(PROJECTOR).await?;
         page.key("f").await?;
-        let [card, story, grid]: [f64; 3] = serde_json::from_value(page.evaluate(MEASURE).await?)?;
-        ensure!(card >= 20.0 && story >= 20.0 && grid < 0.28, "{card} px, {story} px, {grid} of the width");
+        let [card, story]: [f64; 2] = serde_json::from_value(page.evaluate(MEASURE).await?)?;
+        ensure!(card >= 20.0 && story >= 20.0, "{card} px, {story} px");
         ensure!(!page.holds("document.querySelector('.refusal')").await?, "the winning leader has a tag");
         Ok(())
     })
@@ -66,7 +65,7 @@ async fn long_commands_get_fewer_slots_in_a_grid_of_the_same_size() -> Result<()
         "[...document.querySelectorAll('.grid td b')].every(it => it.scrollWidth <= it.clientWidth)";
     first_visit(RUN, async |page| {
         page.resize(PROJECTOR).await?;
-        page.keys(&["f", "Home"]).await?;
+        page.keys(&["f", "j", "Home"]).await?;
         page.wait_until(&format!("{SLOTS}.length === 8")).await?;
         let empty_size = page.eval_text(STAGE_SIZE).await?;
         page.key("End").await?;

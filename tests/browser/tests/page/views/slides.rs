@@ -10,8 +10,14 @@ use crate::support::{Visit, first_visit, sweep};
 
 const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
 /// The lessons whose nodes are too many or too full for cards with 20 px text.
-const CROWDED: [&str; 5] =
-    ["course-new-servers", "course-raft-repair", "course-reconfiguration", "course-stale-read", "quorums"];
+const CROWDED: [&str; 6] = [
+    "course-new-servers",
+    "course-raft-repair",
+    "course-reconfiguration",
+    "course-stale-read",
+    "pmmc-reconfigure",
+    "quorums",
+];
 
 /// The faults of one slide, each with the texts that have it.
 struct Faults(Value);

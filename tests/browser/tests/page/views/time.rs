@@ -46,7 +46,7 @@ async fn slowest_of_a_thousand_runs_opens_on_the_stage() -> Result<()> {
     first_visit("#/sandbox", async |page| {
         page.click("button", "Time").await?;
         page.click("button", "Run 1,000 times").await?;
-        wait_for_text(page, ".measurement [role=status]", "All runs are played").await?;
+        wait_for_text(page, ".measurement-settings > [role=status]", "All runs are played").await?;
         page.check_light_and_dark("a thousand runs").await?;
         let slowest =
             page.eval_text("document.querySelector('td:nth-of-type(3) .watch').textContent").await?;

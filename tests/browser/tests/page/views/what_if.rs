@@ -124,7 +124,7 @@ async fn comparison_is_presented_with_all_its_buttons() -> Result<()> {
 
 #[tokio::test]
 async fn phone_shows_a_question_with_its_logs() -> Result<()> {
-    const BOTH_IN_VIEW: &str = "['.grid table', '.question .quiz'].map(it => document.querySelector(it).getBoundingClientRect())
+    const BOTH_IN_VIEW: &str = "['.canvas', '.question .quiz'].map(it => document.querySelector(it).getBoundingClientRect())
         .every(box => box.top >= 0 && box.right <= innerWidth && box.bottom <= document.querySelector('.transport').getBoundingClientRect().top)";
     first_visit("#/lesson/course-raft-repair", async |page| {
         page.resize(PHONE).await?;
