@@ -3,6 +3,7 @@
 use crate::app::lecture::ItemView;
 use crate::app::{AppState, Page, PresentationView, TimeTab};
 use crate::lesson::Beside;
+use crate::protocol::Role;
 use crate::scene::causes::Why;
 use crate::scene::{GridKind, Target, has_exhibits, has_instances};
 use crate::sim::MomentId;
@@ -182,8 +183,12 @@ impl AppState {
         }
     }
 
-    fn is_duel_sandbox(&self) -> bool {
-        matches!(&self.page, Page::Sandbox(sandbox) if sandbox.session.history.world().setup().apart().is_some())
+    /// Whether the sandbox has so few proposers and acceptors that they fit above the diagram.
+    fn is_small_duel(&self) -> bool {
+        let Page::Sandbox(sandbox) = &self.page else { return false };
+        let setup = sandbox.session.history.world().setup();
+        let count = |role| setup.with_role(role).count();
+        setup.apart().is_some() && count(Role::Proposer) <= 2 && count(Role::Acceptor) <= 5
     }
 
     /// Beside the algorithm, the diagram has no room for its buttons. The stage takes its place in a run by hand.
@@ -204,7 +209,7 @@ impl AppState {
             DiagramPlace::Beside
         } else if layout.is_diagram_enlarged {
             DiagramPlace::Alone
-        } else if self.is_duel_sandbox() && self.shown_time().is_none() && !self.is_clock_open() {
+        } else if self.is_small_duel() && self.shown_time().is_none() && !self.is_clock_open() {
             DiagramPlace::Below
         } else {
             DiagramPlace::Beside
