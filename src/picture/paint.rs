@@ -106,6 +106,7 @@ pub(super) fn paint(part: &Part, palette: Palette) -> Paint {
             let is_on_value = matches!(tint, Tint::Value(_));
             let colour = match kind {
                 PieceKind::Ghost | PieceKind::Abandoned => "muted",
+                PieceKind::Pending => "ink",
                 _ if is_on_value => "value-ink",
                 _ => tint_colour(tint),
             };
@@ -156,6 +157,7 @@ fn piece_paint(kind: PieceKind, colour: &'static str) -> Paint {
         PieceKind::Learned | PieceKind::Winner => Paint { fill: Some(colour), ..stroked("ink", 2.0) },
         PieceKind::EmptySeat => Paint { dash: vec![3.0, 2.5], ..stroked(colour, 1.0) },
         PieceKind::PromiseSeat | PieceKind::VoteSeat => framed(colour, 1.5),
+        PieceKind::Pending => framed(colour, 3.0),
         PieceKind::Outline | PieceKind::Caption | PieceKind::Note => stroked(colour, 2.2),
     }
 }

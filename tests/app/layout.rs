@@ -19,7 +19,7 @@ fn lesson_picks_its_companion_view() {
         // Meling's lessons lead with the diagram.
         ("all-to-all", false, false),
         ("multi-paxos", false, false),
-        ("course-phases", true, true),
+        ("course-adoption", true, true),
         ("duel", false, false),
         ("course-log", false, false),
         ("three-phase-commit", false, false),

@@ -4,7 +4,7 @@ use crate::common::lessons::{for_every_step, played};
 use crate::common::stage::{DUEL, LAPTOP, after, layout};
 use paxoscope::protocol::{Act, MessageKind, NodeId};
 use paxoscope::scene::{
-    Medium, NodeLayout, PieceKind, Severity, Size, StageLayout, StepGroup, Tint, View, card_offers,
+    Face, Medium, NodeLayout, PieceKind, Severity, Size, StageLayout, StepGroup, Tint, View, card_offers,
     value_slot,
 };
 use paxoscope::sim::{Event, History};
@@ -115,23 +115,26 @@ fn starred_report_is_the_value_that_is_proposed_in_every_lesson_in_ci() {
             let winners: Vec<_> =
                 node.pieces.iter().filter(|piece| piece.kind == PieceKind::Winner).collect();
             let id = node.card.node;
-            let next = [Act::SendAccept, Act::Resend { place: 0 }]
-                .into_iter()
-                .find_map(|act| view.world.step(&Event::Act(id, act)).ok());
-            let step =
-                next.as_ref().map(|(_, step)| step).or(view.step.filter(|step| step.place() == Some(id)));
-            let accept = step
-                .into_iter()
-                .flat_map(|step| &step.sent)
-                .find(|it| it.message.kind() == MessageKind::Accept);
-            let Some(message) = accept.map(|packet| &packet.message) else { continue };
-            let value = message.request().or(message.proposal().map(|proposal| &proposal.value));
-            let key = format!("report {} ", message.slot().unwrap_or_default());
-            if let Some((value, winner)) =
-                value.zip(winners.iter().find(|winner| winner.key.starts_with(&key)))
-            {
-                let colour = Tint::Value(value_slot(view.world, value));
-                assert_eq!(winner.tint, colour, "{slug} after {} events: {value}", history.position());
+            let Some(step) = view.step.filter(|step| step.place() == Some(id) && node.face == Face::Log)
+            else {
+                continue;
+            };
+            let mut sent = step.sent.clone();
+            let mut world = view.world.clone();
+            while let Ok(step) = world.apply(&Event::Act(id, Act::Resend { place: 0 })) {
+                sent.extend(step.sent);
+            }
+            let accepts =
+                sent.iter().map(|packet| &packet.message).filter(|it| it.kind() == MessageKind::Accept);
+            let values =
+                accepts.filter_map(|it| it.request().or(it.proposal().map(|proposal| &proposal.value)));
+            let colours: Vec<Tint> = values.map(|value| Tint::Value(value_slot(view.world, value))).collect();
+            for winner in winners.iter().filter(|_| !colours.is_empty()) {
+                assert!(
+                    colours.contains(&winner.tint),
+                    "{slug} after {} events: {winner:?}",
+                    history.position()
+                );
                 protocols.insert(format!("{:?}", std::mem::discriminant(view.setup())));
             }
         }

@@ -44,7 +44,11 @@ fn compare(history: &History, stage: &StageLayout) -> Result<[usize; 3], String>
                 (Some(disc), Some(vote)) if disc.text == vote.ballot.round.to_string() => true,
                 (Some(disc), Some(vote)) => disc.tint == Tint::Value(value_slot(world, &vote.value)),
                 (Some(_), None) => false,
-                (None, _) => stored.is_none() || learned.is_some(),
+                // A report stands for the node's own vote if they are the same.
+                (None, _) => {
+                    stored.is_none()
+                        || learned.or(piece_at(row, x, &[PieceKind::Winner, PieceKind::Report])).is_some()
+                }
             };
             if !agrees {
                 return Err(format!("{} has {stored:?} in slot {slot}, and shows {vote:?}", row.card.name));

@@ -40,6 +40,8 @@ pub enum PieceKind {
     Ghost,
     /// The value that a proposer wants or proposes.
     Proposal,
+    /// A command that a node has proposed for a slot, and that it neither votes for nor knows to be chosen.
+    Pending,
     /// Its own value, once it has adopted another.
     Abandoned,
     /// A value that a node knows to be chosen.

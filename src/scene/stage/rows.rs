@@ -193,7 +193,8 @@ pub(super) fn legend(forms: &[&[Key]], block: Rect, unit: f32, placer: &mut Plac
                     word
                 }
             };
-            add(PieceKind::Caption, GAP, Font::STAGE.width(word), HEIGHT, word);
+            let gap = if matches!(key, Key::Word(_)) { 3.0 * GAP } else { GAP };
+            add(PieceKind::Caption, gap, Font::STAGE.width(word), HEIGHT, word);
         }
         let width = pieces.last().map_or(0.0, |last| last.rect.right()) + GAP;
         (pieces, placer.framed(Rect::around(centre, width * unit, HEIGHT * unit)))

@@ -4,7 +4,6 @@ card-promises = Promises
 card-pending = offen
 card-backlog = Rückstau
 card-done = { $count } fertig
-card-result = bekam
 card-keys = { $count } Schlüssel
 cell-empty = leer
 cell-gap = Lücke

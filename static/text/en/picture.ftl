@@ -4,7 +4,6 @@ card-promises = promises
 card-pending = pending
 card-backlog = backlog
 card-done = { $count } done
-card-result = got
 card-keys = { $count } keys
 cell-empty = empty
 cell-gap = gap

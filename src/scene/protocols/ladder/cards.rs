@@ -143,10 +143,7 @@ impl CardBuilder<'_> {
                 Setup::Ladder(config) if !config.has_result(command) => {
                     Line { value: Some(self.pill(command)), ..line("card-answered") }
                 }
-                Setup::Ladder(_) => {
-                    Line { text: result.to_string(), ..self.line(FieldKey::Results, format!("{command}:")) }
-                }
-                _ => Line { text: result.to_string(), ..line("card-result") },
+                _ => Line { text: result.to_string(), ..self.line(FieldKey::Results, format!("{command}:")) },
             });
         }
         lines

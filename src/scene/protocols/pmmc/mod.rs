@@ -43,7 +43,8 @@ impl Depiction for Config {
         let ballot = samples.ballot("grid-ballot");
         match role {
             Role::Client => {
-                let lines = vec![samples.value("card-waits-for"), samples.text("card-result", "$4000")];
+                let lines =
+                    vec![samples.value("card-waits-for"), Line::plain("m4:".to_owned(), "$4000".to_owned())];
                 Template { headlines: Vec::new(), lines, rows: 2 }
             }
             Role::Replica => {

@@ -128,6 +128,7 @@ impl Ballots<'_> {
         let word = self.view.notation().say("field-promises", &[]);
         let args = [
             ("word", word.into()),
+            ("ballot", self.view.notation().ballot(quorum.ballot).into()),
             ("have", quorum.members.len().into()),
             ("of", self.config.acceptor_count().into()),
         ];
@@ -138,7 +139,7 @@ impl Ballots<'_> {
             tint: Tint::Owner(owner_slot(quorum.ballot)),
             is_new: quorum.since > self.recent.group.start(),
         };
-        Some((outlined, vec![say("quorum-promised", &args)]))
+        Some((outlined, vec![say("quorum-promised-for", &args), say("quorum-promised", &args)]))
     }
 
     /// Places a quorum's count at an end of its column: a choice at the top, and promises at the bottom.

@@ -2,14 +2,16 @@
 //! nodes whose promises a new leader has counted.
 
 use super::Logs;
+use super::cells::Ground;
 use super::columns::SlotColumn;
 use crate::protocol::{NodeSet, Phase, Role, Value};
 use crate::scene::protocols::{LogStyle, depiction};
 use crate::scene::stage::fit::GAP;
 use crate::scene::stage::piece::{Piece, PieceKind, Tint};
 use crate::scene::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{CellState, Point, Rect, node_slot};
+use crate::scene::tables::grid::one_line::DISCARDED;
+use crate::scene::typesetting::{Font, Placer, count};
+use crate::scene::{CellState, Point, Rect, View, node_slot, owner_slot};
 use crate::sim::World;
 use crate::text::{Label as _, say};
 
@@ -52,29 +54,50 @@ impl Logs<'_> {
     }
 
     pub(super) fn legend(&self, block: Rect, placer: &mut Placer) -> Vec<Piece> {
-        let notation = self.view.notation();
+        let usual = self.usual_keys();
+        let mut special = Vec::from_iter(
+            self.change.is_some().then(|| Key::Sample(PieceKind::Outline, say("grid-window", &[]))),
+        );
+        let cells =
+            self.nodes.iter().flat_map(|node| self.columns.iter().map(move |column| (node, column.slot)));
+        let grounds: Vec<Ground> = cells.map(|(node, slot)| self.ground(node, slot)).collect();
+        for (ground, word) in [(Ground::Stale, "grid-stale"), (Ground::NoMember, "card-outside")] {
+            special.extend(grounds.contains(&ground).then(|| Key::Sample(PieceKind::Closed, say(word, &[]))));
+        }
+        if grounds.contains(&Ground::Vacant(DISCARDED.to_owned())) {
+            special.push(Key::Word(say("grid-key-discarded", &[])));
+        }
+        let all = [usual.clone(), special].concat();
+        rows::legend(&[&all, &usual, &usual[..usual.len().min(2)]], block, self.unit, placer)
+    }
+
+    fn usual_keys(&self) -> Vec<Key> {
+        let View { world, is_secret, .. } = *self.view;
         let sample = |kind, state: CellState| Key::Sample(kind, state.label());
+        let vote = |key| {
+            let ballot = self.view.notation().say("card-round", &[]);
+            Key::Sample(PieceKind::Vote, say(key, &[("ballot", ballot.into())]))
+        };
         let learned = sample(PieceKind::Learned, CellState::Learned);
         let executed = sample(PieceKind::Executed, CellState::Executed);
-        let mut keys = match depiction(self.view.setup()).style().entries {
+        match depiction(world.setup()).style().entries {
             Some(LogStyle::Terms) => {
-                let entry = say(if self.is_by_term { "legend-term" } else { "legend-entry" }, &[]);
-                vec![
-                    Key::Sample(PieceKind::Vote, entry),
-                    Key::Sample(PieceKind::Learned, say("cell-committed", &[])),
-                ]
+                let entry =
+                    vote(if self.density.shows_only_terms() { "legend-term" } else { "legend-entry" });
+                let committed = Key::Sample(PieceKind::Learned, say("cell-committed", &[]));
+                [entry].into_iter().chain((!is_secret).then_some(committed)).collect()
             }
             Some(LogStyle::Requests) => vec![learned, executed],
-            _ if self.view.setup().nodes().all(|node| self.view.world.node(node).promised().is_none()) => {
+            Some(LogStyle::Ballots) => {
+                vec![sample(PieceKind::Pending, CellState::Proposed), vote("legend-vote"), learned, executed]
+            }
+            // An open question may ask what a server has learned, so its row does not tell.
+            _ if is_secret => vec![vote("legend-secret"), executed],
+            _ if world.setup().nodes().all(|node| world.node(node).promised().is_none()) => {
                 vec![sample(PieceKind::Vote, CellState::Accepted), learned, executed]
             }
-            _ => {
-                let vote = say("legend-vote", &[("ballot", notation.say("card-round", &[]).into())]);
-                vec![Key::Sample(PieceKind::Vote, vote), learned, executed]
-            }
-        };
-        keys.extend(self.change.is_some().then(|| Key::Sample(PieceKind::Outline, say("grid-window", &[]))));
-        rows::legend(&[&keys, &keys[..2]], block, self.unit, placer)
+            _ => vec![vote("legend-vote"), learned, executed],
+        }
     }
 
     /// Returns the line below the rows, which has each slot's chosen command or the votes for its latest proposal.
@@ -85,42 +108,62 @@ impl Logs<'_> {
         }
         let line = Rect { x: 0.0, y: OUTLINE_MARGIN + 1.0, width: 0.0, height: NOTE_HEIGHT };
         let corner = self.corner("outcomes", setup.say("cell-chosen", &[]), line);
-        let notes = self.columns.iter().filter_map(|&SlotColumn { slot, x, width }| {
-            let (forms, tint) = self.outcome(self.view.world, slot)?;
-            let earlier = self.view.before.map(|before| self.outcome(before, slot));
-            let is_new = earlier.is_some_and(|earlier| earlier.is_none_or(|(texts, _)| texts != forms));
+        let notes = self.columns.iter().flat_map(|&SlotColumn { slot, x, width }| {
             let rect = Rect { x: x + 1.0, width: width - 2.0, ..line };
-            Some(
+            let Some((forms, tint)) = self.decision(self.view.world, slot) else {
+                return self.tally(slot, rect);
+            };
+            let earlier = self.view.before.map(|before| self.decision(before, slot));
+            let is_new = earlier.is_some_and(|earlier| earlier.is_none_or(|(texts, _)| texts != forms));
+            vec![
                 Piece::new(format!("outcome {slot}"), PieceKind::Note, rect, tint)
                     .with_text(forms)
                     .appearing_if(is_new),
-            )
+            ]
         });
         [corner].into_iter().chain(notes).map(|piece| piece.placed(below_rows, self.unit)).collect()
     }
 
-    /// Returns the ways to write a slot's outcome, longest first.
-    fn outcome(&self, world: &World, slot: u32) -> Option<(Vec<String>, Tint)> {
+    /// Returns the ways to write what is chosen in a slot, longest first.
+    fn decision(&self, world: &World, slot: u32) -> Option<(Vec<String>, Tint)> {
         let slots = &world.ledger().slots;
         let forms =
-            |command: &Value| [7, 5, 3].map(|length| self.short.value(command.as_str(), length)).to_vec();
+            |command: &Value| [12, 7, 5, 3].map(|length| self.short.value(command.as_str(), length)).to_vec();
         if self.has_terms() {
             let (term, command) = slots.committed(slot)?;
-            return Some((
-                if self.is_by_term { vec![term.to_string()] } else { forms(command) },
-                Tint::Chosen,
-            ));
+            let forms = if self.density.shows_only_terms() { vec![term.to_string()] } else { forms(command) };
+            return Some((forms, Tint::Chosen));
         }
-        let page = slots.page(slot)?;
-        let Some(first) = page.chosen.first() else {
-            let (_, voters) = page.votes.iter().max_by_key(|(vote, voters)| (vote.ballot, voters.len()))?;
-            let need = world.quorums_in(slot)?.accept;
-            return Some((vec![format!("{}/{need}", voters.len())], Tint::Neutral));
-        };
-        Some(match page.chosen.iter().find(|other| other.value != first.value) {
+        let chosen = &slots.page(slot)?.chosen;
+        let first = chosen.first()?;
+        Some(match chosen.iter().find(|other| other.value != first.value) {
             Some(rival) => (vec![format!("{}, {}", first.value, rival.value), "2 ×".to_owned()], Tint::Fault),
             None => (forms(&first.value), Tint::Chosen),
         })
+    }
+
+    /// Returns a dot for each vote that a slot's highest ballot needs. Those that it has are filled.
+    fn tally(&self, slot: u32, room: Rect) -> Vec<Piece> {
+        const PITCH_MAX: f32 = 10.0;
+        let world = self.view.world;
+        let cast = world
+            .ledger()
+            .slots
+            .page(slot)
+            .filter(|_| !self.has_terms())
+            .into_iter()
+            .flat_map(|page| &page.votes);
+        let highest = cast.max_by_key(|(vote, voters)| (vote.ballot, voters.len()));
+        let Some(((vote, voters), quorums)) = highest.zip(world.quorums_in(slot)) else { return Vec::new() };
+        let need = count(quorums.accept as usize);
+        let pitch = (room.width / need).min(PITCH_MAX);
+        let dot = |index: u32| {
+            let x = room.centre().x + pitch * (count(index as usize) - (need - 1.0) / 2.0);
+            let rect = Rect::around(Point { x, ..room.centre() }, 0.8 * pitch, 0.8 * pitch);
+            let kind = if index < voters.len() { PieceKind::Vote } else { PieceKind::VoteSeat };
+            Piece::new(format!("tally {slot} {index}"), kind, rect, Tint::Owner(owner_slot(vote.ballot)))
+        };
+        (0..quorums.accept).map(dot).collect()
     }
 
     /// Returns the nodes that have made the latest choice, for as long as they all hold its command.
@@ -150,10 +193,9 @@ impl Logs<'_> {
         });
         let (&candidate, reports) = candidates.max_by_key(|(node, _)| world.node(**node).promised())?;
         let members: NodeSet = reports.iter().map(|report| report.from).collect();
-        let end = self.columns.last()?.span().end;
         Some(Quorum {
             key: format!("promised {}", candidate.0),
-            span: self.ends.head - 2.0..end + 2.0,
+            span: -OUTLINE_MARGIN..self.ends.head - 1.0,
             members,
             tint: Tint::Owner(node_slot(world.setup(), candidate)?),
             is_new: false,

@@ -7,6 +7,7 @@ use crate::scene::stage::piece::{PieceKind, Tint};
 use crate::scene::tables::grid::terms::COLOURS;
 use crate::scene::{CellState, Emphasis, owner_slot};
 use crate::sim::World;
+use crate::text::say;
 
 /// A command, with the ballot in which it was accepted.
 #[derive(Clone, PartialEq)]
@@ -17,6 +18,13 @@ pub(super) struct Held {
     pub ballot: Option<(String, Tint)>,
 }
 
+impl Held {
+    /// Whether this report is the node's own vote, or the command that it already proposes.
+    pub fn confirms(&self, own: &Held) -> bool {
+        self.text == own.text && (self.ballot == own.ballot || own.kind == PieceKind::Pending)
+    }
+}
+
 /// What a node that is taking over will propose in a slot, as far as it knows.
 pub(super) struct Incoming {
     pub held: Held,
@@ -25,11 +33,14 @@ pub(super) struct Incoming {
 }
 
 /// What lies behind a slot's command.
+#[derive(PartialEq)]
 pub(super) enum Ground {
     Plain,
     Executed,
-    /// The node does not vote on the slot, or another command has been chosen instead of its vote.
-    Hatched,
+    /// The node does not vote on the slot.
+    NoMember,
+    /// Another command has been chosen instead of the node's vote.
+    Stale,
     /// The command contradicts the slot's decision.
     Conflict,
     /// The slot is empty, for this reason.
@@ -38,7 +49,7 @@ pub(super) enum Ground {
 
 impl Logs<'_> {
     fn command(&self, kind: PieceKind, command: &Value, ballot: Option<Ballot>) -> Held {
-        if let Some(Ballot { round: term, .. }) = ballot.filter(|_| self.is_by_term) {
+        if let Some(Ballot { round: term, .. }) = ballot.filter(|_| self.density.shows_only_terms()) {
             let tint = Tint::Value((term as usize).saturating_sub(1) % COLOURS);
             return Held { kind, text: term.to_string(), tint, ballot: None };
         }
@@ -56,7 +67,7 @@ impl Logs<'_> {
     pub(super) fn held(&self, world: &World, node: NodeId, slot: u32) -> Option<Held> {
         let entry = self.entries.shown_entry(world, node, slot)?;
         let kind = match entry.status {
-            Status::Proposed => PieceKind::Proposal,
+            Status::Proposed => PieceKind::Pending,
             Status::Accepted => PieceKind::Vote,
             // An open question may ask which entries are committed.
             _ if self.has_terms() && self.view.is_secret => PieceKind::Vote,
@@ -70,17 +81,16 @@ impl Logs<'_> {
     /// Returns the highest vote that has been reported to a node, or the no-op with which it will fill the slot.
     pub(super) fn incoming(&self, node: NodeId, slot: u32) -> Option<Incoming> {
         let state = self.view.world.node(node);
+        let is_proposed = state.accepted_in(slot).is_some_and(|vote| Some(vote.ballot) == state.promised());
         // An open question may ask what the node must propose.
-        if self.view.is_secret || state.knows_decision(self.view.setup(), node, slot) {
+        if self.view.is_secret || is_proposed || state.knows_decision(self.view.setup(), node, slot) {
             return None;
         }
         let reports = self.reports.get(&node)?.iter().filter(|report| report.slot == Some(slot));
         let votes = reports.filter_map(|report| Some((report, report.vote.as_ref()?)));
         let Some((report, vote)) = votes.rev().max_by_key(|(report, vote)| (report.wins, vote.ballot)) else {
             let filler = &state.server()?.resend.get(&slot)?.value;
-            let is_sent = state.accepted_in(slot).is_some_and(|vote| vote.value == *filler);
-            let held = self.command(PieceKind::Proposal, filler, None);
-            return (!is_sent).then_some(Incoming { held, just_from: None });
+            return Some(Incoming { held: self.command(PieceKind::Pending, filler, None), just_from: None });
         };
         let other = (report.from != node).then_some(report.from);
         let kind = if report.wins { PieceKind::Winner } else { PieceKind::Report };
@@ -90,6 +100,13 @@ impl Logs<'_> {
             .then(|| Incoming { held, just_from: other.filter(|_| report.is_new) })
     }
 
+    /// Says in the first column where a log ends that lags too far behind to be seen.
+    fn end_of_log(&self, node: NodeId, slot: u32) -> Option<String> {
+        let last = self.view.world.node(node).last_slot();
+        let is_behind = self.columns.first()?.slot == slot && (1..slot).contains(&last);
+        is_behind.then(|| say("log-ends", &[("slot", last.to_string().into())]))
+    }
+
     pub(super) fn ground(&self, node: NodeId, slot: u32) -> Ground {
         let view = self.view;
         let Some(entry) = self.entries.shown_entry(view.world, node, slot) else {
@@ -97,16 +114,18 @@ impl Logs<'_> {
             let is_outsider = |change: &super::ChangeOfMembers| change.excludes(view, node, slot);
             return match vacant.state {
                 CellState::Empty if !view.is_secret && self.change.as_ref().is_some_and(is_outsider) => {
-                    Ground::Hatched
+                    Ground::NoMember
                 }
-                _ if vacant.note.is_empty() => Ground::Plain,
+                _ if vacant.note.is_empty() => {
+                    self.end_of_log(node, slot).map_or(Ground::Plain, Ground::Vacant)
+                }
                 _ => Ground::Vacant(vacant.note),
             };
         };
         let is_told = !(self.has_terms() && view.is_secret);
         match self.entries.conflict(&entry, slot) {
             Some(Emphasis::Conflict) => Ground::Conflict,
-            Some(_) => Ground::Hatched,
+            Some(_) => Ground::Stale,
             None if entry.status == Status::Executed && is_told => Ground::Executed,
             None => Ground::Plain,
         }

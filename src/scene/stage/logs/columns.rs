@@ -9,12 +9,22 @@ use crate::scene::tables::grid::slots::active_slot;
 use crate::scene::typesetting::Font;
 use std::ops::Range;
 
-/// The width of a slot with a short command and its ballot, and of one with only a term.
-const SLOT_MIN: f32 = 43.0;
+/// The least widths of a roomy slot and of a tight one, and the range for one with only a term.
+const ROOMY_MIN: f32 = 43.0;
+const TIGHT_MIN: f32 = 28.0;
 const TERM_MIN: f32 = 20.5;
 const TERM_MAX: f32 = 36.0;
 /// The gap between a disc and its ballot.
 pub(super) const TAG_GAP: f32 = 2.0;
+
+/// How much room a slot gets. It shrinks before the start of the log leaves the stage.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Density {
+    Roomy,
+    Tight,
+    /// An entry of Raft shows only its term, in a column of this width.
+    Terms(f32),
+}
 
 /// A slot's part of a row.
 #[derive(Clone, Copy)]
@@ -34,6 +44,21 @@ impl SlotColumn {
     }
 }
 
+impl Density {
+    /// The width of a slot that its disc and ballot leave free.
+    pub fn padding(self) -> f32 {
+        match self {
+            Density::Roomy => 1.5 * GAP,
+            Density::Tight => GAP,
+            Density::Terms(_) => GAP / 2.0,
+        }
+    }
+
+    pub fn shows_only_terms(self) -> bool {
+        matches!(self, Density::Terms(_))
+    }
+}
+
 impl Held {
     /// The width of the ballot, with the gap before it.
     pub fn tag_width(&self) -> f32 {
@@ -46,21 +71,18 @@ impl Logs<'_> {
         let room = track.end - track.start;
         let start = self.view.setup().first_slot().unwrap_or(0);
         let last = self.last_slot().max(start);
-        let mut term_width = None;
-        if self.has_terms() && self.earliest(last, room, None) > start {
-            self.is_by_term = true;
+        if self.earliest(last, room) > start {
+            self.density = Density::Tight;
+        }
+        if self.has_terms() && self.earliest(last, room) > start {
             let entries = u16::try_from(last - start + 1).unwrap_or(u16::MAX);
             // The margin keeps rounding from pushing the last entry out.
-            term_width = Some((room / f32::from(entries) - 0.01).clamp(TERM_MIN, TERM_MAX));
+            self.density = Density::Terms((room / f32::from(entries) - 0.01).clamp(TERM_MIN, TERM_MAX));
         }
-        let first = if self.earliest(last, room, term_width) == start {
-            start
-        } else {
-            self.earliest(last + 1, room, term_width).min(last).min(self.focus().unwrap_or(last)).max(start)
-        };
+        let first = self.earliest(last, room).min(self.focus().unwrap_or(last)).max(start);
         let mut x = track.start;
         for slot in first.. {
-            let width = term_width.unwrap_or_else(|| self.width(slot)).min(room);
+            let width = self.width(slot).min(room);
             if slot > first && x + width > track.end {
                 break;
             }
@@ -76,10 +98,10 @@ impl Logs<'_> {
     }
 
     /// Returns the first slot from which those up to `last` fit.
-    fn earliest(&self, last: u32, mut room: f32, term_width: Option<f32>) -> u32 {
+    fn earliest(&self, last: u32, mut room: f32) -> u32 {
         let slots = (self.view.setup().first_slot().unwrap_or(0)..=last).rev();
         let fitting = slots.take_while(|&slot| {
-            room -= term_width.unwrap_or_else(|| self.width(slot));
+            room -= self.width(slot);
             room >= 0.0
         });
         fitting.last().unwrap_or(last)
@@ -98,15 +120,19 @@ impl Logs<'_> {
     }
 
     fn width(&self, slot: u32) -> f32 {
+        // With room to spare, a ballot keeps its place after it disappears, so that executing a command moves no column.
+        let (least, least_tag) = match self.density {
+            Density::Roomy => (ROOMY_MIN, TAG_GAP + Font::STAGE_BOLD.width("0")),
+            Density::Tight => (TIGHT_MIN, 0.0),
+            Density::Terms(width) => return width,
+        };
         let held = self.nodes.iter().filter_map(|node| self.held(self.view.world, node, slot));
         let incoming = self.reports.keys().filter_map(|&node| self.incoming(node, slot));
-        // A ballot keeps its room after it disappears, so that executing a command moves no column.
-        let least_tag = TAG_GAP + Font::STAGE_BOLD.width("0");
         let width = |held: Held| {
             let star = if held.kind == PieceKind::Winner { STAR_WIDTH } else { 0.0 };
             let text = Font::STAGE_BOLD.width(&self.short.value(&held.text, SHORT_LENGTH));
-            text + DISC_PADDING + star + held.tag_width().max(least_tag) + 1.5 * GAP
+            text + DISC_PADDING + star + held.tag_width().max(least_tag) + self.density.padding()
         };
-        held.chain(incoming.map(|incoming| incoming.held)).map(width).fold(SLOT_MIN, f32::max)
+        held.chain(incoming.map(|incoming| incoming.held)).map(width).fold(least, f32::max)
     }
 }

@@ -21,8 +21,8 @@ use crate::protocol::{Map, NodeId, NodeSet, Phase, Role};
 use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
 use crate::scene::tables::grid::slots::Cells;
 use crate::scene::typesetting::{Placer, ShortForms};
-use crate::scene::{View, owner_slot};
-use columns::SlotColumn;
+use crate::scene::{View, node_slot, owner_slot};
+use columns::{Density, SlotColumn};
 
 pub(super) struct Logs<'a> {
     view: &'a View<'a>,
@@ -37,8 +37,7 @@ pub(super) struct Logs<'a> {
     /// What the promises have reported to each node that is taking over.
     reports: Map<NodeId, Vec<ReportedVote>>,
     columns: Vec<SlotColumn>,
-    /// Whether an entry shows only its term, so that more of them fit.
-    is_by_term: bool,
+    density: Density,
 }
 
 impl<'a> Logs<'a> {
@@ -58,7 +57,7 @@ impl<'a> Logs<'a> {
             change: depiction(view.setup()).change_of_members(view.world),
             reports: reports.filter(|(_, reports)| !reports.is_empty()).collect(),
             columns: Vec::new(),
-            is_by_term: false,
+            density: Density::Roomy,
         };
         logs.choose_columns(logs.ends.head..row_width - logs.ends.tail);
         Some(logs)
@@ -96,6 +95,13 @@ impl Rows for Logs<'_> {
             card.owner =
                 state.promised().map(owner_slot).filter(|_| card.role != Role::Leader).or(card.owner);
         } else if state.phase() == Phase::Idle {
+            card.owner = None;
+        }
+        // A server that is no member must not stand out.
+        if card.role == Role::Server
+            && !card.headline.is_empty()
+            && card.owner != node_slot(self.view.setup(), card.node)
+        {
             card.owner = None;
         }
         let lines = &mut card.lines;

@@ -1,4 +1,4 @@
-//! The pieces of a node's log. During a takeover, a slot has the reported vote above the node's own.
+//! The pieces of a node's log. During a takeover, a slot has the reported vote above any other of the node's own.
 
 use super::Logs;
 use super::cells::{Ground, Held};
@@ -40,8 +40,13 @@ impl Logs<'_> {
         let before = self.view.before.filter(|_| layout.card.is_active);
         let earlier = before.map_or_else(|| held.clone(), |before| self.held(before, node, slot));
         let incoming = self.incoming(node, slot);
-        let upper = Rect { height: cell.height / 2.0, ..cell };
-        let own = if incoming.is_some() { Rect { y: upper.bottom(), ..upper } } else { cell };
+        // One disc stands for both if the report only confirms what the node holds.
+        let is_confirmed =
+            held.as_ref().zip(incoming.as_ref()).is_some_and(|(own, report)| report.held.confirms(own));
+        let held = held.filter(|_| !is_confirmed);
+        let has_both = held.is_some() && incoming.is_some();
+        let upper = Rect { height: if has_both { cell.height / 2.0 } else { cell.height }, ..cell };
+        let own = Rect { y: cell.bottom() - upper.height, ..upper };
 
         let ground = match self.ground(node, slot) {
             Ground::Vacant(_) if incoming.is_some() => Ground::Plain,
@@ -70,8 +75,8 @@ impl Logs<'_> {
 
     fn disc_and_tag(&self, key: &str, held: &Held, cell: Rect, cue: Cue) -> Vec<Piece> {
         let tag_width = held.tag_width();
-        let padding = if self.is_by_term { GAP / 2.0 } else { 1.5 * GAP };
-        let room = Rect::around(cell.centre(), cell.width - padding - tag_width, DISC.min(cell.height - 2.0));
+        let width = cell.width - self.density.padding() - tag_width;
+        let room = Rect::around(cell.centre(), width, DISC.min(cell.height - 2.0).min(width + GAP));
         // The page animates a piece only if its key or its cue changes.
         let key = format!("{key} {}", held.text);
         let mut disc =
@@ -92,7 +97,7 @@ impl Ground {
         match self {
             Ground::Plain => piece(PieceKind::Slot, inside, Tint::Neutral),
             Ground::Executed => piece(PieceKind::Executed, cell, Tint::Chosen),
-            Ground::Hatched => piece(PieceKind::Closed, inside, Tint::Neutral),
+            Ground::NoMember | Ground::Stale => piece(PieceKind::Closed, inside, Tint::Neutral),
             Ground::Conflict => piece(PieceKind::Outline, inside, Tint::Fault),
             Ground::Vacant(reason) => piece(PieceKind::EmptySeat, inside, Tint::Neutral).with_text([reason]),
         }

@@ -13,7 +13,7 @@ const SLOT_WIDTH_MIN: f32 = 2.2;
 const CELL_PADDING: f32 = 1.0;
 
 /// The notes of cells without an entry.
-pub(super) const DISCARDED: &str = "×";
+pub(in crate::scene) const DISCARDED: &str = "×";
 pub(super) const NO_VOTE: &str = "–";
 
 /// Like [`grid`], for the panel beside the stage.
