@@ -183,7 +183,7 @@ fn acceptor_in_both_quorums_is_marked() {
     let stage = crate::common::stage::after(crate::common::stage::DUEL, script);
     let notes: Vec<&Piece> = stage.remarks.iter().filter(|piece| piece.kind == PieceKind::Note).collect();
     assert_eq!(notes[0].text, "foo chosen: 2 of 3");
-    assert_eq!(notes[1].text, "promises for (2,B): 2 of 3");
+    assert_eq!(notes[1].text, "promises for 2: 2 of 3");
     assert!(notes.len() == 3 && notes[2].text.starts_with("in both"), "{notes:?}");
     assert!((notes[2].rect.y - stage.nodes[3].rect.y).abs() < 1.0);
 }

@@ -368,7 +368,7 @@ fn site_within_the_course_folder_is_not_part_of_the_course() {
 #[test]
 fn file_whose_path_is_too_long_is_named() {
     let deep = format!("{}/", "x".repeat(200)).repeat(12);
-    let course = folder(&[(&format!("a/{deep}a.txt"), ""), (&format!("b/{deep}b.md"), "B")]);
+    let course = folder(&[(&format!("a/{deep}a.txt"), ""), (&format!("b/{deep}b.md"), "B"), SUBFOLDERS]);
     fs::rename(course.path().join("b"), course.path().join(format!("a/{deep}b"))).unwrap();
     let message = read(course.path()).diagnostics[0].to_string();
     assert!(message.contains("b.md") && message.contains("cannot be read"), "{message}");

@@ -97,7 +97,7 @@ pub enum Cue {
     Yield,
     /// The bar refuses a message.
     Block,
-    /// A crash drops it. It is visible only while it falls.
+    /// A crash or an adopted command drops it. It is visible only while it falls.
     Fall,
 }
 

@@ -107,8 +107,9 @@ pub(super) fn surroundings(
     let block = Rect { height: rows.last()?.rect.bottom() - top.y, ..top };
     let headings = content.headings(block, placer);
     let crashed = nodes.iter().filter(|node| node.card.is_down && node.face != Face::Lines);
-    let mut remarks: Vec<Piece> = crashed.filter_map(|node| down(node, unit, placer)).collect();
-    remarks.extend(content.remarks(&rows, block, placer));
+    let downs: Vec<Piece> = crashed.filter_map(|node| down(node, unit, placer)).collect();
+    // These come last, so that no outline crosses them.
+    let remarks = [content.remarks(&rows, block, placer), downs].concat();
     Some(Surroundings { ballots: content.ballots(block), headings, remarks })
 }
 

@@ -146,8 +146,10 @@ pub(super) fn place_buttons(
             // In a task, any move that is allowed may be the one to find.
             button.is_natural = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
             let Note { text, rect } = label(frame, node, seat, &button.offer.label);
-            // A tiny card must stay a target itself.
-            if seat == Seat::Heading && rect.height > node.rect.height / 2.0 {
+            // A tiny card must stay a target itself, and a stump of a label says nothing.
+            let is_cramped = rect.height > node.rect.height / 2.0
+                || node.card.role == Role::Client && text != button.offer.label;
+            if seat == Seat::Heading && is_cramped {
                 continue;
             }
             node.buttons.push(PlacedButton { button, seat, label: Note { text, rect: placer.framed(rect) } });
@@ -231,8 +233,16 @@ fn beside_row(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Not
         TrayPlace::Below => {
             let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;
             let height = (ROW_HEIGHT * unit).max(POINTER_TARGET);
-            let x = if x + width <= frame.size.width { x } else { row.x - GAP * unit - width };
-            Rect { x, y: row.bottom() - height, width, height }
+            let at = |x| Rect { x, y: row.bottom() - height, width, height };
+            let is_free = |spot: &Rect| {
+                spot.x >= 0.0
+                    && spot.right() <= frame.size.width
+                    && frame.rects.iter().all(|card| card.overlap(spot) <= 0.0)
+            };
+            [at(x), at(row.x - GAP * unit - width)]
+                .into_iter()
+                .find(is_free)
+                .unwrap_or(at(row.right() - width))
         }
     };
     Note { text, rect }

@@ -12,7 +12,7 @@ use crate::scene::typesetting::ShortForms;
 /// A row has one line below its name, and two at its other end.
 pub(in crate::scene::stage) const LINES_MAX: usize = 3;
 /// The least room for the slots.
-const TRACK: Widths = Widths { wide: 250.0, narrow: 130.0 };
+const TRACK: Widths = Widths { wide: 250.0, narrow: 118.0 };
 const NARROW_HEAD: f32 = 84.0;
 
 /// Returns the widths at the ends of a row. All roles share them, so that their slots line up.

@@ -53,11 +53,14 @@ impl Logs<'_> {
             ground => ground,
         };
         let mut pieces = vec![ground.piece(slot, cell)];
+        let is_displaced = |own: &Held| incoming.as_ref().is_some_and(|report| report.held.text != own.text);
         let entry = match (&held, &earlier) {
             (Some(held), _) => {
                 Some((held, if earlier.as_ref() == Some(held) { Cue::Stay } else { Cue::Appear }))
             }
-            (None, Some(lost)) if layout.effect == Some(Effect::Crash) => Some((lost, Cue::Fall)),
+            (None, Some(lost)) if layout.effect == Some(Effect::Crash) || is_displaced(lost) => {
+                Some((lost, Cue::Fall))
+            }
             (None, _) => None,
         };
         if let Some((held, cue)) = entry {
@@ -84,6 +87,14 @@ impl Logs<'_> {
         disc.rect.x -= tag_width / 2.0;
         let tag = held.ballot.clone().map(|(text, tint)| {
             let rect = Rect { x: disc.rect.right() + TAG_GAP, width: tag_width - TAG_GAP, ..disc.rect };
+            // The ballot keeps its place beside a disc that travels.
+            let cue = match cue {
+                Cue::Travel(from) => Cue::Travel(Point {
+                    x: from.x + (rect.centre().x - disc.rect.centre().x) * self.unit,
+                    ..from
+                }),
+                other => other,
+            };
             Piece { text, cue, ..Piece::new(format!("{key} ballot"), PieceKind::Note, rect, tint) }
         });
         [Piece { cue, ..disc }].into_iter().chain(tag).collect()

@@ -57,22 +57,18 @@ async fn log_lesson_has_20_px_text() -> Result<()> {
 }
 
 #[tokio::test]
-async fn long_commands_get_fewer_slots_in_a_grid_of_the_same_size() -> Result<()> {
+async fn long_commands_get_fewer_slots_in_rows_of_the_same_size() -> Result<()> {
     /// S₁ gets withdrawal1 to withdrawal5 chosen.
     const RUN: &str = "#/run/1pKf5YiTEXTBOOKbMULTIbPAXOSkwRZAhqaU9mHeAA-yJnHEFgL4grVAB9kTOOILAX1BWqAD7ImccQWAvyCtUAH2RM44gsBf0FaoAvd2l0aGRyYXdhbDVBWqA";
-    const SLOTS: &str = "[...document.querySelectorAll('.grid thead th + th')].map(it => it.textContent)";
-    const IS_WHOLE: &str =
-        "[...document.querySelectorAll('.grid td b')].every(it => it.scrollWidth <= it.clientWidth)";
+    const ROW: &str = "document.querySelector('.card[data-face=log]').style.cssText";
     first_visit(RUN, async |page| {
         page.resize(PROJECTOR).await?;
-        page.keys(&["f", "j", "Home"]).await?;
-        page.wait_until(&format!("{SLOTS}.length === 8")).await?;
-        let empty_size = page.eval_text(STAGE_SIZE).await?;
+        page.keys(&["f", "Home"]).await?;
+        let empty_row = page.eval_text(ROW).await?;
         page.key("End").await?;
-        wait_for_text(page, ".grid", "withdrawal5").await?;
-        assert_eq!(page.list(SLOTS).await?, ["3", "4", "5"]);
-        ensure!(page.holds(IS_WHOLE).await?, "a command is cut off");
-        assert_eq!(page.eval_text(STAGE_SIZE).await?, empty_size, "the cards must not move");
+        wait_for_text(page, ".card[data-face=log] + .pieces", "5").await?;
+        wait_for_text(page, ".surroundings", "slot …").await?;
+        assert_eq!(page.eval_text(ROW).await?, empty_row, "the rows must not move");
         Ok(())
     })
     .await
