@@ -150,7 +150,7 @@ fn piece_paint(kind: PieceKind, colour: &'static str) -> Paint {
     match kind {
         PieceKind::Closed => filled("hair"),
         PieceKind::Slot => stroked("line", 1.0),
-        PieceKind::Executed => Paint { opacity: 0.25, ..filled(colour) },
+        PieceKind::Executed => Paint { opacity: 0.25, ..filled("ok") },
         PieceKind::Promise => Paint { opacity: 0.14, ..filled(colour) },
         PieceKind::Bar | PieceKind::Vote | PieceKind::Proposal | PieceKind::Report => filled(colour),
         PieceKind::Ghost | PieceKind::Abandoned => Paint { dash: vec![2.5, 2.0], ..framed(colour, 1.8) },

@@ -44,6 +44,7 @@ impl StageLayout {
             .chain(&self.headings)
             .chain(&self.remarks)
             .for_each(|piece| pen.piece(piece));
+        self.nodes.iter().for_each(|node| pen.refusal(node));
         tokens().for_each(|token| pen.token(token));
         if let Some(note) = &self.overflow {
             pen.text(note.rect.centre(), Anchor::Middle, &note.text, Ink::Quiet);
@@ -125,6 +126,9 @@ impl Pen {
             self.add(outline, Ink::Approval);
         }
         self.card_text(node, is_flat);
+    }
+
+    fn refusal(&mut self, node: &NodeLayout) {
         if let Some((tag, refusal)) = node.tag.as_ref().zip(node.refusal.as_ref()) {
             let ink = if refusal.severity == Severity::Refused { Ink::DownText } else { Ink::Quiet };
             self.add(Shape::Rect(tag.rect, GAP * self.unit), Ink::Card(None));

@@ -25,7 +25,7 @@ impl Pen {
             | PieceKind::Slot
             | PieceKind::PromiseSeat
             | PieceKind::EmptySeat
-            | PieceKind::Outline => Some(5.0 * self.unit),
+            | PieceKind::Outline => Some((5.0 * self.unit).min(0.2 * rect.height)),
             _ => Some(rect.height.min(rect.width) / 2.0),
         };
         if let Some(radius) = radius {

@@ -9,36 +9,28 @@ use anyhow::{Context, Result};
 use paxoscope_browser::{Browser, PageServer, Scheme, Session, Viewport};
 use serde_json::json;
 
-const ROUTE: &str = "/#/sandbox?numbers=plain&learners=0";
-const VIEWPORT: Viewport = Viewport { width: 1100, height: 720 };
+const ROUTE: &str = "/?present#/sandbox?numbers=plain&learners=0";
+const VIEWPORT: Viewport = Viewport { width: 1100, height: 640 };
 
-/// A move on the stage, by the start of an element's name.
-#[derive(Clone, Copy, Debug)]
-enum Move {
-    Press(&'static str),
-    /// The first click selects a message, and the second delivers it.
-    Deliver(&'static str),
-}
-
-/// B's prepare overtakes A's accept at A₃. It finds foo at A₂, so B adopts it.
-const ADOPTION: [Move; 13] = [
-    Move::Press("A: Prepare 1"),
-    Move::Press("A: Deliver all"),
-    Move::Press("A: Deliver all"),
-    Move::Press("A: Propose foo"),
-    Move::Deliver("accept (1, foo), A to A₁"),
-    Move::Deliver("accept (1, foo), A to A₂"),
-    Move::Press("B: Prepare 2"),
-    Move::Deliver("prepare 2, B to A₃"),
-    Move::Deliver("accept (1, foo), A to A₃"),
-    Move::Deliver("prepare 2, B to A₂"),
-    Move::Deliver("prepare 2, B to A₁"),
-    Move::Press("B: Deliver only A₃"),
-    Move::Press("B: Deliver only A₂"),
+/// The buttons to press, by the start of their names. B's prepare overtakes A's accept at A₃, and finds foo at A₂.
+const ADOPTION: [&str; 13] = [
+    "A: Prepare 1",
+    "A: Deliver all",
+    "A: Deliver all",
+    "A: Propose foo",
+    "A: Deliver only A₁",
+    "A: Deliver only A₂",
+    "B: Prepare 2",
+    "B: Deliver only A₃",
+    "A: Deliver only A₃",
+    "B: Deliver only A₂",
+    "B: Drop all",
+    "B: Deliver only A₃",
+    "B: Deliver only A₂",
 ];
-const END: [Move; 2] = [Move::Press("B: Propose foo"), Move::Press("B: Deliver all")];
+const END: [&str; 2] = ["B: Propose foo", "B: Deliver all"];
 
-const FRAME_MS: u16 = 50;
+const FRAME_MS: u16 = 70;
 /// The time for which the result of a step stays, and the final result.
 const REST_MS: u16 = 900;
 const END_MS: u16 = 3500;
@@ -46,8 +38,7 @@ const END_MS: u16 = 3500;
 const PAUSE: &str = "const sheet = new CSSStyleSheet();
     sheet.replaceSync('* { animation-play-state: paused !important; transition: none !important; }');
     document.adoptedStyleSheets = [sheet];";
-const PRESS: &str = "const name = button => button.ariaLabel ?? button.textContent;
-    [...document.querySelectorAll('.network button')].find(button => name(button).startsWith(arguments[0])).click();";
+const PRESS: &str = "document.querySelector(`.network button[aria-label^='${arguments[0]}']`).click();";
 /// Advances the animations by one frame, and returns whether the page still moves.
 const ADVANCE: &str = "const [ms, done] = arguments;
     for (const animation of document.getAnimations()) {
@@ -73,7 +64,6 @@ async fn main() -> Result<()> {
     session.prefer_scheme(Scheme::Light).await?;
     session.resize(VIEWPORT).await?;
     session.open(&server.url(ROUTE)).await?;
-    session.hover(&session.wait_for(".narration").await?).await?;
     session.client.execute(PAUSE, Vec::new()).await?;
     let mut frames = record(&session, &ADOPTION).await?;
     let adoption = capture(&session, 2 * REST_MS).await?;
@@ -87,22 +77,16 @@ async fn main() -> Result<()> {
     Ok(())
 }
 
-async fn record(session: &Session, moves: &[Move]) -> Result<Vec<Frame>> {
+async fn record(session: &Session, buttons: &[&str]) -> Result<Vec<Frame>> {
     let mut frames = Vec::new();
-    for &step in moves {
-        let (name, clicks) = match step {
-            Move::Press(name) => (name, 1),
-            Move::Deliver(name) => (name, 2),
-        };
-        for _ in 0..clicks {
-            // The page ignores a double click, and does not animate a step that follows another at once.
-            tokio::time::sleep(std::time::Duration::from_millis(600)).await;
-            session
-                .client
-                .execute(PRESS, vec![json!(name)])
-                .await
-                .with_context(|| format!("cannot play {step:?}"))?;
-        }
+    for button in buttons {
+        // The page ignores a double click, and does not animate a step that follows another at once.
+        tokio::time::sleep(std::time::Duration::from_millis(600)).await;
+        session
+            .client
+            .execute(PRESS, vec![json!(button)])
+            .await
+            .with_context(|| format!("cannot press {button}"))?;
         while session.client.execute_async(ADVANCE, vec![json!(FRAME_MS)]).await? == json!(true) {
             frames.push(capture(session, FRAME_MS).await?);
         }
