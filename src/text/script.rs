@@ -108,6 +108,7 @@ fn cause(cause: &Cause) -> String {
         Cause::Type { expected, found } => {
             say("script-type", &[("expected", expected.as_str().into()), ("found", found.as_str().into())])
         }
+        Cause::ClosureParameters => say("script-closure-parameters", &[]),
         Cause::UnboundThis => say("script-unbound-this", &[]),
         Cause::Index { index, length } => {
             say("script-index", &[("index", index.to_string().into()), ("length", length.to_string().into())])

@@ -59,6 +59,24 @@ fn every_stage_solution_behaves_as_the_reference() {
 }
 
 #[test]
+fn missing_token_is_reported_in_the_line_that_lacks_it() {
+    const SEND: &str = "send(from, promise(ballot, this.disk.voted, this.disk.value));";
+    for (edit, expected) in [
+        ((SEND, "send(from, promise(ballot, 0, ())\n\n// done"), "Line 9: A `)` is missing."),
+        (("fn on_prepare(from, ballot) {", "fn on_prepare(from, ballot {"), "Line 6: A `)` is missing."),
+        (("#{ ballot: 0, value", "#{ ballot: 0\n\nvalue"), "Line 21: A `,` is missing."),
+        ((SEND, "let all = [1\n2];"), "Line 9: A `,` is missing."),
+        (("voted: 0, value: () } }", "voted: 0, value: () }"), "Line 4: A `{` is still open here."),
+    ] {
+        let error = error_of(&edited(&[edit]), LabStage::Whole);
+        assert!(error.starts_with(expected), "{edit:?}: {error}");
+    }
+    let whole = edited(&[]);
+    let error = error_of(whole.trim_end().trim_end_matches('}'), LabStage::Whole);
+    assert!(error.contains("is still open"), "{error}");
+}
+
+#[test]
 fn only_the_disk_survives_a_crash() {
     let source = edited(&[
         ("#{ disk: #{ promised: 0", "#{ seen: 0, disk: #{ promised: 0"),
@@ -163,6 +181,7 @@ fn mistakes_are_explained_with_their_line() {
         ("from++;", "Did you mean `+= 1`?"),
         ("n = 1;", "Declare it with `let`"),
         ("let\u{a0}n = 1 / 0;", "Division by zero"),
+        ("[2, 1].sort(|a| a);", "wrong number of parameters"),
         ("throw \"no\";", "no"),
     ] {
         let error = error_of(&in_line_8(statements), LabStage::Whole);

@@ -89,6 +89,8 @@ pub enum Cause {
     Type { expected: String, found: String },
     /// A helper uses `this`, but was not called as a method.
     UnboundThis,
+    /// A closure has other parameters than it is called with.
+    ClosureParameters,
     /// An index is outside an array.
     Index { index: i64, length: usize },
     /// A node's state is not a map.

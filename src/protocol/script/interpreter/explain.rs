@@ -40,8 +40,9 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         return error_at(index, Cause::Reserved(keyword.to_owned()));
     }
     let cause = match &**kind {
-        ParseErrorType::MissingToken(token, _) if token == "," && after.starts_with(';') => {
-            Cause::Missing(")".to_owned())
+        // Rhai asks for a comma, but no argument can start like this.
+        ParseErrorType::MissingToken(token, why) if token == "," && ends_arguments(why, after) => {
+            return error_at(if starts_line { previous } else { index }, Cause::Missing(")".to_owned()));
         }
         ParseErrorType::MissingToken(token, _) if token == ";" && after.starts_with(':') => Cause::BareMap,
         _ if is_fraction(before, after) => Cause::Fraction,
@@ -56,8 +57,13 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         ParseErrorType::MissingToken(token, why) if token == "}" && why.contains("block") => Cause::Unclosed,
         // The parser notices an unclosed function at the next one.
         ParseErrorType::WrongFnDefinition => return error_at(previous, Cause::Unclosed),
-        // It notices a missing token at the next one, which may be on a later line.
-        ParseErrorType::MissingToken(token, _) if token == ";" && starts_line => {
+        ParseErrorType::MissingToken(token, _) if token == ";" && ends_function(after, source) => {
+            return error_at(if starts_line { previous } else { index }, Cause::Unclosed);
+        }
+        // A missing token belongs at the end of the previous line.
+        ParseErrorType::MissingToken(token, _)
+            if [";", ",", ")", "]"].contains(&token.as_str()) && starts_line =>
+        {
             return error_at(previous, Cause::Missing(token.clone()));
         }
         ParseErrorType::Reserved(word) => Cause::Reserved(quoted(word)),
@@ -68,6 +74,17 @@ pub fn syntax(error: &ParseError, source: &str) -> ScriptError {
         other => Cause::Syntax(quoted(&other.to_string())),
     };
     error_at(index, cause)
+}
+
+/// Whether the code after an error shows that a list of arguments or parameters should have ended.
+fn ends_arguments(why: &str, after: &str) -> bool {
+    after.starts_with(';') || why.contains("function") && after.starts_with(['{', '}'])
+}
+
+/// Whether the file or a function ends at an error, although a brace is still open.
+fn ends_function(after: &str, source: &str) -> bool {
+    let is_open = source.matches('{').count() > source.matches('}').count();
+    is_open && (after.trim().is_empty() || first_word(after) == "fn")
 }
 
 /// Returns the place of the first token from a place on. Rhai reports a missing token at the end of the previous one, but
@@ -200,6 +217,10 @@ fn unknown_function(signature: &str, outline: &Outline) -> Cause {
     let name = signature.split(" (").next().unwrap_or_default();
     if ["send", "broadcast"].contains(&name) && !signature.contains("message") {
         return Cause::NotAMessage;
+    }
+    // This is how Rhai names a closure.
+    if name.starts_with("anon$") {
+        return Cause::ClosureParameters;
     }
     let call = readable(&signature.replacen(" (", "(", 1));
     let arguments: Vec<&str> =
