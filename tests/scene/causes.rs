@@ -415,3 +415,13 @@ fn promise_from_before_a_crash_is_not_a_cause() {
     let text = Explanation::new(&history, Terms::Standard, why).expect("a proposal").text;
     assert!(text.starts_with("Y and Z reported no vote"), "{text}");
 }
+
+#[test]
+fn adopted_value_is_explained_before_it_is_proposed() {
+    let promises = ADOPTION.trim_end_matches("; B sends accept");
+    let history = played(DUEL, &format!("{FIRST_VOTE}; {promises}"));
+    let why = Why::Value { step: history.position(), slot: None };
+    let text = Explanation::new(&history, Terms::Standard, why).expect("an explanation").text;
+    assert!(text.starts_with("Y voted for foo in ballot 1"), "{text}");
+    assert!(text.contains("so it must propose foo"), "{text}");
+}

@@ -63,7 +63,7 @@ impl Why {
     }
 
     /// The questions in a node's menu, with their labels: about its latest activity, and about the value that it has
-    /// proposed or voted for.
+    /// adopted, proposed or voted for.
     pub(crate) fn offered_at(history: &History, view: &View<'_>, node: NodeId) -> Vec<(String, Why)> {
         let record = Record::new(history);
         let now = history.position();
@@ -76,8 +76,10 @@ impl Why {
                 _ => None,
             })
         };
-        let about_value = record.latest_at(node, now, |step| value_in(step).is_some()).and_then(|step| {
-            let (slot, value) = value_in(step)?;
+        let has_value = |step: usize| value_in(step).is_some() || record.about_to_adopt(step).is_some();
+        let about_value = record.latest_at(node, now, has_value).and_then(|step| {
+            let (slot, value) =
+                value_in(step).or_else(|| Some((None, &record.about_to_adopt(step)?.0.value)))?;
             let value = ShortForms::new(view).value(value.as_str(), SHORT_LENGTH);
             Some((say("menu-why-value", &[("value", value.into())]), Why::Value { step, slot }))
         });

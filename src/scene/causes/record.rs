@@ -1,6 +1,7 @@
 //! Finds the steps in which something happened, according to the handlers' reports and the messages that they sent.
 
-use crate::protocol::{Ballot, Content, MessageKind, NodeId, Observation, Proposal, Setup, Value};
+use crate::protocol::{Ballot, Content, MessageKind, NodeId, Observation, Phase, Proposal, Setup, Value};
+use crate::scene::protocols::synod::state::adopted;
 use crate::scene::protocols::{Achievement, achievements, depiction};
 use crate::sim::{Choice, Event, History, Packet, Report, Step};
 
@@ -76,6 +77,16 @@ impl<'a> Record<'a> {
 
     pub fn latest_at(self, node: NodeId, until: usize, is_wanted: impl Fn(usize) -> bool) -> Option<usize> {
         self.latest(until, |position| self.node(position) == Some(node) && is_wanted(position))
+    }
+
+    /// The vote that a proposer must adopt after counting a promise, and its own ballot. It has yet to propose.
+    pub(super) fn about_to_adopt(self, position: usize) -> Option<(&'a Proposal, Ballot)> {
+        let promise =
+            self.consumed(position).filter(|packet| packet.message.kind() == MessageKind::Promise)?;
+        let world = &self.history.at(position).world;
+        let proposer = world.node(promise.to);
+        let vote = adopted(world, promise.to).filter(|_| proposer.phase() == Phase::Preparing)?;
+        Some((vote, proposer.last_ballot(promise.to)?))
     }
 
     /// The ballot that a step promises.

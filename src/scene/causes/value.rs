@@ -24,6 +24,9 @@ impl<'a> Tracer<'a> {
             }
             return self.proposal(step, slot, proposal);
         }
+        if let Some((vote, ballot)) = self.record.about_to_adopt(step) {
+            return self.proposal(step, slot, &Proposal { ballot, value: vote.value.clone() });
+        }
         let Some((accept, proposal)) =
             self.record.consumed(step).and_then(|packet| Some((packet, proposal_of(packet)?)))
         else {
@@ -129,7 +132,8 @@ impl<'a> Tracer<'a> {
             }
             return;
         }
-        self.say("cause-adopted", &args);
+        let is_ahead = self.record.about_to_adopt(step).is_some();
+        self.say(if is_ahead { "cause-must-adopt" } else { "cause-adopted" }, &args);
         if let Some(vote) = vote.filter(|_| self.goes_to_origin()) {
             self.origin(vote, slot, &proposal.value);
         }

@@ -9,6 +9,7 @@ cause-unit = Ballot
 cause-reported = { $node } hat{ $slot } in Ballot { $ballot } für { $value } gestimmt und meldet das im Versprechen
 cause-own-vote = { $node } hat selbst{ $slot } in Ballot { $ballot } für { $value } gestimmt
 cause-adopted = Das ist die höchste Stimme, von der { $node } erfährt, also lautet der Vorschlag { $value }
+cause-must-adopt = Das ist die höchste Stimme, von der { $node } erfährt, also muss der Vorschlag { $value } lauten
 cause-not-adopted = Das ist die höchste Stimme, von der { $node } erfährt, und doch lautet der Vorschlag { $value }
 cause-no-report = Kein Versprechen von { $nodes } meldet eine Stimme{ $slot }, also schlägt { $node } { $value } vor
 cause-no-op = Kein Versprechen von { $nodes } meldet eine Stimme{ $slot }, also füllt { $node } die Lücke mit einem No-op

@@ -9,6 +9,7 @@ cause-unit = ballot
 cause-reported = { $node } voted for { $value }{ $slot } in ballot { $ballot }, and says so in its promise
 cause-own-vote = { $node } itself voted for { $value }{ $slot } in ballot { $ballot }
 cause-adopted = That is the highest vote that { $node } hears of, so it proposes { $value }
+cause-must-adopt = That is the highest vote that { $node } hears of, so it must propose { $value }
 cause-not-adopted = That is the highest vote that { $node } hears of, and yet it proposes { $value }
 cause-no-report = { $nodes } reported no vote{ $slot }, so { $node } proposes { $value }
 cause-no-op = { $nodes } reported no vote{ $slot }, so { $node } fills the gap with a no-op

@@ -61,3 +61,21 @@ async fn presented_duel_ends_with_a_press_on_the_stage() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn pen_takes_precedence_over_a_partition() -> Result<()> {
+    first_visit("?present#/sandbox", async |page| {
+        let [left, top] = centre(page, ".card[data-target=n0]").await?;
+        let [right, _] = centre(page, ".card[data-target=n2]").await?;
+        let x = left.midpoint(right) - 60.0;
+        page.key("i").await?;
+        page.stroke(Pointer::Mouse, [x, top], [x, top + 200.0]).await?;
+        page.wait_for(".pen > *").await?;
+        anyhow::ensure!(
+            !page.holds("document.querySelector('.divider-grip')").await?,
+            "the pen has partitioned"
+        );
+        Ok(())
+    })
+    .await
+}
