@@ -128,3 +128,10 @@ fn followers_have_the_colour_of_the_ballot_that_they_have_promised() {
     let owners: Vec<usize> = stage.nodes.iter().filter_map(|node| node.card.owner).collect();
     assert_eq!(owners, [0, 2, 2, 2, 4]);
 }
+
+#[test]
+fn phone_gives_its_spare_width_to_the_slots() {
+    let (history, _) = stage_at("#/lesson/course-raft-repair/3");
+    let shown = slots(&last(&history, Size { width: 390.0, height: 400.0 })).len();
+    assert!(shown >= 9, "{shown}");
+}

@@ -261,7 +261,10 @@ impl Arrangement {
         let free = area.width - before - rows[0].card(self.style).width - side;
         let least = (1.3 * gap).max(*GUTTER.start()) * unit;
         self.fits &= free >= least;
-        self.grow_rows(rows[0], 0.7 * (free - least.max(ROOMY_GUTTER * unit)));
+        // On a phone, the slots need every pixel.
+        let is_phone = area.width < PHONE_WIDTH;
+        let spare = if is_phone { free - least } else { 0.7 * (free - least.max(ROOMY_GUTTER * unit)) };
+        self.grow_rows(rows[0], spare);
         let free = free - self.row_growth;
         let gutter = free.min(GUTTER.end() * unit);
         self.topology = Topology::Stack { gutter };
