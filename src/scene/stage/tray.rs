@@ -130,7 +130,7 @@ pub(super) fn place_buttons(
         }
         let is_low_row = node.face.is_row() && !has_two_seats(node);
         if rows == 0 || is_low_row {
-            buttons.sort_by_key(|button| !button.is_natural);
+            buttons.sort_by_cached_key(|button| !button.is_natural);
         }
         for mut button in buttons {
             let seat = [Seat::FirstRow, Seat::SecondRow][..rows.into()].get(button.turn as usize).copied();
@@ -145,7 +145,7 @@ pub(super) fn place_buttons(
             }
             // In a task, any move that is allowed may be the one to find.
             button.is_natural = task.map_or(button.is_natural, |task| !task.forbid(&button.offer.event));
-            let Note { text, rect } = label(frame, node, seat, &button.offer.label);
+            let Some(Note { text, rect }) = label(frame, node, seat, &button.offer.label) else { continue };
             // A tiny card must stay a target itself, and a stump of a label says nothing.
             let is_cramped = rect.height > node.rect.height / 2.0
                 || node.card.role == Role::Client && text != button.offer.label;
@@ -187,7 +187,8 @@ fn heading_room(node: &NodeLayout, text: &str, unit: f32) -> f32 {
     node.rect.width - (PADDING_X / 2.0 + head_width(&node.card.name, text) + GAP) * unit
 }
 
-fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
+/// Returns `None` if the button would cover a card or another button. The node's menu has its action.
+fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Option<Note> {
     let unit = frame.unit;
     let card = node.rect;
     let fitted = |room: f32| Font::STAGE_BOLD.truncated(action, room - BUTTON_PADDING);
@@ -198,7 +199,7 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
         let text = fitted(heading_room(node, "", unit) / unit);
         let width = (Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit;
         let height = ((LINE_HEIGHT + GAP) * unit).max(POINTER_TARGET);
-        return Note { text, rect: Rect { x: card.right() - width, width, height, ..card } };
+        return Some(Note { text, rect: Rect { x: card.right() - width, width, height, ..card } });
     }
     let height = frame.trays.row_height(unit);
     let top = card.bottom() + if seat == Seat::SecondRow { height } else { 0.0 };
@@ -207,7 +208,7 @@ fn label(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
     let may_overhang = frame.rects.iter().all(|other| *other == card || other.overlap(&widest) <= 0.0);
     let text = fitted(if may_overhang { widest.width } else { card.width } / unit);
     let width = card.width.max((Font::STAGE_BOLD.width(&text) + BUTTON_PADDING) * unit);
-    Note { text, rect: with_width(width) }
+    Some(Note { text, rect: with_width(width) })
 }
 
 /// Whether a row is high enough for two buttons beside it.
@@ -215,7 +216,7 @@ fn has_two_seats(row: &NodeLayout) -> bool {
     Trays::Full.rows(row.card.role) == 2
 }
 
-fn beside_row(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Note {
+fn beside_row(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Option<Note> {
     let unit = frame.unit;
     let row = node.rect;
     let place = TrayPlace::of(node.face, node.card.role, frame.size);
@@ -237,13 +238,10 @@ fn beside_row(frame: &Frame, node: &NodeLayout, seat: Seat, action: &str) -> Not
             let is_free = |spot: &Rect| {
                 spot.x >= 0.0
                     && spot.right() <= frame.size.width
-                    && frame.rects.iter().all(|card| card.overlap(spot) <= 0.0)
+                    && frame.rects.iter().chain(&frame.buttons).all(|taken| taken.overlap(spot) <= 0.0)
             };
-            [at(x), at(row.x - GAP * unit - width)]
-                .into_iter()
-                .find(is_free)
-                .unwrap_or(at(row.right() - width))
+            [at(x), at(row.x - GAP * unit - width)].into_iter().find(is_free)?
         }
     };
-    Note { text, rect }
+    Some(Note { text, rect })
 }
