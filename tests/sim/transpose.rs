@@ -172,3 +172,10 @@ fn climbing_a_rung_keeps_the_run_and_can_be_undone() {
     assert_eq!(key(&state), "send-accept");
     assert!(matches!(&state.page, Page::Sandbox(sandbox) if sandbox.origin.is_none()));
 }
+
+#[test]
+fn request_to_a_server_of_the_clients_choice_is_transposed() {
+    let mut history = on("textbook-multi-paxos");
+    act(&mut history, "C1", Act::AskAt { server: NodeId(1) });
+    assert_eq!(transpose(&history, history.world().setup()).refused, Vec::<usize>::new());
+}

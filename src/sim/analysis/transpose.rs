@@ -125,10 +125,10 @@ fn same_act(target: &World, node: NodeId, act: Act, request_value: Option<&Value
     let Some(request_value) = request_value else { return Some(act) };
     let is_kind = |other: &Act| std::mem::discriminant(other) == std::mem::discriminant(&act);
     let request_of = |other: Act| target.node(node).act_value(target.setup(), node, other);
-    let mut candidates: Vec<Act> = target.acts(node).into_iter().filter(is_kind).collect();
-    // If several steps have equal requests, prefer the one with the same index.
-    candidates.sort_by_key(|other| *other != act);
-    candidates.into_iter().find(|&other| request_of(other).as_ref() == Some(request_value))
+    // The step itself comes first. It may be allowed without being due, as when a client asks a server of its choice.
+    let itself = target.check(&Event::Act(node, act)).is_ok().then_some(act);
+    let mut candidates = itself.into_iter().chain(target.acts(node).into_iter().filter(is_kind));
+    candidates.find(|&other| request_of(other).as_ref() == Some(request_value))
 }
 
 /// Returns the corresponding partition. Servers that exist only in the target cluster join the largest group.
