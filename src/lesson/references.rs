@@ -49,6 +49,6 @@ pub(super) fn survey(source: &str) -> Findings {
             }
         }
     }
-    found.references.sort_by_key(|reference| reference.place.line);
+    found.references.sort_by_cached_key(|reference| reference.place.line);
     found
 }

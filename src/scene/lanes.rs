@@ -28,12 +28,12 @@ impl Lanes {
     pub(crate) fn on_diagram(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
         let mut lanes = self.all(setup);
         if self.order.is_empty() {
-            lanes.sort_by_key(|&(node, _)| setup.role(node) != Role::Client);
+            lanes.sort_by_cached_key(|&(node, _)| setup.role(node) != Role::Client);
             let rivals = setup.with_role(Role::Proposer).chain(setup.with_role(Role::Leader));
             let opposite: NodeSet = rivals.skip(1).step_by(2).collect();
-            lanes.sort_by_key(|&(node, _)| opposite.contains(node));
+            lanes.sort_by_cached_key(|&(node, _)| opposite.contains(node));
             let opposite: NodeSet = setup.with_role(Role::Client).skip(1).step_by(2).collect();
-            lanes.sort_by_key(|&(node, _)| opposite.contains(node));
+            lanes.sort_by_cached_key(|&(node, _)| opposite.contains(node));
         }
         lanes
     }

@@ -63,7 +63,7 @@ impl Glossary {
             forms.extend(message(&["forms-", key].concat()).split(", ").map(|form| (form, term)));
         }
         // Longest first, because some forms are prefixes of others.
-        forms.sort_by_key(|(form, _)| std::cmp::Reverse(form.len()));
+        forms.sort_by_cached_key(|(form, _)| std::cmp::Reverse(form.len()));
         Glossary { terms, forms }
     }
 }

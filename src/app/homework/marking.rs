@@ -132,7 +132,7 @@ impl AnswerKey {
     /// Leaves the other lessons out of the marks.
     pub fn count_only(&mut self, counts: impl Fn(&KeyLesson) -> bool) {
         self.lessons.iter_mut().for_each(|lesson| lesson.counts = counts(lesson));
-        self.lessons.sort_by_key(|lesson| !lesson.counts);
+        self.lessons.sort_by_cached_key(|lesson| !lesson.counts);
     }
 
     /// The lesson that teaches each problem of the final test.

@@ -144,7 +144,7 @@ impl Lab {
             .failures()
             .map(|(requirement, failure)| (requirement, failure_view(requirement, &failure.history)))
             .collect();
-        failures.sort_by_key(|(requirement, _)| Some(*requirement) != checks.shown());
+        failures.sort_by_cached_key(|(requirement, _)| Some(*requirement) != checks.shown());
         let statuses = report.map(|_| Some(()))?.verdicts.into_iter();
         let others: Vec<_> = statuses
             .filter(|(_, status)| *status != Status::Failed(()))

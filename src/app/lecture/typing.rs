@@ -102,7 +102,7 @@ fn set(item: &mut LectureItem, field: Field, text: String) -> Option<()> {
         Field::Caption(step) => {
             item.rewordings.retain(|caption| caption.step() != Some(step));
             item.rewordings.extend((!text.is_empty()).then(|| Rewording::caption(step, text)));
-            item.rewordings.sort_by_key(Rewording::step);
+            item.rewordings.sort_by_cached_key(Rewording::step);
         }
         Field::Source | Field::Summary | Field::Description { .. } | Field::Guide | Field::Passage(..) => {}
     }

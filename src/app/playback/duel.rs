@@ -65,7 +65,7 @@ pub(super) fn end_duel(history: &mut History, answer: DuelAnswer) -> (&'static s
     let world = history.world();
     let mut rivals = rivals(world);
     let distinguished = rivals[0];
-    rivals.sort_by_key(|&node| std::cmp::Reverse(world.node(node).last_ballot(node)));
+    rivals.sort_by_cached_key(|&node| std::cmp::Reverse(world.node(node).last_ballot(node)));
     if answer == DuelAnswer::BackOff {
         for &node in &rivals {
             let_finish(history, node);

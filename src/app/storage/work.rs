@@ -6,6 +6,7 @@ use super::runs::merge_changed;
 use super::site::merge_fields;
 use crate::app::construction::Places;
 use crate::app::{AppState, Backup, CourseAction, Effect, LabAction, LabRecord, Problem, Progress, Scores};
+use crate::protocol::Map;
 use crate::text::say;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -43,7 +44,7 @@ pub struct Stored {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Storage {
     /// The last text that was reported for each kind.
-    pub seen: BTreeMap<Work, Rc<str>>,
+    pub seen: Map<Work, Rc<str>>,
     /// The kinds whose latest changes the browser has refused.
     pub refused: Vec<Work>,
 }
@@ -158,7 +159,7 @@ impl AppState {
 
     /// The last text that was reported for a kind. The page reports every kind when it starts.
     pub(crate) fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
-        &self.storage.seen[&kind]
+        self.storage.seen.get(&kind).expect("every kind is read at the start")
     }
 
     pub fn refused_work(&self) -> &[Work] {

@@ -162,7 +162,7 @@ impl Beat {
     /// The indices of the repairs in the order of their slides, which ends with the right one.
     pub fn repair_order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.repairs.len()).collect();
-        order.sort_by_key(|&repair| self.repairs[repair].is_right);
+        order.sort_by_cached_key(|&repair| self.repairs[repair].is_right);
         order
     }
 }

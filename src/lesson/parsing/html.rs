@@ -64,6 +64,10 @@ pub(super) fn content<'a>(element: &'a str, opening: &Tag) -> &'a str {
     rest.rsplit_once("</").map_or(rest, |(content, _)| content)
 }
 
+fn tokens(html: &str) -> impl Iterator<Item = Token<usize>> {
+    Tokenizer::new_with_emitter(html, DefaultEmitter::<usize>::new_with_span()).flatten()
+}
+
 /// Returns code as it is shown: without markup, and with its character references decoded.
 pub(super) fn code_text(html: &str) -> String {
     let lines = ["<br>", "<br/>", "<br />"].iter().fold(html.to_owned(), |html, tag| html.replace(tag, "\n"));
@@ -71,7 +75,7 @@ pub(super) fn code_text(html: &str) -> String {
     let is_closed =
         |tag: &Tag| tag.name.parse::<Element>().is_ok() && html.contains(&format!("</{}>", tag.name));
     let text = without_tags(&lines, &lines, is_closed).replace('<', "&lt;");
-    let strings = Tokenizer::new(&text).flatten().filter_map(|token| match token {
+    let strings = tokens(&text).filter_map(|token| match token {
         Token::String(text) => Some(String::from_utf8_lossy(&text).into_owned()),
         _ => None,
     });
@@ -115,9 +119,7 @@ impl Tag {
         const BRACKETS_MAX: usize = 4;
         let rest = &source[start..source.floor_char_boundary(start + LENGTH_MAX)];
         let rest = rest.match_indices('<').nth(BRACKETS_MAX + 1).map_or(rest, |(end, _)| &rest[..end]);
-        let token = Tokenizer::new_with_emitter(rest, DefaultEmitter::<usize>::new_with_span())
-            .flatten()
-            .find(|token| !matches!(token, Token::Error(_)))?;
+        let token = tokens(rest).find(|token| !matches!(token, Token::Error(_)))?;
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let (name, span, attributes) = match &token {
             Token::StartTag(tag) => (

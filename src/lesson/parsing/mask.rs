@@ -49,7 +49,7 @@ pub(in crate::lesson) fn mask(source: &str) -> String {
     hidden.extend(tags.iter().filter(|tag| tag.picture().is_some()).map(|tag| tag.range.clone()));
     let backslashes = source.match_indices('\\').map(|(at, _)| at).filter(|at| is_live(*at));
     hidden.extend(backslashes.filter_map(|at| Some(at..at + formula_length(source, at)?)));
-    hidden.sort_by_key(|range| range.start);
+    hidden.sort_by_cached_key(|range| range.start);
     let mut end = 0;
     for range in hidden {
         if range.start >= end {

@@ -118,7 +118,7 @@ pub fn line_end(text: &str, at: usize) -> usize {
 
 /// Makes edits. One that starts within an earlier one is skipped.
 pub fn edited(text: &str, mut edits: Vec<Edit>) -> String {
-    edits.sort_by_key(|edit| edit.range.start);
+    edits.sort_by_cached_key(|edit| edit.range.start);
     let mut result = String::new();
     let mut end = 0;
     for edit in edits {
@@ -132,7 +132,7 @@ pub fn edited(text: &str, mut edits: Vec<Edit>) -> String {
 
 /// Removes ranges, which may overlap, but keeps their line breaks.
 pub fn without(text: &str, mut ranges: Vec<Range<usize>>) -> String {
-    ranges.sort_by_key(|range| range.start);
+    ranges.sort_by_cached_key(|range| range.start);
     let mut result = String::new();
     let mut end = 0;
     for range in ranges {

@@ -152,7 +152,7 @@ impl Search<'_> {
 
     fn near_timer(&self, node: Option<NodeId>, timer: Timer) -> Vec<Event> {
         let mut timers: Vec<_> = self.world.timers().iter().collect();
-        timers.sort_by_key(|pending| (Some(pending.node) != node, pending.timer != timer));
+        timers.sort_by_cached_key(|pending| (Some(pending.node) != node, pending.timer != timer));
         let fired = timers.into_iter().map(|pending| Event::Fire(pending.node, pending.timer));
         node.map(Event::Restart).into_iter().chain(fired).collect()
     }
@@ -164,7 +164,7 @@ impl Search<'_> {
         let (alike, others): (Vec<Event>, Vec<Event>) = self.acts(node).partition(is_alike);
         let mut packets: Vec<&Packet> =
             self.packets().filter(|packet| [packet.from, packet.to].contains(&node)).collect();
-        packets.sort_by_key(|packet| packet.to != node);
+        packets.sort_by_cached_key(|packet| packet.to != node);
         let deliveries = packets.into_iter().map(|packet| Event::Deliver(packet.id)).collect();
         let elsewhere =
             self.world.setup().nodes().flat_map(|other| self.acts(other)).filter(is_alike).collect();

@@ -85,7 +85,7 @@ fn pending_rounds(history: &History) -> Vec<Pending> {
             rounds.push(Pending { id, owner: owner_of(world.setup(), id, packet) });
         }
     }
-    rounds.sort_by_key(|round| (Reverse(round.id.sent_at()), round.id));
+    rounds.sort_by_cached_key(|round| (Reverse(round.id.sent_at()), round.id));
     rounds
 }
 

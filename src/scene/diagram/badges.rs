@@ -211,7 +211,7 @@ impl Wording<'_> {
         let held = |slot| Some((Some(slot), node.accepted_in(slot)?));
         let last = (first..=node.last_slot()).rev().filter_map(held).take(SLOTS_MAX);
         let mut votes: Vec<_> = self.causes.slots.iter().copied().filter_map(held).chain(last).collect();
-        votes.sort_by_key(|(slot, _)| *slot);
+        votes.sort_by_cached_key(|(slot, _)| *slot);
         Some(votes)
     }
 }

@@ -120,7 +120,7 @@ impl Focus {
         // A phone cannot hold the whole thread. It keeps the decisions and the votes first.
         let record = Record::new(story.history);
         let mut steps: Vec<usize> = causes.steps.iter().copied().collect();
-        steps.sort_by_key(|&step| !record.decides(step) && !record.votes_anew(step));
+        steps.sort_by_cached_key(|&step| !record.decides(step) && !record.votes_anew(step));
         let parts = steps.into_iter().map(|step| Causes::only(story.history, step));
         // A lane that shows only some of its results would seem to have skipped the others.
         let steps = (1..=story.history.position()).filter(|&step| record.result(step).is_some()).collect();

@@ -58,7 +58,7 @@ pub(super) fn fold(ruler: Ruler, rooms: &[Room], priorities: &Priorities) -> Opt
     let centre = priorities.centre.unwrap_or(last);
     let mut order: Vec<usize> = (0..rooms.len()).collect();
     // What follows the centre comes before what leads up to it.
-    order.sort_by_key(|&column| if column < centre { 2 * (centre - column) } else { column - centre });
+    order.sort_by_cached_key(|&column| if column < centre { 2 * (centre - column) } else { column - centre });
     let rounds: Vec<usize> =
         (0..rooms.len()).rev().filter(|&column| column <= centre && rooms[column].is_round).take(2).collect();
     plan.grant(&rounds[..rounds.len().min(1)], Detail::Full);

@@ -195,7 +195,7 @@ pub(super) fn separation(world: &World) -> Option<(Separation, NodeSet)> {
         let joined = ends.reduce(NodeSet::union);
         groups.extend(joined);
     }
-    groups.sort_by_key(|group| group.len());
+    groups.sort_by_cached_key(|group| group.len());
     let largest = groups.pop()?;
     // A client belongs to no group, but can be cut off together with one.
     let is_stranded =

@@ -61,7 +61,7 @@ fn possible_ends(plot: &Plot<'_>, client: NodeId) -> Vec<End> {
     let skips = plot.columns.iter().enumerate().filter(|(_, column)| matches!(column.topic, Topic::Skipped));
     let skips = skips.map(|(column, skip)| End { column, stop: None, step: skip.step });
     let mut ends: Vec<End> = [start].into_iter().chain(own).chain(skips).collect();
-    ends.sort_by_key(|end| end.step);
+    ends.sort_by_cached_key(|end| end.step);
     ends
 }
 

@@ -507,7 +507,7 @@ fn leg_of(packet: &Packet) -> Leg {
 /// Splits the messages of one step into broadcasts.
 fn rounds(mut packets: Vec<&Packet>) -> Vec<Vec<&Packet>> {
     let key = |packet: &Packet| (packet.from, packet.message.kind(), packet.message.index());
-    packets.sort_by_key(|packet| packet.id);
+    packets.sort_by_cached_key(|packet| packet.id);
     let mut rounds: Vec<Vec<&Packet>> = Vec::new();
     for packet in packets {
         let fits = |round: &&mut Vec<&Packet>| {

@@ -42,7 +42,7 @@ impl StageLayout {
         let crosses_card = curves.iter().any(|curve| self.crosses_card(curve));
         let is_ambiguous = regions.len() == 2 && (curves.len() > 1 || crosses_card);
         let mut sides: Vec<&Region> = regions.iter().filter(|_| is_ambiguous).collect();
-        sides.sort_by_key(|side| side.nodes.len());
+        sides.sort_by_cached_key(|side| side.nodes.len());
         let mut loops =
             sides.into_iter().flat_map(|side| SHAPES.map(|shape| self.loop_around(side, shape))).flatten();
         loops.next().map_or(curves, |line| vec![line])

@@ -107,7 +107,7 @@ impl<'a> Labeller<'a> {
         let are_all_quiet = group.iter().all(|draft| is_quiet(draft));
         let mut members: Vec<_> = group.iter().filter(|member| are_all_quiet || !is_quiet(member)).collect();
         // The label stays with the token that had it.
-        members.sort_by_key(|member| member.earlier.is_none_or(|token| token.is_dot));
+        members.sort_by_cached_key(|member| member.earlier.is_none_or(|token| token.is_dot));
         let bare = &members[0].labels;
         let shared = &bare.shared_by(self.view, &packets);
         let forms: &[(&Labels, Form)] = match thrift {

@@ -90,7 +90,7 @@ impl Draft<'_> {
         spots.retain(|spot| is_ahead(spot.rect.centre()));
         if form.is_none() && self.stop == Stop::Midway {
             // A dot would rather step aside than go on, because it may need the room ahead for a label.
-            spots.sort_by_key(|spot| spot.share > reached.max(DOT_SHARE_MAX));
+            spots.sort_by_cached_key(|spot| spot.share > reached.max(DOT_SHARE_MAX));
         }
         let is_unchanged =
             |token: &Token| token.route.from == self.route.from && token.is_dot == form.is_none();

@@ -28,7 +28,7 @@ pub(super) fn place(
 ) -> Vec<Token> {
     let mut drafts = drafts.to_vec();
     // A round's label goes to a message that leaves its sender.
-    drafts.sort_by_key(|draft| draft.prominence == Prominence::Quiet);
+    drafts.sort_by_cached_key(|draft| draft.prominence == Prominence::Quiet);
     let mut starts = Vec::new();
     for draft in &mut drafts {
         let track = track(&labeller, cards, draft);

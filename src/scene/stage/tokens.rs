@@ -151,7 +151,7 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     if let Some(timetable) = view.world.timetable() {
         let mut tokens = labeller.place_finished(&lost);
         tokens.extend(super::timed_tokens::place(labeller, placer, &waiting, timetable, recent.flow));
-        tokens.sort_by_key(|token| token.id);
+        tokens.sort_by_cached_key(|token| token.id);
         return tokens;
     }
     let buttons = &frame.buttons;
@@ -173,7 +173,7 @@ pub(super) fn tokens(view: &View<'_>, recent: &Recent<'_>, frame: &Frame, placer
     for token in tokens.iter_mut().filter(|token| token.state != TokenState::Lost) {
         token.route = token.route.with_head_clear_of(buttons, token.head_length(frame.unit));
     }
-    tokens.sort_by_key(|token| token.id);
+    tokens.sort_by_cached_key(|token| token.id);
     if !view.is_back {
         mark_departures(&mut tokens, recent);
     }

@@ -20,7 +20,7 @@ pub(crate) fn caption(
     let points = points(view, group);
     // Of equal weights the latest wins.
     let mut ranked: Vec<usize> = (0..points.len()).collect();
-    ranked.sort_by_key(|&index| points[index].weight);
+    ranked.sort_by_cached_key(|&index| points[index].weight);
     let Some(main) = ranked.pop() else { return shortened(&summary(view, group), limit) };
     let mut selections = vec![vec![main]];
     if let Some(second) = ranked.pop() {

@@ -75,7 +75,7 @@ impl ShortForms {
 /// One name may contain another, so the longer one must be replaced first.
 fn longest_first(texts: impl Iterator<Item = String>) -> Vec<String> {
     let mut texts: Vec<String> = texts.collect();
-    texts.sort_by_key(|text| Reverse(text.len()));
+    texts.sort_by_cached_key(|text| Reverse(text.len()));
     texts
 }
 

@@ -95,7 +95,7 @@ fn losses(run: &History, terms: Terms) -> Vec<OptionRow> {
     let pending = view.world.in_flight().iter().rev();
     let mut packets: Vec<&Packet> =
         delivered.take(STEPS_MAX).chain(pending.take(STEPS_MAX)).map(|packet| &**packet).collect();
-    packets.sort_by_key(|packet| (run.round_of(packet), packet.id));
+    packets.sort_by_cached_key(|packet| (run.round_of(packet), packet.id));
     let row = |packets: &[&Packet]| {
         let chip = |node| {
             let messages = messages_of_chip(packets, node);

@@ -18,8 +18,8 @@ pub use time::Time;
 pub(crate) use time::TimeRange;
 
 use super::Event;
+use crate::protocol::Map;
 use crate::protocol::{Link, NodeId, Setup};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const USUAL_DELAY: TimeRange = TimeRange::exactly(Time::ms(10));
@@ -89,7 +89,7 @@ impl Path {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Table<K> {
     pub default: Option<TimeRange>,
-    pub exceptions: BTreeMap<K, TimeRange>,
+    pub exceptions: Map<K, TimeRange>,
 }
 
 /// What a node adds to its timeout after it has started a ballot or an election.
@@ -118,7 +118,7 @@ pub(crate) enum RetryPolicy {
 
 impl<K: Ord + Copy> Table<K> {
     fn of(default: Option<TimeRange>) -> Self {
-        Table { default, exceptions: BTreeMap::new() }
+        Table { default, exceptions: Map::default() }
     }
 
     pub fn get(&self, key: K) -> Option<TimeRange> {

@@ -77,8 +77,8 @@ impl Timing {
 
     /// A link's new delay also replaces the old delays of its two directions.
     fn set_delays(&mut self, delays: Edit<Path>) {
-        let is_replaced = |path: &Path| delays.entries.exceptions.contains_key(&Path::BothWays(path.link()));
-        self.delays.exceptions.retain(|path, _| !is_replaced(path));
+        let is_replaced = |path: &Path| delays.entries.exceptions.get(&Path::BothWays(path.link())).is_some();
+        self.delays.exceptions.retain(|path| !is_replaced(path));
         self.delays.edit(delays);
     }
 
@@ -161,12 +161,12 @@ struct Edit<K> {
     replaces_all: bool,
 }
 
-impl<K: Ord> Table<K> {
+impl<K: Ord + Copy> Table<K> {
     fn edit(&mut self, edit: Edit<K>) {
         if edit.replaces_all {
             *self = edit.entries;
         } else {
-            self.exceptions.extend(edit.entries.exceptions);
+            self.exceptions.extend(edit.entries.exceptions.iter().map(|(key, range)| (*key, *range)));
         }
     }
 }
@@ -284,7 +284,7 @@ fn thousandths(text: &str) -> Option<u32> {
     u32::try_from(fixed_point(number.trim_end(), 1).ok()?).ok().filter(|&share| share <= 1000)
 }
 
-fn written<K: Copy>(table: &Table<K>, name: impl Fn(K) -> String) -> String {
+fn written<K: Ord + Copy>(table: &Table<K>, name: impl Fn(K) -> String) -> String {
     let default = table.default.map(|range| range.to_string());
     let exceptions = table.exceptions.iter().map(|(key, range)| format!("{} {range}", name(*key)));
     let entries: Vec<String> = default.into_iter().chain(exceptions).collect();

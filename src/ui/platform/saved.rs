@@ -3,8 +3,8 @@
 use super::storage::{self, scoped};
 use super::window;
 use crate::app::{Progress, Stored, Work};
+use crate::protocol::Map;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The progress of earlier releases, which the page reads on every visit and never changes.
@@ -15,7 +15,7 @@ pub const EDITOR_WIDTH_KEY: &str = "paxoscope.editor.1";
 
 thread_local! {
     /// What this tab has written since the reducer last heard what is stored.
-    static WRITTEN: RefCell<BTreeMap<Work, Rc<str>>> = RefCell::default();
+    static WRITTEN: RefCell<Map<Work, Rc<str>>> = RefCell::default();
 }
 
 /// Returns what is stored of a kind of work.

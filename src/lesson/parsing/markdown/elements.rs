@@ -155,7 +155,7 @@ fn without_markdown_emphasis(cell: &str) -> String {
 fn with_visible_layout(source: &str) -> String {
     let mut text = source.to_owned();
     let mut elements = html::elements(&html::tags(source).collect::<Vec<_>>());
-    elements.sort_by_key(|(_, range)| range.start);
+    elements.sort_by_cached_key(|(_, range)| range.start);
     let mut end = source.len();
     for (element, range) in elements.into_iter().rev() {
         if matches!(element, Element::Pre) && range.end <= end {

@@ -33,7 +33,7 @@ impl Pen<'_> {
         let mut stops: Vec<(usize, &Stop)> = layout.plot.stops.iter().enumerate().collect();
         stops.retain(|(_, stop)| layout.extent(stop.place.column).is_some());
         let is_cause = |stop: &Stop| layout.plot.is_cause(stop, &layout.causes);
-        stops.sort_by_key(|(_, stop)| {
+        stops.sort_by_cached_key(|(_, stop)| {
             layout.x_of_step(stop.step).is_some() && !is_cause(stop) && !is_outage(stop)
         });
         let mut moments = self.moments();

@@ -360,7 +360,7 @@ impl ProofStep {
         }
         let chosen = grid.rows.iter().position(|row| !row.status.is_empty()).unwrap_or(0);
         let mut shown: Vec<usize> = (0..grid.rows.len()).collect();
-        shown.sort_by_key(|&index| {
+        shown.sort_by_cached_key(|&index| {
             let row = &grid.rows[index];
             let is_cited = self.evidence.iter().any(|cells| row.ballot == Some(cells.record));
             (!is_cited, index < chosen, row.value.is_none(), index.abs_diff(chosen))

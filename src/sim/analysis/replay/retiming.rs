@@ -1,5 +1,6 @@
 //! The changes to a timed run's settings that a class asks about.
 
+use crate::protocol::Map;
 use crate::sim::{ClockEvent, Event, History, RetryPolicy, Time, TimeRange, Timing};
 use std::rc::Rc;
 
@@ -30,7 +31,7 @@ impl Retiming {
             Retiming::RandomBackoff => timing.retry = RetryPolicy::Random,
             Retiming::EqualTimeouts => {
                 timing.timeouts.default = Some(TimeRange::exactly(original.shortest_timeout()));
-                timing.timeouts.exceptions.clear();
+                timing.timeouts.exceptions = Map::default();
             }
             Retiming::SlowNetwork => {
                 let slowed = |time: Time| time.times(SLOWDOWN).min(Time::MAX);

@@ -40,7 +40,7 @@ fn slot_buttons(dispatch: &Dispatch, run: &OpenRun, shown: u32) -> Html {
     const BUTTONS_MAX: usize = 5;
     let all = scene::chosen_slots(&run.session().history);
     let mut slots = all.clone();
-    slots.sort_by_key(|slot| slot.abs_diff(shown));
+    slots.sort_by_cached_key(|slot| slot.abs_diff(shown));
     slots.truncate(BUTTONS_MAX);
     slots.sort_unstable();
     let earlier = all.iter().filter(|&slot| Some(slot) < slots.first()).max();

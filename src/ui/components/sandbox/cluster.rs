@@ -88,7 +88,7 @@ fn protocols(current: &str, shows_all: bool) -> Vec<&'static str> {
         .into_iter()
         .filter(|key| shows_all || Setup::MAIN_KEYS.contains(key) || *key == current)
         .collect();
-    keys.sort_by_key(|key| {
+    keys.sort_by_cached_key(|key| {
         Setup::MAIN_KEYS.iter().position(|main| main == key).unwrap_or(Setup::MAIN_KEYS.len())
     });
     keys
