@@ -124,6 +124,9 @@ static COMMANDS: &[Command] = &[
         |state| state.can_ask_why() || state.is_asking_what_if(),
         |target, _| LayoutChange::ToggleWhy(target).into(),
     ),
+    command("see-as", &["Shift+v"], "Shift V", AppState::shows_cluster, |target, _| {
+        super::NodeViewAction::Toggle(target.and_then(Target::node)).into()
+    }),
     command("explore", &["e"], "E", can_explore, |_, _| Navigation::Explore.into()),
     command("rules", &["Shift+r"], "Shift R", always, |_, _| LayoutChange::ToggleRules.into()),
     command("return", &["r"], "R", can_return, |_, _| Navigation::Return.into()),

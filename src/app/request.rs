@@ -60,6 +60,8 @@ pub enum Request {
     Class(ClassAction),
     /// Replay the run under a change.
     WhatIf(WhatIfAction),
+    /// See the run as one node does.
+    NodeView(super::NodeViewAction),
     /// Show or edit a lecture.
     Lecture(LectureAction),
     /// An action on the clock of a timed run.
@@ -219,8 +221,6 @@ pub enum ViewChange {
     Select(Option<Target>),
     /// Select a target in the space–time diagram and show its menu there.
     SelectInDiagram(Target),
-    /// Show what a node knows, or leave that view with `None`.
-    ShowKnowledge(Option<NodeId>),
     /// Switch the stage between its picture and table views.
     ToggleTable,
     /// Open or close a dialog.
@@ -304,6 +304,7 @@ impl Request {
             | Request::Author(_) => true,
             Request::Playback(playback) => *playback != Playback::Tick,
             Request::WhatIf(action) => !matches!(action, WhatIfAction::Searched(..)),
+            Request::NodeView(action) => !matches!(action, super::NodeViewAction::Searched(..)),
             Request::Lab(action) => {
                 !matches!(action, LabAction::Load(_) | LabAction::Report(..) | LabAction::Refused(..))
             }

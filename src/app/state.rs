@@ -90,6 +90,7 @@ pub struct AppState {
     /// The steps that the last gesture took.
     pub(crate) advance: Option<Advance>,
     pub(super) round_bar: RoundBar,
+    pub(super) node_view: super::node_view::NodeView,
     #[as_mut]
     pub(crate) what_if: WhatIf,
     /// The page beneath *What if…*.
@@ -228,10 +229,11 @@ impl AppState {
         }
     }
 
-    /// The view of the current moment, if a run is open.
+    /// The view of the current moment, if a run is open. In a node's view, it has only what that node knows.
     pub fn view(&self) -> Option<View<'_>> {
-        let view = self.session()?.view();
-        Some(View { is_secret: self.keeps_secret(), ..view })
+        let session = self.session()?;
+        let view = View::of(self.shown_history()?, session.terms);
+        Some(View { is_secret: self.keeps_secret(), hidden: session.lanes.hidden(), ..view })
     }
 
     /// The selected and highlighted targets.

@@ -77,9 +77,8 @@ impl Article<'_> {
             };
             let rendered = match item {
                 Item::Prose(block) => Some(self.block(block, anchors)),
-                Item::Figure(figure) => {
-                    Some(element("figure").child(InlineSvg::illustration(&illustration(self.page, *figure))))
-                }
+                Item::Figure(figure) => illustration(self.page, *figure)
+                    .map(|drawn| element("figure").child(InlineSvg::illustration(&drawn))),
                 Item::Ask(question) => Some(questions::question(
                     prose,
                     question,
@@ -224,8 +223,10 @@ pub(super) fn route(slug: &str, stop: usize) -> String {
     Route::Lesson { slug: slug.to_owned(), stop }.to_string()
 }
 
-pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {
-    match figure {
+/// Returns `None` for a node's view, which only the live stage shows.
+pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Option<Illustration> {
+    Some(match figure {
+        Figure::View(_) => return None,
         Figure::Majorities(nodes) => scene::majorities(nodes),
         Figure::Failures(nodes) => scene::failures(nodes),
         Figure::Roles if page.played.lesson.setup.first_slot().is_some() => {
@@ -235,5 +236,5 @@ pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Illustration {
             scene::roles(&Notation { setup: &page.played.lesson.setup, terms: page.session.terms })
         }
         Figure::Office => scene::election_chart(),
-    }
+    })
 }

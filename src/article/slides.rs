@@ -197,7 +197,7 @@ pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
     let news = page.readable().iter().enumerate().filter(|(index, _)| page.is_news(*index));
     let news = news.filter_map(|(_, item)| match item {
         Item::Figure(figure) => {
-            Some(element("figure").child(InlineSvg::illustration(&illustration(page, *figure))))
+            illustration(page, *figure).map(|drawn| element("figure").child(InlineSvg::illustration(&drawn)))
         }
         Item::Prose(block) => picture(block),
         _ => None,

@@ -11,7 +11,7 @@
 //!    find a run that a *What if…* change breaks.
 //!
 //! `spec/` explores the TLA+ specification, and `logs/` decides whether given logs can occur. `continuation/` plays
-//! a run to its end without further faults.
+//! a run to its end without further faults, and `possible/` finds the runs that a node cannot tell apart.
 
 mod ballots;
 pub(crate) mod breaking;
@@ -24,6 +24,7 @@ mod interface;
 pub mod lab;
 pub(crate) mod local_states;
 pub(crate) mod logs;
+pub mod possible;
 mod preset;
 mod properties;
 mod protocols;

@@ -101,11 +101,12 @@ pub enum Item {
 }
 
 impl Item {
-    /// Whether the item is a figure, or a paragraph with nothing but a picture.
+    /// Whether the item is a figure or a paragraph that takes the stage's place. A node's view is on the stage.
     pub(crate) fn is_picture(&self) -> bool {
         match self {
             Item::Prose(block) => block.is_picture(),
-            _ => matches!(self, Item::Figure(_)),
+            Item::Figure(figure) => !matches!(figure, Figure::View(_)),
+            _ => false,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::LessonError;
 use super::source::Span;
+use crate::protocol::{NodeId, Setup};
 
 /// An illustration in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,25 +15,15 @@ pub enum Figure {
     Roles,
     /// A chart of the ballots needed to reach a decision, with and without waiting before a retry.
     Office,
-}
-
-impl Figure {
-    /// Formats the figure as the content of a `figure` block.
-    pub fn words(self) -> String {
-        match self {
-            Figure::Majorities(nodes) => format!("majorities {nodes}"),
-            Figure::Failures(nodes) => format!("failures {nodes}"),
-            Figure::Roles => "roles".to_owned(),
-            Figure::Office => "office".to_owned(),
-        }
-    }
+    /// The run as this node sees it.
+    View(NodeId),
 }
 
 /// The most nodes that are legible in the lesson panel. The number must be odd: 2f + 1 nodes tolerate f failures.
 const NODES_MAX: u32 = 9;
 
 /// Parses the content of a `figure` block.
-pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
+pub(super) fn parse(setup: &Setup, block: Span<'_>) -> Result<Figure, LessonError> {
     let line = block.without_comment().trim();
     let (name, rest) = line.word();
     let nodes = || {
@@ -45,6 +36,13 @@ pub(super) fn parse(block: Span<'_>) -> Result<Figure, LessonError> {
         ("failures", _) => nodes().map(Figure::Failures),
         ("roles", "") => Ok(Figure::Roles),
         ("office", "") => Ok(Figure::Office),
+        ("see", _)
+            if let (word, name) = rest.word()
+                && word.is("as") =>
+        {
+            let unknown = || name.error("view-unknown-node", &[("name", name.text.into())]);
+            setup.node_named(name.text).map(Figure::View).ok_or_else(unknown)
+        }
         _ => Err(line.quoting_error("lesson-unknown-figure")),
     }
 }
@@ -54,11 +52,10 @@ mod tests {
     use super::{Figure, Span, parse};
 
     #[test]
-    fn only_odd_sizes_are_read_back() {
-        for figure in [Figure::Majorities, Figure::Failures] {
-            let read_back = |words: String| parse(Span::within(&words, 0..words.len())).ok();
-            let read: Vec<_> = (0..12).filter_map(|nodes| read_back(figure(nodes).words())).collect();
-            assert_eq!(read, [3, 5, 7, 9].map(figure));
-        }
+    fn only_odd_sizes_are_read() {
+        let setup = crate::protocol::Setup::usual("synod").expect("a protocol");
+        let read = |words: String| parse(&setup, Span::within(&words, 0..words.len())).ok();
+        let read: Vec<_> = (0..12).filter_map(|nodes| read(format!("majorities {nodes}"))).collect();
+        assert_eq!(read, [3, 5, 7, 9].map(Figure::Majorities));
     }
 }

@@ -49,7 +49,7 @@ pub(crate) use playing::run::run_stored;
 pub use playing::run::{LessonRun, Stop, examine, run};
 pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
-pub use practice::{Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
+pub use practice::{BlindBallot, Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use prose::{Alignment, Block, Cell, Inline, MathStyle, Rank, TextStyle};
 pub use references::{Reference, ReferenceSyntax, references};
 pub use script::command::{Command, Verb};

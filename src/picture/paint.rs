@@ -158,7 +158,9 @@ fn piece_paint(kind: PieceKind, colour: &'static str) -> Paint {
         PieceKind::EmptySeat => Paint { dash: vec![3.0, 2.5], ..stroked(colour, 1.0) },
         PieceKind::PromiseSeat | PieceKind::VoteSeat => framed(colour, 1.5),
         PieceKind::Pending => framed(colour, 3.0),
-        PieceKind::Outline | PieceKind::Caption | PieceKind::Note => stroked(colour, 2.2),
+        PieceKind::Outline | PieceKind::Caption | PieceKind::Note | PieceKind::Hearsay => {
+            stroked(colour, 2.2)
+        }
     }
 }
 

@@ -218,13 +218,12 @@ impl Pen {
                 style.push(attribute("stroke-dasharray", &dash.join(" ")));
             }
         }
-        let opacity = paint.opacity * if part.is_unknown { 0.35 } else { 1.0 };
+        let opacity = paint.opacity;
         if opacity < 1.0 {
             style.push(attribute("opacity", &number(opacity)));
         }
         if let (Ink::Diagram(ink), true) = (part.ink, self.is_inline) {
             style.push(attribute("data-ink", ink.into()));
-            style.extend(part.is_unknown.then(|| attribute("data-unknown", "true")));
             if part.rest.is_some_and(|step| step > self.settled) {
                 style.push(attribute("class", "new"));
                 style.extend((is_line && paint.dash.is_empty()).then(|| attribute("pathLength", "1")));

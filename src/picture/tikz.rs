@@ -124,10 +124,10 @@ impl Pen {
     fn part(&mut self, part: &Part) {
         let paint = paint(part, self.palette);
         if let Shape::Text(at, anchor, text) = &part.shape {
-            self.label(part, *at, *anchor, text, &paint);
+            self.label(*at, *anchor, text, &paint);
             return;
         }
-        let style = self.style(part, &paint);
+        let style = self.style(&paint);
         let path = match &part.shape {
             Shape::Line(from, to) => format!("{} -- {}", self.point(*from), self.point(*to)),
             Shape::Polygon(points) => format!("{} -- cycle", self.lines(points)),
@@ -170,7 +170,7 @@ impl Pen {
         )
     }
 
-    fn label(&mut self, part: &Part, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
+    fn label(&mut self, at: Point, anchor: Anchor, text: &str, paint: &Paint) {
         let Some(face) = paint.type_face else { return };
         let anchor = match anchor {
             Anchor::Start => "base west",
@@ -185,11 +185,11 @@ impl Pen {
         if face.has_halo {
             style.push(format!(", fill={}, inner sep=1pt", self.colour(self.background_token())));
         }
-        style.push(opacity(part, paint));
+        style.push(opacity(paint));
         self.line(&format!("\\node[{}] at {} {{{}}};", style.concat(), self.point(at), latex(text)));
     }
 
-    fn style(&mut self, part: &Part, paint: &Paint) -> String {
+    fn style(&mut self, paint: &Paint) -> String {
         let mut style: Vec<String> = Vec::new();
         if let Some(fill) = paint.fill {
             style.push(format!("fill={}", self.colour(fill)));
@@ -205,12 +205,12 @@ impl Pen {
                 style.push(format!("dash pattern={}", pairs.join(" ")));
             }
         }
-        style.join(", ") + &opacity(part, paint)
+        style.join(", ") + &opacity(paint)
     }
 }
 
-fn opacity(part: &Part, paint: &Paint) -> String {
-    let opacity = paint.opacity * if part.is_unknown { 0.35 } else { 1.0 };
+fn opacity(paint: &Paint) -> String {
+    let opacity = paint.opacity;
     if opacity < 1.0 { format!(", opacity={}", number(opacity)) } else { String::new() }
 }
 

@@ -118,6 +118,20 @@ impl Message {
         }
     }
 
+    /// Every proposal that the message names, each with its slot if the protocol has a log.
+    pub(crate) fn proposals(&self) -> Vec<(Option<u32>, Proposal)> {
+        let proposal = |ballot, value: &Value| Proposal { ballot, value: value.clone() };
+        match self.content() {
+            Content::Reports(_, votes) => {
+                votes.into_iter().map(|(slot, ballot, value)| (Some(slot), proposal(ballot, value))).collect()
+            }
+            Content::Order(ballot, value, _) => {
+                Vec::from_iter(self.slot().map(|slot| (Some(slot), proposal(ballot, value))))
+            }
+            _ => Vec::from_iter(self.proposal().map(|proposal| (None, proposal.clone()))),
+        }
+    }
+
     /// The slot that the message refers to, if any.
     pub fn index(&self) -> Option<u32> {
         match self.content() {

@@ -1,6 +1,9 @@
 //! Protocol-independent queries on a cluster configuration.
 
-use super::{Act, Link, NodeId, NodeSet, Numbering, Quorums, Role, Setup, Timer, ladder, script, synod};
+use super::{
+    Act, Link, Message, MessageKind, NodeId, NodeSet, Numbering, Proposal, Quorums, Role, Setup, Timer,
+    ladder, script, synod,
+};
 use unicode_normalization::UnicodeNormalization;
 
 impl Setup {
@@ -149,6 +152,17 @@ impl Setup {
     /// Whether these nodes form a phase 2 quorum.
     pub fn chooses(&self, acceptances: NodeSet) -> bool {
         self.quorums().is_some_and(|quorums| acceptances.len() >= quorums.accept)
+    }
+
+    /// The votes that a message shows its sender to have cast, each with its slot if the protocol has a log.
+    pub(crate) fn votes_shown_by(&self, sender: NodeId, message: &Message) -> Vec<(Option<u32>, Proposal)> {
+        let is_vote = match message.kind() {
+            MessageKind::Promise | MessageKind::Accepted => true,
+            // A server that leads votes for its proposal as it sends it.
+            MessageKind::Accept => self.first_slot().is_some() && self.role(sender) == Role::Server,
+            _ => false,
+        };
+        if is_vote { message.proposals() } else { Vec::new() }
     }
 
     /// Whether nodes take follow-up actions immediately (eager mode).

@@ -24,8 +24,6 @@ pub struct Part {
     pub shape: Shape,
     /// The part's meaning, which determines its style.
     pub ink: Ink,
-    /// Whether the part is unknown to the node whose point of view is shown.
-    pub is_unknown: bool,
     /// The step at which the part became final, or `None` if it can still change.
     pub rest: Option<usize>,
     /// The tooltip. Empty if another part carries it.
@@ -35,7 +33,7 @@ pub struct Part {
 impl Part {
     /// Creates a part with no title or target.
     pub fn new(shape: Shape, ink: impl Into<Ink>) -> Self {
-        Part { shape, ink: ink.into(), is_unknown: false, rest: None, title: String::new() }
+        Part { shape, ink: ink.into(), rest: None, title: String::new() }
     }
 }
 

@@ -16,6 +16,7 @@ pub mod lab;
 pub mod measurement;
 mod motion;
 mod narration;
+mod node_view;
 mod offers;
 mod panels;
 pub(crate) mod protocols;
@@ -43,6 +44,9 @@ pub(crate) use motion::flow::{FRAME_MS, Flow, Micros, pace};
 pub use motion::group::StepGroup;
 pub use motion::{MotionPhase, PhaseKind, Transition};
 pub use narration::{description, event_words, invitation, rule_name};
+pub use node_view::{
+    BallotCell, PictureRow, Possibilities, RunPicture, own_knowledge, possibilities, who_knows,
+};
 pub use offers::{Marks, Offer, Target, Verb, card_offers, next_action, offers, step_offers};
 pub use panels::caveats::clock_assumption;
 pub(crate) use panels::caveats::early_expiry_notice;
@@ -52,7 +56,6 @@ pub(crate) use panels::caveats::violation_cause;
 pub use panels::caveats::{changed_rules, coverage_words, erratum_notice, untried_faults};
 pub use panels::costs::costs;
 pub(crate) use panels::costs::has_costs;
-pub use panels::knowledge::Knowledge;
 pub use panels::rules::{RuleRow, RuleSheet, rule_sheet};
 pub use panels::safety::{Choosing, Meeting, PropertyRow, Safety, Standstill, safety};
 pub use panels::{
@@ -73,6 +76,7 @@ pub use stage::arrange::Medium;
 pub(crate) use stage::arrange::stage_room;
 pub use stage::ballots::{BallotColumn, Ribbon};
 pub use stage::card::{Card, Dots, Line, ValuePill};
+pub use stage::hearsay::Exposure;
 pub use stage::label::{Label, LabelRow};
 pub use stage::node::{Effect, Face, NodeLayout};
 pub use stage::partitions::Region;

@@ -18,6 +18,8 @@ mod world;
 pub use analysis::causality::Causality;
 pub use analysis::compare::{Comparison, Difference, compare};
 pub use analysis::costs::Costs;
+pub use analysis::knowledge::Knowledge;
+pub use analysis::local_history::{Envelope, LocalHistory, NodeEvent};
 pub(crate) use analysis::replay;
 pub(crate) use analysis::rounds::RoundId;
 pub(crate) use analysis::shared_ballots::{BallotLog, SharedBallot};
@@ -49,6 +51,7 @@ pub use world::fingerprint::{
     cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
     world_fingerprint,
 };
+pub use world::observer::{Heard, Observer};
 pub(crate) use world::timetable::Timetable;
 pub use world::{Packet, Parts, PendingTimer, World};
 

@@ -87,6 +87,7 @@ fn perform(task: &WorkerRequest<'_>) -> Result<String, String> {
                 .ok_or_else(|| say("problem-tools-other", &[]))
         }),
         WorkerRequest::Calls(calls) => super::lab::answer_calls(calls),
+        WorkerRequest::PossibleRuns(node, run) => super::possible::answer(&unpack(run)?, *node),
         // Checks run as jobs, which `begin` starts.
         WorkerRequest::Check(_)
         | WorkerRequest::StandardCheck(_)

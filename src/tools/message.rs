@@ -4,6 +4,7 @@ use super::breaking::BreakingPlan;
 use super::frame;
 use crate::check::spec::TlcFile;
 use crate::picture::Wanted;
+use crate::protocol::NodeId;
 use crate::scene::causes::Why;
 use crate::text::{current_language, set_language};
 use serde::{Deserialize, Serialize};
@@ -38,6 +39,8 @@ pub enum WorkerRequest<'a> {
     Measure(&'a str),
     /// Searches for a run that breaks under the changes of this packed replay.
     Break(BreakingPlan, &'a str),
+    /// Searches for runs that this node cannot tell from this packed run.
+    PossibleRuns(NodeId, &'a str),
 }
 
 /// The parameters of an exhaustive search.
@@ -110,6 +113,7 @@ enum RequestKind {
     Calls,
     Measure,
     Break(BreakingPlan),
+    PossibleRuns(u8),
 }
 
 #[derive(Serialize, Deserialize)]
@@ -137,6 +141,7 @@ impl<'a> WorkerRequest<'a> {
             WorkerRequest::Calls(calls) => (RequestKind::Calls, &[calls]),
             WorkerRequest::Measure(code) => (RequestKind::Measure, &[code]),
             WorkerRequest::Break(plan, replay) => (RequestKind::Break(plan), &[replay]),
+            WorkerRequest::PossibleRuns(node, run) => (RequestKind::PossibleRuns(node.0), &[run]),
             WorkerRequest::DrawGrid(ref picture, at) => {
                 (RequestKind::DrawGrid(picture.wanted, at), &drawing(picture))
             }
@@ -163,6 +168,7 @@ impl<'a> WorkerRequest<'a> {
             (RequestKind::Calls, [calls]) => WorkerRequest::Calls(calls),
             (RequestKind::Measure, [code]) => WorkerRequest::Measure(code),
             (RequestKind::Break(plan), [replay]) => WorkerRequest::Break(plan, replay),
+            (RequestKind::PossibleRuns(node), [run]) => WorkerRequest::PossibleRuns(NodeId(node), run),
             (RequestKind::DrawGrid(wanted, at), [lanes, title, run]) => {
                 WorkerRequest::DrawGrid(Picture { wanted, lanes, title, run }, at)
             }

@@ -12,6 +12,7 @@ mod job;
 pub(crate) mod lab;
 mod measure;
 mod message;
+pub(crate) mod possible;
 mod reading;
 mod report;
 

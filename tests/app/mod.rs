@@ -21,6 +21,7 @@ mod tasks;
 mod home;
 mod homework;
 mod motion;
+mod node_view;
 mod opening;
 mod reducer;
 mod run_to;

@@ -344,14 +344,14 @@ fn actions_on_a_node_of_another_run_are_ignored() {
         Request::Simulation(Simulation::Apply(Verb::Crash, Some(Target::Node(gone)))),
         Request::Simulation(Simulation::Apply(Verb::Crash, None)),
         Request::Simulation(Simulation::Do(Event::Crash(gone))),
-        Request::View(ViewChange::ShowKnowledge(Some(gone))),
+        Request::NodeView(paxoscope::app::NodeViewAction::SeeAs(Some(gone))),
         Request::View(ViewChange::Highlight(Some(Target::Node(gone)))),
         Request::Time(TimeChange::Lane(gone, LaneChange::Toggle)),
         Request::Time(TimeChange::Lane(gone, LaneChange::Up)),
     ] {
         state.handle(action);
         let session = state.session().expect("a run");
-        assert_eq!((session.selection, session.knower, steps(&state)), (None, None, 0));
+        assert_eq!((session.selection, session.observer, steps(&state)), (None, None, 0));
         assert!(session.lanes.all(session.history.world().setup()).iter().all(|(_, is_shown)| *is_shown));
     }
 }

@@ -19,6 +19,7 @@ mod numbers;
 mod pmmc_experiments;
 mod pmmc_abstraction;
 mod pmmc_linear;
+pub(crate) mod possible;
 mod presets;
 mod progress;
 mod quorums;

@@ -9,6 +9,7 @@
 pub mod cases;
 pub mod lab;
 pub mod lessons;
+pub mod local_histories;
 pub mod stage;
 pub mod student;
 pub mod oracles;

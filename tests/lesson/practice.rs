@@ -1,8 +1,9 @@
 //! "Play a role": every generated exercise is judged correctly.
 
 use paxoscope::check::{Property, judge};
-use paxoscope::lesson::{Exercise, Judgement, PracticeRole, exercise};
+use paxoscope::lesson::{BlindBallot, Exercise, Judgement, PracticeRole, exercise};
 use paxoscope::share::{Run, parse_link, write_link};
+use paxoscope::sim::LocalHistory;
 use paxoscope::text::Terms;
 use std::collections::BTreeSet;
 
@@ -119,4 +120,36 @@ fn seed_always_gives_the_same_question() {
              (7, y) from A₁, A₃, A₅. Is y chosen?",
         ]
     );
+}
+
+#[test]
+fn blind_ballot_includes_the_seeds_exercise_and_each_turn_has_one_correct_answer_in_ci() {
+    for &role in PracticeRole::ALL {
+        let (mut turn_count, mut lookalike_count) = (0, 0);
+        for seed in crate::common::seeds::of(0..150).map(|seed| u32::try_from(seed).expect("a small seed")) {
+            let (ballot, drawn) = (BlindBallot::new(role, seed), exercise(role, seed));
+            let turns: Vec<_> = (0..ballot.turn_count()).map(|index| ballot.turn(index)).collect();
+            assert!(
+                turns.iter().any(|turn| turn.history.events().eq(drawn.history.events())),
+                "{role:?} {seed}"
+            );
+            for turn in &turns {
+                let correct = turn.answers.iter().filter(|answer| answer.judgement == Judgement::Correct);
+                assert_eq!((turn.node, correct.count()), (drawn.node, 1), "{role:?} {seed}");
+                for (answer, start) in
+                    turn.answers.iter().filter_map(|answer| Some((answer, answer.lookalike?)))
+                {
+                    let mut lookalike = answer.run.clone();
+                    lookalike.seek(start);
+                    let inputs = |run| LocalHistory::of(run, turn.node).events;
+                    assert!(inputs(&lookalike).starts_with(&inputs(&turn.history)), "{role:?} {seed}");
+                    lookalike_count += 1;
+                }
+                let start = ballot.end.events().take(turn.history.position());
+                assert!(start.eq(turn.history.events()), "{role:?} {seed}: all turns are in one run");
+            }
+            turn_count = turns.len().max(turn_count);
+        }
+        assert!(turn_count > 1 && (lookalike_count > 0 || role == PracticeRole::Acceptor), "{role:?}");
+    }
 }

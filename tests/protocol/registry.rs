@@ -3,7 +3,7 @@
 use paxoscope::app::Route;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::{NodeId, Setup, Value};
-use paxoscope::scene::{Knowledge, Lanes, Stretch, View, description, safety};
+use paxoscope::scene::{Lanes, Stretch, View, description, safety};
 use paxoscope::share::{
     Run, parse_cluster, parse_file, parse_itf, parse_link, write_events, write_file, write_itf, write_link,
     write_shiviz,
@@ -104,7 +104,7 @@ fn diagrams_include_messages_sent_at_the_start() {
 }
 
 #[test]
-fn pictures_and_knowledge_views_support_every_protocol() {
+fn pictures_and_vector_clocks_support_every_protocol() {
     for setup in setups() {
         let history = random_run(&setup, 7, 60);
         let subject =
@@ -120,11 +120,6 @@ fn pictures_and_knowledge_views_support_every_protocol() {
         for node in setup.nodes() {
             let past = causality.knows(node);
             assert_eq!(past.len(), setup.size());
-            let knowledge = Knowledge::of(&history, node, Terms::Helwer);
-            for step in (1..=history.position()).filter(|&step| knowledge.knows_step(step)) {
-                let place = causality.place(u32::try_from(step).expect("the value fits")).expect("at a node");
-                assert!(step <= past[place.index()] as usize, "step {step} is not in the past of {node:?}");
-            }
         }
     }
 }

@@ -35,7 +35,7 @@ pub(super) const STAGES: [(f32, f32, Medium); 5] = [
     (960.0, 504.0, Medium::Picture),
 ];
 
-pub(super) fn clusters() -> Vec<Setup> {
+pub(crate) fn clusters() -> Vec<Setup> {
     let large = LARGE_CLUSTERS.map(|query| parse_cluster(query).expect(query));
     let renamed = large
         .iter()

@@ -165,7 +165,7 @@ fn skeleton(lesson: &Lesson) -> Vec<String> {
         Item::Run(lines) => {
             lines.iter().map(|line| without_positions(&format!("{:?}\n", line.order))).collect()
         }
-        Item::Figure(figure) => figure.words(),
+        Item::Figure(figure) => format!("{figure:?}"),
         Item::Task(task) => {
             let dead_ends: Vec<_> = task.dead_ends.iter().map(|it| &it.facts).collect();
             without_positions(&format!("{:?}", (&task.goal, &task.restrictions, task.hints.len(), dead_ends)))

@@ -5,6 +5,7 @@ use crate::check::first_violation;
 use crate::lesson::construction::{
     Beat, BeatKind, Construction, ConstructionStage, Repair, Script, ScriptedRun,
 };
+use crate::protocol::NodeId;
 use crate::scene::diagram::{Glow, Note, Plan, PlannedRun};
 use crate::sim::{Event, History, Notice, Step};
 use std::cell::OnceCell;
@@ -27,6 +28,8 @@ pub struct BeatSlide {
     pub outcome: Option<RunOutcome>,
     /// The repair that the slide discusses.
     pub repair: Option<usize>,
+    /// The node whose view takes the diagram's place.
+    pub observer: Option<NodeId>,
 }
 
 pub(super) fn play(script: &Script) -> ScriptedRun {
@@ -83,7 +86,10 @@ impl PlayedBeat {
             let mut history = run.history.clone();
             history.seek(position);
             let history = history.until_cursor();
-            let is_last = index + 1 == run.positions.len();
+            let is_last = run.positions[index + 1..]
+                .iter()
+                .zip(&script.slides[index + 1..])
+                .all(|(later, slide)| *later == position && slide.observer.is_some());
             let outcome = match beat.kind {
                 BeatKind::Problem | BeatKind::Choice | BeatKind::Again if is_last => {
                     Some(RunOutcome::of(&history))
@@ -104,6 +110,9 @@ impl PlayedBeat {
             };
             BeatSlide {
                 caption: script.slides[index].caption,
+                observer: script.slides[index]
+                    .observer
+                    .and_then(|name| history.world().setup().node_named(name)),
                 history,
                 plan: Rc::new(plan),
                 outcome,
@@ -142,6 +151,7 @@ impl PlayedBeat {
             caption: script.slides[0].caption,
             history: end.history.clone(),
             plan: Rc::clone(&end.plan),
+            observer: None,
             ..end
         };
         let discuss = |index: usize| {

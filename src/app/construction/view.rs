@@ -5,7 +5,7 @@ use super::beat::BeatSlide;
 use crate::app::lecture::Bookmark;
 use crate::check::continuation::RunOutcome;
 use crate::lesson::construction::{BeatKind, PlainRule};
-use crate::protocol::Setup;
+use crate::protocol::{NodeId, Setup};
 use crate::scene::alignment::{Aligned, align};
 use crate::scene::diagram::Plan;
 use crate::text::{Notation, Terms, say};
@@ -18,6 +18,7 @@ pub struct BeatView {
     pub status: Option<Status>,
     pub caption: &'static str,
     pub plan: Rc<Plan>,
+    pub observer: Option<NodeId>,
     pub rules: Vec<RuleView>,
     pub choices: Vec<ChoiceView>,
     /// The ending lists these in place of a picture.
@@ -91,6 +92,7 @@ impl BeatView {
             status: beat.status(slide),
             caption: slide.caption,
             plan: Rc::clone(&slide.plan),
+            observer: slide.observer,
             rules: beat.rules(slide),
             choices: beat.choices(slide, place.item),
             recap: if is_ending { beat.recap() } else { Vec::new() },
@@ -223,6 +225,6 @@ fn changes(old: &[PlainRule], new: &[PlainRule]) -> Vec<RuleView> {
     };
     let mut rows: Vec<RuleView> = aligned.into_iter().filter_map(row).collect();
     // Each role's lines stay together, in the new order of the roles.
-    rows.sort_by_key(|row| new.iter().position(|rule| rule.role == row.role));
+    rows.sort_by_cached_key(|row| new.iter().position(|rule| rule.role == row.role));
     rows
 }

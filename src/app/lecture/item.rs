@@ -11,7 +11,7 @@ use crate::lesson::construction::Construction;
 use crate::lesson::lecture::{LectureItem, Located, Setting, Show, Subject};
 use crate::lesson::pictures::mentions;
 use crate::lesson::{Block, Inline, Item, LessonError};
-use crate::protocol::{Map, Setup, saturating_u32};
+use crate::protocol::{Map, NodeId, Setup, saturating_u32};
 use crate::scene::step_names;
 use crate::text::say;
 use std::ops::RangeInclusive;
@@ -59,6 +59,8 @@ pub(crate) struct PlayedItem {
     pub view: Option<ItemView>,
     /// The slot that its proof is about.
     pub slot: Option<u32>,
+    /// The node whose view it shows.
+    pub observer: Option<NodeId>,
     /// Its slides. There is at least one.
     pub cues: Vec<Cue>,
     pub errors: Vec<LessonError>,
@@ -75,6 +77,7 @@ impl PlayedItem {
             pace,
             view: None,
             slot: None,
+            observer: None,
             errors: Vec::new(),
         }
     }
@@ -93,6 +96,7 @@ impl PlayedItem {
             pace: Pace::Normal,
             view: Some(ItemView::Diagram),
             slot: None,
+            observer: None,
             cues: (0..beat.beat().slide_count()).map(|step| Cue { step, is_answered: false }).collect(),
             errors: Vec::new(),
             venue: Venue::Beat(Rc::new(beat)),
@@ -186,6 +190,14 @@ fn proof_slot(show: &Show, view: Option<ItemView>) -> Result<Option<u32>, Lesson
     }
 }
 
+fn observer(show: &Show, setup: Option<&Setup>) -> Result<Option<NodeId>, LessonError> {
+    let find = |name: Located| {
+        let unknown = || name.line.error("view-unknown-node", &[("name", name.text.as_str().into())]);
+        setup.and_then(|setup| setup.node_named(&name.text)).ok_or_else(unknown)
+    };
+    show.get(Setting::As).map(find).transpose()
+}
+
 fn paragraph(text: &str) -> Vec<Item> {
     vec![Item::Prose(Block::Paragraph(vec![Inline::Text(text.to_owned())]))]
 }
@@ -203,7 +215,12 @@ impl Library<'_> {
             Some(name) if view.is_some_and(|view| !played.offers(view)) => {
                 Err(name.error("lecture-unsuitable-view"))
             }
-            _ => Ok(PlayedItem { view, slot: proof_slot(&item.show, view)?, ..played }),
+            _ => Ok(PlayedItem {
+                view,
+                slot: proof_slot(&item.show, view)?,
+                observer: observer(&item.show, played.setup())?,
+                ..played
+            }),
         }
     }
 
@@ -329,6 +346,7 @@ impl Library<'_> {
             pace: Pace::Normal,
             view: None,
             slot: None,
+            observer: None,
             cues: vec![Cue::default()],
             errors: Vec::new(),
         })
@@ -391,6 +409,7 @@ fn stepped_section(
         venue: Venue::Section(section),
         view: None,
         slot: None,
+        observer: None,
         errors: Vec::new(),
         pace: Pace::Normal,
     })

@@ -81,6 +81,9 @@ impl AppState {
     /// Returns the steps that led to the current moment together: those of the last gesture, or of the lesson's last
     /// command, or else the last step alone.
     pub fn step_group(&self) -> Option<StepGroup<'_>> {
+        if let Some(steps) = self.node_view.steps() {
+            return Some(steps);
+        }
         let history = &self.session()?.history;
         let scripted = || match &self.page {
             Page::Lesson(page) if history.cursor() == page.played.moment(page.stop) => {
@@ -97,6 +100,9 @@ impl AppState {
 
     /// Describes the steps that led to the current moment.
     pub fn describe_step(&self) -> String {
+        if let Some(words) = self.view().and_then(|view| self.node_view.describe_if_empty(&view)) {
+            return words;
+        }
         if let Page::Sandbox(sandbox) = &self.page
             && sandbox.session.history.is_empty()
             && self.lab_stage().is_none()
@@ -116,6 +122,18 @@ impl AppState {
     /// Returns the transition from an earlier state of the application to this one. It is empty unless this state has taken
     /// steps from there, so going back and jumping are not animated.
     pub fn transition_from(&self, earlier: &AppState) -> Transition {
+        if self.observer().is_some() || earlier.observer().is_some() {
+            // Between two waves, the stage would need a view of its own.
+            let is_next = |steps: &StepGroup<'_>| {
+                let start = earlier
+                    .node_view
+                    .steps()
+                    .filter(|_| earlier.observer() == self.observer())
+                    .map(|steps| steps.end());
+                start == Some(steps.start()) && steps.waves().len() == 1
+            };
+            return self.node_view.steps().filter(is_next).map_or_default(|steps| Transition::of(&steps));
+        }
         let origin = earlier.standing();
         let is_from_there = |advance: &&Advance| {
             origin.as_ref().is_some_and(|standing| {

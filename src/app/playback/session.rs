@@ -2,7 +2,7 @@
 
 use crate::app::Leap;
 use crate::protocol::{NodeId, Setup};
-use crate::scene::{Knowledge, Lanes, Target, View};
+use crate::scene::{Lanes, Target, View};
 use crate::sim::{Event, History, MomentId, NotEnabled, Schedule};
 use crate::text::Terms;
 use std::rc::Rc;
@@ -16,8 +16,8 @@ pub struct Session {
     pub terms: Terms,
     /// The current selection.
     pub selection: Option<Target>,
-    /// The node whose knowledge is shown, if any.
-    pub knower: Option<NodeId>,
+    /// The node whose view the user has asked for.
+    pub observer: Option<NodeId>,
     /// The lanes of the space–time diagram.
     pub lanes: Lanes,
     /// The scheduler that chooses the next step.
@@ -42,7 +42,7 @@ impl Session {
             history,
             terms,
             selection: None,
-            knower: None,
+            observer: None,
             lanes: Lanes::default(),
             player: Schedule::InOrder,
             is_playing: false,
@@ -54,11 +54,6 @@ impl Session {
     /// Returns the view of the current moment, for building scenes.
     pub fn view(&self) -> View<'_> {
         View { hidden: self.lanes.hidden(), ..View::of(&self.history, self.terms) }
-    }
-
-    /// Returns the knowledge of the inspected node, if any.
-    pub fn knowledge(&self) -> Option<Knowledge> {
-        self.knower.map(|node| Knowledge::of(&self.history, node, self.terms))
     }
 
     /// Returns the event of the next step: the next one on the current branch, or else the scheduler's choice.
@@ -118,11 +113,6 @@ impl Session {
     /// Whether the target can belong to this run. A node from a larger cluster cannot.
     pub fn has(&self, target: Target) -> bool {
         !matches!(target, Target::Node(node) if node.index() >= self.history.world().setup().size())
-    }
-
-    /// Shows a node's knowledge, or leaves that view with `None`.
-    pub fn ask(&mut self, node: Option<NodeId>) {
-        self.knower = node.filter(|node| self.has(Target::Node(*node)));
     }
 
     /// Clears the selection if it is a message that is no longer in flight.

@@ -32,7 +32,7 @@ pub(in crate::app) struct Playhead {
 impl AppState {
     /// The time on the stage's clock, if time is on.
     pub(crate) fn shown_time(&self) -> Option<Micros> {
-        let world = self.session()?.history.world();
+        let world = self.shown_history()?.world();
         let playhead = self.playhead.as_ref().filter(|stored| Rc::ptr_eq(&stored.world, world));
         playhead.map(|current| current.time).or(world.time().map(Micros::from))
     }

@@ -105,11 +105,7 @@ impl AppState {
                 return;
             }
         }
-        // The scheduler must keep to a challenge's bounds.
-        if self.active_challenge().is_some()
-            && let Some(event) = self.session().and_then(Session::next_event)
-            && self.refuses(&event)
-        {
+        if self.refuses_next_event() {
             return;
         }
         // An enlarged node would hide the step from the audience.
@@ -135,6 +131,12 @@ impl AppState {
         if !has_stepped || (is_tick && self.is_at_playback_stop()) {
             self.page.pause();
         }
+    }
+
+    /// The scheduler must keep to a challenge's bounds.
+    pub(in crate::app) fn refuses_next_event(&mut self) -> bool {
+        let next = self.active_challenge().and_then(|_| self.session()?.next_event());
+        next.is_some_and(|event| self.refuses(&event))
     }
 
     /// Takes a step, and the rest of its round if it is inside one. Returns whether there was a step to take.
@@ -186,7 +188,11 @@ impl AppState {
             None => self.active_challenge().is_none(),
         };
         let is_open = world.ledger().chosen.is_empty() && world.time().is_none() && !self.keeps_secret();
-        is_about_duel && is_open && depiction(world.setup()).has_phases() && rivals(world).len() > 1
+        is_about_duel
+            && is_open
+            && self.observer().is_none()
+            && depiction(world.setup()).has_phases()
+            && rivals(world).len() > 1
     }
 
     /// A lesson moves to the sandbox first, because each answer departs from its script.
@@ -244,7 +250,7 @@ impl AppState {
     }
 
     /// Runs a cursor move and records it for undo.
-    pub(super) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
+    pub(in crate::app) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
         let from = self.session().map(|session| session.history.cursor());
         move_cursor(self);
         if let Some((from, session)) = from.zip(self.session_mut()) {

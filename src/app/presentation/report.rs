@@ -7,6 +7,7 @@ use super::slides::Slides;
 use crate::app::class::Classroom;
 use crate::app::lecture::{Bookmark, Direction, LectureAction};
 use crate::app::lesson::page::WayBack;
+use crate::app::node_view::say_of_observer;
 use crate::app::what_if::WhatIf;
 use crate::app::{
     AppState, Jump, KeyPress, Layout, LessonPage, Page, Playback, PresentationAction, PresentationState,
@@ -166,6 +167,10 @@ impl AppState {
 
     /// Describes the next step.
     pub fn next_words(&self) -> String {
+        let key = if self.is_blind() { "view-next" } else { "view-continue" };
+        if let Some(words) = self.view().and_then(|view| say_of_observer(&view, key)) {
+            return words;
+        }
         if let (index, count) = self.slide_and_count()
             && index + 1 < count
         {

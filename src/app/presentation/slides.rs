@@ -134,7 +134,11 @@ impl AppState {
     }
 
     pub(crate) fn slide_layout(&self) -> Option<SlideLayout> {
-        let wants_grid = if self.exhibit().is_some() { Some(false) } else { self.layout().wants_grid };
+        let wants_grid = if self.exhibit().is_some() || self.observer().is_some() {
+            Some(false)
+        } else {
+            self.layout().wants_grid
+        };
         let mut layout = self.slides.layout(&self.page, self.presentation, wants_grid)?;
         if self.exhibit() == Some(Exhibit::Proof) {
             layout.band.height = STEP + pages::LINE;
@@ -247,7 +251,10 @@ impl AppState {
         if let Some(slides) = self.proof_slides(&layout) {
             return if self.presentation.is_on { slides } else { vec![merged(slides)] };
         }
-        let Some(page) = self.page.shown_lesson().filter(|page| page.follows_script()) else {
+        let has_card = self.current_question().is_some() || self.task().is_some();
+        let Some(page) =
+            self.page.shown_lesson().filter(|page| page.follows_script() && (has_card || !self.is_blind()))
+        else {
             return self.step_slides(&layout);
         };
         let has_picture = page.has_picture() || self.exhibit().is_some();

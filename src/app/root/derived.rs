@@ -82,6 +82,7 @@ impl AppState {
     /// The slides come last, because their number depends on the caption of the recorded steps.
     fn update_pictures(&mut self, gesture: Gesture) {
         self.round_bar.follow(self.page.session(), gesture.is_from_round_bar);
+        self.follow_node_view();
         self.follow_why();
         self.time.is_large = self.presentation.is_seen();
         self.time.follow_page(&self.page);

@@ -15,14 +15,24 @@ pub enum Mode {
     LiveQuestion,
     /// A question or task whose first try counts.
     Task,
+    /// One node's view of the run.
+    NodeView,
     /// A lecture, or any other presentation.
     Lecture,
     Run,
 }
 
 /// The modes, from the front of the screen to the back. The first active one that wants a request gets it.
-pub(super) const MODES: [Mode; 7] =
-    [Mode::Dialog, Mode::Blank, Mode::WhatIf, Mode::LiveQuestion, Mode::Task, Mode::Lecture, Mode::Run];
+pub(super) const MODES: [Mode; 8] = [
+    Mode::Dialog,
+    Mode::Blank,
+    Mode::WhatIf,
+    Mode::LiveQuestion,
+    Mode::Task,
+    Mode::NodeView,
+    Mode::Lecture,
+    Mode::Run,
+];
 
 /// The commands that a beat of a construction has. It shows neither the stage nor its panels.
 const BEAT_COMMANDS: [&str; 20] = [
@@ -48,6 +58,9 @@ const BEAT_COMMANDS: [&str; 20] = [
     "help",
 ];
 
+/// The commands that show the whole run, which a node's view leaves out.
+const WHOLE_RUN_COMMANDS: [&str; 7] = ["what-if", "time", "grid", "details", "check", "view", "costs"];
+
 /// Where a request comes from.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::app) enum Source {
@@ -67,6 +80,7 @@ enum Overlay {
     Prediction,
     Why,
     Selection,
+    NodeView,
 }
 
 impl AppState {
@@ -85,6 +99,7 @@ impl AppState {
             // The vote stays open beneath *What if…*, whose steps and hands are about another run.
             Mode::LiveQuestion => self.class().is_some() && !self.is_in_what_if(),
             Mode::Task => self.has_point_at_stake(),
+            Mode::NodeView => self.observer().is_some(),
             Mode::Lecture => self.player().is_some() || self.presentation.is_on,
             Mode::Run => true,
         }
@@ -101,8 +116,11 @@ impl AppState {
             Mode::Blank => self.presentation.claim_for_blank_screen(request),
             Mode::WhatIf => {
                 let has_menu = self.marks().selected.is_some() && !self.layout().is_menu_closed;
-                let has_overlay =
-                    has_menu || self.layout().asked.is_some() || self.guess.is_some() || self.is_clock_open();
+                let has_overlay = has_menu
+                    || self.layout().asked.is_some()
+                    || self.guess.is_some()
+                    || self.is_clock_open()
+                    || self.is_blind();
                 self.with_context(|what_if: &mut WhatIf, context| {
                     what_if.claim(request, has_overlay, context)
                 })
@@ -116,6 +134,12 @@ impl AppState {
             Mode::Task if source == Source::User => {
                 self.studied().map_or(Claim::NONE, |lesson| lesson.claim(request))
             }
+            // The page keys move through the lecture, not through the run.
+            Mode::NodeView if source == Source::PageKey && self.is_blind() && self.player().is_some() => {
+                self.see_as(None);
+                Claim::NONE
+            }
+            Mode::NodeView => self.claim_for_node_view(request),
             Mode::Lecture if is_escape && self.overlay().is_some() => Claim::NONE,
             Mode::Lecture => self.claim_for_lecture(source, request),
             Mode::Run => self.claim_for_run(request),
@@ -136,6 +160,7 @@ impl AppState {
             ["step", "back", "what-if", "why", "return", "blank", "stay", "undo"].contains(&command);
         let is_blocked = self.is_in(Mode::Dialog) && !closes_dialog
             || self.is_asking_what_if() && !is_for_question
+            || self.observer().is_some() && WHOLE_RUN_COMMANDS.contains(&command)
             || !BEAT_COMMANDS.contains(&command) && self.beat().is_some();
         command == "close" || !is_blocked
     }
@@ -176,6 +201,7 @@ impl AppState {
             Some(Overlay::Prediction) => self.guess = None,
             Some(Overlay::Why) => self.end_why(),
             Some(Overlay::Selection) => self.page.with_session(|session| session.selection = None),
+            Some(Overlay::NodeView) => self.see_as(None),
             None => {
                 self.search_query = String::new();
                 self.close_panel();
@@ -193,6 +219,7 @@ impl AppState {
             (Overlay::Prediction, self.guess.is_some()),
             (Overlay::Why, self.layout().asked.is_some()),
             (Overlay::Selection, self.marks().selected.is_some()),
+            (Overlay::NodeView, self.is_blind()),
         ];
         overlays.into_iter().find_map(|(overlay, is_open)| is_open.then_some(overlay))
     }

@@ -6,15 +6,17 @@ use crate::app::construction::{AttemptView, BeatView, Places};
 use crate::app::course::Studied;
 use crate::app::lecture::Clip;
 use crate::app::lecture::player::Player;
+use crate::app::node_view::{PossibleView, say_of_observer};
 use crate::app::{
     Announcement, AppState, ChallengeView, Context, DuelHint, FindingView, Focus, LabView, LessonPage,
     OptionOrder, Page, Request, Score, TaskView, TimeTab, TimeView, TourStop, VerdictsView, WhatIfView,
 };
 use crate::check::Experiment;
 use crate::lesson::{Block, Entry};
+use crate::protocol::NodeId;
 use crate::protocol::script::LabStage;
-use crate::scene::RoundRow;
-use crate::sim::{Distribution, Restrictions};
+use crate::scene::{RoundRow, own_knowledge, who_knows};
+use crate::sim::{Distribution, History, Restrictions};
 use std::rc::Rc;
 
 impl AppState {
@@ -130,12 +132,13 @@ impl AppState {
     pub fn tour(&self) -> Option<TourStop> {
         self.page
             .toured_lesson()
-            .filter(|_| self.is_touring && !self.presentation.is_seen())
+            .filter(|_| self.is_touring && !self.presentation.is_seen() && self.observer().is_none())
             .map(LessonPage::tour_stop)
     }
 
     pub fn duel_hint(&self) -> Option<DuelHint> {
-        DuelHint::at(self.layout(), self.context()).filter(|_| !self.progress.reads_tables)
+        DuelHint::at(self.layout(), self.context())
+            .filter(|_| !self.progress.reads_tables && self.observer().is_none())
     }
 
     pub(crate) fn shows_class_panel(&self) -> bool {
@@ -164,14 +167,61 @@ impl AppState {
             .map_or(Focus::Stage, |page| page.focus(self.task(), self.current_question(), &self.narration()))
     }
 
+    /// The node whose view is shown.
+    pub fn observer(&self) -> Option<NodeId> {
+        self.node_view.observer()
+    }
+
+    /// Whether the user has asked for a node's view. A lesson's text describes the whole run, so it is then left out.
+    pub fn is_blind(&self) -> bool {
+        self.observer().is_some() && !self.node_view.is_scripted
+    }
+
+    /// The history that the stage shows: the open run's, or a node's view of it.
+    pub fn shown_history(&self) -> Option<&History> {
+        self.session().map(|session| self.node_view.history().unwrap_or(&session.history))
+    }
+
+    /// Says "As P₂ sees it", in a node's view.
+    pub fn view_title(&self) -> Option<String> {
+        say_of_observer(&self.view()?, "view-title")
+    }
+
+    /// Says who knows of the chosen value or, in a node's view, what that node knows.
+    pub fn knowledge_words(&self) -> String {
+        let words = if self.observer().is_some() { own_knowledge } else { who_knows };
+        self.shown_history().zip(self.view()).map_or_default(|(history, view)| words(history, &view))
+    }
+
+    pub fn own_events(&self) -> Vec<String> {
+        self.view().map_or_default(|view| self.node_view.events(&view))
+    }
+
+    pub fn possible_view(&self) -> Option<PossibleView> {
+        self.node_view.possible_view(&self.view()?, self.session()?.history.world())
+    }
+
+    /// The pending request for the worker that searches for what could be true, and its id.
+    pub fn possible_runs_request(&self) -> Option<(u32, Rc<str>)> {
+        self.node_view.search.request()
+    }
+
     /// Returns the announcements for the current moment: the step and narration, then the question.
     pub fn announcements(&self) -> Vec<Announcement> {
-        self.context().announcements(self.describe_step(), self.studied(), self.lab.verdicts(&self.page))
+        let verdicts = self.lab.verdicts(&self.page);
+        let mut announcements = self.context().announcements(self.describe_step(), self.studied(), verdicts);
+        if let Some(first) = announcements.first_mut().filter(|_| self.is_blind()) {
+            *first = (self.shown_history().map(History::cursor), self.describe_step());
+        }
+        let conclusion = self.possible_view().and_then(PossibleView::conclusion);
+        announcements.extend(self.view_title().into_iter().chain(conclusion).map(|text| (None, text)));
+        announcements
     }
 
     /// Returns the rows of the round bar.
     pub fn round_rows(&self) -> Vec<RoundRow> {
-        let Some((session, view)) = self.session().zip(self.view()) else { return Vec::new() };
+        let shown = self.session().zip(self.view()).filter(|_| self.observer().is_none());
+        let Some((session, view)) = shown else { return Vec::new() };
         // A state that is shown during an animation has had no request.
         let mut bar = self.round_bar.clone();
         bar.follow(Some(session), false);
@@ -216,10 +266,12 @@ impl AppState {
     /// Returns the narration at this moment. It is empty when off the lesson's path.
     pub fn narration(&self) -> Vec<&Block> {
         match &self.page {
-            Page::Lesson(page) if page.follows_script() => match page.story_with(self.context().pacing()) {
-                (_, false) if page.has_passed_question() => Vec::new(),
-                (story, _) => story,
-            },
+            Page::Lesson(page) if page.follows_script() && !self.is_blind() => {
+                match page.story_with(self.context().pacing()) {
+                    (_, false) if page.has_passed_question() => Vec::new(),
+                    (story, _) => story,
+                }
+            }
             _ => Vec::new(),
         }
     }
@@ -227,7 +279,7 @@ impl AppState {
     /// The heading of the open lesson's part, unless it states something that has yet to happen.
     pub fn part_heading(&self) -> Option<&str> {
         let cited = self.shown_lecture().map(|player| &player.item().material);
-        self.page.shown_lesson()?.due_heading(cited, self.catalogue)
+        self.page.shown_lesson().filter(|_| !self.is_blind())?.due_heading(cited, self.catalogue)
     }
 
     /// The part's heading, or the lesson's title while that waits.

@@ -53,8 +53,8 @@ impl AppState {
             match self.claim(mode, source, &request) {
                 Claim::Pass(effects) => self.perform(effects),
                 Claim::Take(effects) => {
-                    // A lecture's next item may go on with the same run.
-                    let gesture = if mode == Mode::Lecture {
+                    // A lecture's next item may go on with the same run, and a node's view takes steps itself.
+                    let gesture = if matches!(mode, Mode::Lecture | Mode::NodeView) {
                         Gesture::of(&request, self.standing())
                     } else {
                         Gesture::without_steps(&request, self.standing())
@@ -116,6 +116,7 @@ impl AppState {
             Request::Transfer(transfer) => self.transfer(transfer),
             Request::WhatIf(action) => self.send(WhatIf::update, action),
             // The root itself owns the page, its run and its layout.
+            Request::NodeView(action) => return self.update_node_view(action),
             Request::Navigation(navigation) => return self.navigate(navigation),
             Request::Playback(playback) => return self.control_playback(playback),
             Request::Jump(jump) => return self.jump(jump),

@@ -20,7 +20,6 @@ impl AppState {
                 self.layout.is_menu_closed = true;
             }
             ViewChange::ShowKeyHint(hint) => self.show_key_hint(hint),
-            ViewChange::ShowKnowledge(node) => self.page.with_session(|session| session.ask(node)),
             ViewChange::ToggleTable => self.toggle_table_view(),
             ViewChange::ToggleDialog(dialog) => {
                 self.dialog = (self.dialog != Some(dialog)).then_some(dialog);

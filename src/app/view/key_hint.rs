@@ -17,6 +17,7 @@ pub enum KeyHint {
     NoSuchMove,
     NoSuchAnswer,
     IsAnswered,
+    OnlyAsObserver,
 }
 
 impl KeyHint {
@@ -40,6 +41,7 @@ impl KeyHint {
             KeyHint::OnlyWhilePresenting(id) => about("key-only-presenting", id),
             KeyHint::NeedsMessage => say("key-needs-message", &[]),
             KeyHint::NeedsNode => say("key-needs-node", &[]),
+            KeyHint::OnlyAsObserver => say("key-only-as-observer", &[]),
             KeyHint::NoTimer => say("key-no-timer", &[]),
             KeyHint::NothingInFlight => say("key-no-round", &[]),
             KeyHint::NothingToFinish => say("key-nothing-to-finish", &[]),

@@ -122,6 +122,7 @@ pub enum Exhibit {
 impl AppState {
     pub(crate) fn can_show_exhibits(&self) -> bool {
         self.presentation.is_on
+            && self.observer().is_none()
             && self.shows_cluster()
             && self.view().is_some_and(|view| has_exhibits(view.setup()))
     }
@@ -133,7 +134,7 @@ impl AppState {
         let is_added_question =
             self.page.shown_lesson().is_some_and(|page| page.played.is_own_question(page.at().part));
         let is_hidden = exhibit == Exhibit::Proof && (self.keeps_secret() || is_added_question);
-        (!is_hidden && has_exhibits(self.view()?.setup())).then_some(exhibit)
+        (!is_hidden && self.observer().is_none() && has_exhibits(self.view()?.setup())).then_some(exhibit)
     }
 
     /// The slot that is open as an instance of Paxos. It makes way for a question, because it could answer it.
@@ -201,6 +202,9 @@ impl AppState {
     /// Where the page shows the diagram.
     pub fn diagram_place(&self) -> DiagramPlace {
         let layout = self.layout();
+        if self.observer().is_some() {
+            return DiagramPlace::Beside;
+        }
         if self.presentation.is_seen() {
             return if self.slide_has_stage() { DiagramPlace::Beside } else { DiagramPlace::Alone };
         }

@@ -27,7 +27,7 @@ struct Views {
 impl AppState {
     /// The question that the diagram answers: the user's, or else the one that a lecture's item asks on every slide.
     pub fn why(&self) -> Option<Why> {
-        let history = &self.session().filter(|_| !self.keeps_secret())?.history;
+        let history = &self.session().filter(|_| !self.keeps_secret() && self.observer().is_none())?.history;
         let layout = self.layout();
         let of_item = || Why::at_cursor(history).filter(|_| layout.item_view == Some(ItemView::Why));
         layout.asked.map(|asked| asked.why).or_else(of_item)
@@ -37,6 +37,7 @@ impl AppState {
     pub(crate) fn can_ask_why(&self) -> bool {
         self.shows_cluster()
             && !self.keeps_secret()
+            && self.observer().is_none()
             && self.session().is_some_and(|session| session.history.position() > 0)
     }
 

@@ -9,3 +9,4 @@ pub(crate) mod goal;
 pub(crate) mod invariant;
 pub(crate) mod preset;
 pub(crate) mod property;
+pub(crate) mod question;

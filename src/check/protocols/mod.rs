@@ -6,6 +6,7 @@ pub(crate) mod commit;
 pub(crate) mod election;
 pub(crate) mod ladder;
 pub(crate) mod pmmc;
+pub(crate) mod questions;
 pub(crate) mod raft;
 mod script;
 pub(crate) mod synod;

@@ -6,6 +6,7 @@ pub(super) enum Fence {
     Cluster,
     Cases,
     Run,
+    View,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -65,8 +65,11 @@ impl Construction {
                 let script = Script::on(self.stages.last()?.cluster);
                 self.beats.last_mut()?.repairs.push(Repair { text, is_right, script });
             }
-            Kind::Caption => self.last_script()?.slides.push(Slide { caption: text, actions: Vec::new() }),
+            Kind::Caption => {
+                self.last_script()?.slides.push(Slide { caption: text, observer: None, actions: Vec::new() });
+            }
             Kind::Remark => self.last_slide()?.actions.push(Action::Remark { node: code, text }),
+            Kind::Block(Fence::View) => self.last_slide()?.observer = Some(code.trim()),
             Kind::Block(Fence::Run) => self.last_slide()?.actions.push(Action::Run(code)),
         }
         Some(())

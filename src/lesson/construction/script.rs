@@ -18,6 +18,8 @@ pub struct Script {
 pub struct Slide {
     /// It describes the picture after the actions.
     pub caption: &'static str,
+    /// The name of the node whose view takes the diagram's place.
+    pub observer: Option<&'static str>,
     pub(super) actions: Vec<Action>,
 }
 

@@ -28,6 +28,8 @@ pub(crate) enum Setting {
     Pace,
     View,
     Slot,
+    /// The node whose view is shown.
+    As,
 }
 
 /// The block's `key: value` lines, as written. A slide of text has none.

@@ -45,7 +45,7 @@ pub fn warnings(source: &str) -> Vec<LessonError> {
     if source.len() <= LENGTH_MAX {
         warnings.extend(unsupported_formulas(source).take(WARNINGS_MAX));
     }
-    warnings.sort_by_key(|warning| warning.line);
+    warnings.sort_by_cached_key(|warning| warning.line);
     warnings.truncate(WARNINGS_MAX);
     warnings
 }
@@ -197,7 +197,7 @@ fn read_parts(
                     }
                     Fence::Ask => part.items.push(Item::Ask(ask::parse(&notation, content, catalogue)?)),
                     Fence::Task => part.items.push(Item::Task(task::parse(&notation, content, catalogue)?)),
-                    Fence::Figure => part.items.push(Item::Figure(figure::parse(content)?)),
+                    Fence::Figure => part.items.push(Item::Figure(figure::parse(notation.setup, content)?)),
                     Fence::Notes => part.notes.extend([content.text.trim(), "\n"]),
                 }
                 parts.push(part);

@@ -27,9 +27,17 @@ pub(super) fn mistake(history: &History, (key, value): (&str, &str), events: &[E
 }
 
 /// Continues `run` to the goal by the rules of `correct`, with one ballot per proposer.
-pub(super) fn find(run: &History, correct: &History, goal: &Goal) -> Option<History> {
+pub(super) fn find(
+    run: &History,
+    correct: &History,
+    goal: &Goal,
+    states_max: Option<u32>,
+) -> Option<History> {
     let root = run.world().under(Rc::clone(correct.world().setup()));
-    let finder = Finder::after(Spent::by(run.events()), root, Bounds::default(), vec![goal.clone()]);
+    let mut finder = Finder::after(Spent::by(run.events()), root, Bounds::default(), vec![goal.clone()]);
+    if let Some(states) = states_max {
+        finder.advance(states)?;
+    }
     let (Outcome::Found(_, events), _) = finder.run() else { return None };
     extended(run, &events).filter(|run| goal.is_reached(run.world()))
 }

@@ -4,9 +4,12 @@
 //! Situations are drawn from the seed until every unsafe answer has a counterexample: the checker must find a
 //! continuation that violates agreement although all nodes follow the rules after that one mistake.
 
+mod ballot;
 mod counterexample;
 mod questions;
 mod situation;
+
+pub use ballot::BlindBallot;
 
 use crate::protocol::NodeId;
 use crate::sim::{History, SeededRng};
@@ -80,6 +83,8 @@ pub struct PracticeAnswer {
     pub remark: String,
     /// The run, continued with this answer. For an unsafe answer it is the counterexample.
     pub run: History,
+    /// If `run` is not the actual run, but one that looks the same to the node: the position of the answer in it.
+    pub lookalike: Option<usize>,
 }
 
 /// The assessment of an answer.

@@ -28,7 +28,7 @@ pub use ink::{DiagramInk, Glow, Tone};
 pub use plan::{Note, Plan, PlannedRun};
 
 use super::causes::Why;
-use super::{Drawing, Knowledge, Lanes, Offer, Point, Rect, Size, Stretch, View};
+use super::{Drawing, Lanes, Offer, Point, Rect, Size, Stretch, View};
 use crate::protocol::NodeId;
 use crate::sim::{History, MsgId};
 use crate::text::Terms;
@@ -50,8 +50,6 @@ pub struct Story<'a> {
     pub changes: &'a [usize],
     /// What the reader has asked about.
     pub why: Option<Why>,
-    /// What this node cannot know is faded.
-    pub knowledge: Option<&'a Knowledge>,
     /// Whether an open question hides what is chosen.
     pub is_secret: bool,
 }
@@ -68,7 +66,6 @@ impl<'a> Story<'a> {
             leftovers: &[],
             changes: &[],
             why: None,
-            knowledge: None,
             is_secret: false,
         }
     }

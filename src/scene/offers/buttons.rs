@@ -26,6 +26,9 @@ pub(crate) struct CardButton {
 }
 
 pub(crate) fn card_buttons(view: &View<'_>, node: NodeId) -> Vec<CardButton> {
+    if view.world.hides(node) {
+        return Vec::new();
+    }
     let usual = card_offers(view, node).into_iter().chain(retry_offer(view, node));
     let mut buttons: Vec<CardButton> = Vec::new();
     for offer in usual.chain(new_command(view, node)) {
@@ -39,6 +42,10 @@ pub(crate) fn card_buttons(view: &View<'_>, node: NodeId) -> Vec<CardButton> {
 }
 
 fn is_natural(world: &World, node: NodeId, event: &Event) -> bool {
+    // A node cannot tell whether the network is quiet, so any of its moves may be due.
+    if world.observer().is_some() {
+        return true;
+    }
     let is_quiet = world.in_flight().is_empty();
     let is_reachable = |leader| !world.cuts().contains(&Link::new(leader, node));
     let has_leader = || world.leaders().iter().any(|leader| leader == node || is_reachable(leader));

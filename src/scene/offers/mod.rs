@@ -24,6 +24,12 @@ pub enum Target {
     Link(Link),
 }
 
+impl Target {
+    pub fn node(self) -> Option<NodeId> {
+        if let Target::Node(node) = self { Some(node) } else { None }
+    }
+}
+
 /// The selected and highlighted targets, which all views share.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
@@ -150,6 +156,9 @@ fn message_offers(view: &View<'_>, id: MsgId) -> Vec<Offer> {
 /// Returns a node's local steps and timers, followed by its crash, or its restart and the loss of its disk.
 fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
     let world = view.world;
+    if world.hides(node) {
+        return Vec::new();
+    }
     let acts = world.offered_acts(node).chain(world.optional_acts(node));
     let mut offers: Vec<Offer> = acts.map(|act| act_offer(view, node, act)).collect();
     offers.extend(reconfiguration(view, node));

@@ -3,7 +3,6 @@
 pub(super) mod caveats;
 pub(super) mod departures;
 pub(crate) mod costs;
-pub(crate) mod knowledge;
 pub(crate) mod rules;
 pub(crate) mod safety;
 

@@ -90,7 +90,7 @@ pub struct Meeting {
 
 /// Builds the safety panel for a view.
 pub fn safety(view: &View<'_>) -> Safety {
-    if view.is_secret {
+    if view.is_secret || view.world.observer().is_some() {
         return Safety::default();
     }
     let properties: Vec<PropertyRow> =

@@ -13,6 +13,7 @@ pub(crate) mod emphasis;
 pub(crate) mod fit;
 pub(crate) mod frame;
 pub(crate) mod gestures;
+pub(crate) mod hearsay;
 pub(crate) mod label;
 mod labeller;
 mod logs;
@@ -218,6 +219,10 @@ impl StageLayout {
         let mut nodes = node::nodes(view, recent, &frame, rows);
         let ribbons = rows.map_or_default(|rows| rows.furnish(&mut nodes));
         let unit = frame.unit;
+        for node in nodes.iter_mut().filter(|node| view.world.hides(node.card.node) && node.pieces.is_empty())
+        {
+            node.pieces.push(hearsay::note(view, node, unit));
+        }
 
         // Labels take their places in order of priority.
         let placer = &mut frame.placer();
@@ -228,7 +233,7 @@ impl StageLayout {
             tray::place_buttons(view, recent.task, &mut frame, placer, &mut nodes);
         }
         let Surroundings { ballots, headings, remarks } =
-            rows.and_then(|rows| rows::surroundings(rows, &nodes, unit, placer)).unwrap_or_default();
+            rows.and_then(|rows| rows::surroundings(view, rows, &nodes, unit, placer)).unwrap_or_default();
         for node in &mut nodes {
             annotations::place_refusal(placer, node, unit);
         }
@@ -248,7 +253,11 @@ impl StageLayout {
         let hidden = in_flight.count() - tokens.iter().filter(|token| token.state.is_in_flight()).count();
         let overflow = annotations::place_overflow(placer, &frame, hidden);
 
-        let links = view.setup().links().into_iter().filter(|link| view.shows(link.low, link.high));
+        let links = view
+            .setup()
+            .links()
+            .into_iter()
+            .filter(|link| view.shows(link.low, link.high) && view.world.observer().is_none());
         StageLayout {
             size,
             unit,
@@ -314,7 +323,7 @@ impl StageLayout {
             Token { start: Some(rest), at, ..token.clone() }
         });
         stage.tokens = waiting.map(|token| Token { start: None, ..token.clone() }).chain(moving).collect();
-        stage.tokens.sort_by_key(|token| token.id);
+        stage.tokens.sort_by_cached_key(|token| token.id);
         for (node, later) in stage.nodes.iter_mut().zip(&next.nodes) {
             node.refusal = None;
             node.tag = None;

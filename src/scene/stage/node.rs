@@ -5,6 +5,7 @@ use super::annotations::Note;
 use super::card::{Card, card};
 use super::fit::{Fitter, PADDING_X, ROW_PADDING, head_width};
 use super::frame::Frame;
+use super::hearsay::{self, Exposure};
 use super::piece::Piece;
 use super::place::Rect;
 use super::refusals::{RefusalTag, refusal_at};
@@ -24,6 +25,7 @@ pub struct NodeLayout {
     pub card: Card,
     /// How the card shows the node's state.
     pub face: Face,
+    pub exposure: Exposure,
     /// The room for text in a row.
     pub ends: Ends,
     /// The state of a row or desk.
@@ -123,8 +125,9 @@ pub(super) fn nodes(
         let room = if face.is_row() { ends.head - ROW_PADDING } else { whole };
         let has_lines = face == Face::Lines;
         let is_flat = frame.is_flat && has_lines && view.setup().role(node) == Role::Acceptor;
-        let mut card = card(view, node);
-        if let Some(rows) = rows {
+        let is_hidden = view.world.hides(node);
+        let mut card = if is_hidden { hearsay::card(view, node) } else { card(view, node) };
+        if let Some(rows) = rows.filter(|_| !is_hidden) {
             rows.shorten(&mut card);
         }
         let tail =
@@ -146,17 +149,18 @@ pub(super) fn nodes(
             },
             card,
             face,
+            exposure: Exposure::of(view, node),
             ends,
             pieces: Vec::new(),
             rect,
             refusal: refusal_at(&view.notation(), &recent.steps, node),
             effect: effect(view, recent, node)
                 .filter(|effect| has_lines || !matches!(effect, Effect::Quorum(_))),
-            countdown: countdown(view.world, node, recent.flow),
+            countdown: countdown(view.world, node, recent.flow).filter(|_| view.world.observer().is_none()),
             buttons: Vec::new(),
             tag: None,
             is_heading_covered: false,
-            is_leader: view.world.leaders().contains(node) && !view.world.is_deposed(node),
+            is_leader: !is_hidden && view.world.leaders().contains(node) && !view.world.is_deposed(node),
         }
     };
     view.shown().map(layout).collect()

@@ -66,6 +66,8 @@ pub enum PieceKind {
     Caption,
     /// A column's heading, or a remark on a quorum.
     Note,
+    /// In a node's view, the last message from another node, or that there has been none.
+    Hearsay,
 }
 
 /// The colour of a piece.
@@ -148,7 +150,11 @@ impl Piece {
 
     pub(crate) fn font(&self) -> Font {
         let size = f32::from(self.font_size);
-        if self.kind == PieceKind::Caption { Font::regular(size) } else { Font::bold(size) }
+        if matches!(self.kind, PieceKind::Caption | PieceKind::Hearsay) {
+            Font::regular(size)
+        } else {
+            Font::bold(size)
+        }
     }
 
     /// The width for text, at unit 1.

@@ -26,7 +26,7 @@ pub(super) struct ReportedVote {
 
 /// Returns the reports that a node holds for its current ballot, oldest first. Empty once phase 2 is under way.
 pub(super) fn reports(view: &View<'_>, recent: &Recent<'_>, node: NodeId) -> Vec<ReportedVote> {
-    if !view.setup().cluster().owns_numbers(node) || view.world.is_down(node) {
+    if !view.setup().cluster().owns_numbers(node) || view.world.is_down(node) || view.world.hides(node) {
         return Vec::new();
     }
     let fields = view.world.fields(node);

@@ -33,7 +33,7 @@ pub(super) fn place(labeller: &Labeller<'_>, drafts: &[Draft<'_>], foreground: &
         }
         // A round that found no room gets the first pick in the next attempt.
         if thrift == Thrift::Terse {
-            rounds.sort_by_key(|round| has_label(round, &tokens));
+            rounds.sort_by_cached_key(|round| has_label(round, &tokens));
         }
         if Some(merit) > best_merit {
             (best, best_merit) = (tokens, Some(merit));
@@ -56,7 +56,9 @@ fn rounds<'a, 'b>(drafts: &'b [Draft<'a>], foreground: &[Exchange]) -> Vec<Round
     }
     let rank =
         |draft: &Draft<'_>| foreground.iter().position(|exchange| *exchange == Exchange::of(draft.packet));
-    rounds.sort_by_key(|round| (rank(round[0]).unwrap_or(usize::MAX), std::cmp::Reverse(round[0].packet.id)));
+    rounds.sort_by_cached_key(|round| {
+        (rank(round[0]).unwrap_or(usize::MAX), std::cmp::Reverse(round[0].packet.id))
+    });
     rounds.truncate(ROUNDS_MAX);
     rounds
 }

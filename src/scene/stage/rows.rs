@@ -96,6 +96,7 @@ pub(super) struct Surroundings {
 
 /// Places the surroundings, and takes their room. Returns `None` if all rows are hidden.
 pub(super) fn surroundings(
+    view: &View<'_>,
     content: &dyn Rows,
     nodes: &[NodeLayout],
     unit: f32,
@@ -109,7 +110,9 @@ pub(super) fn surroundings(
     let crashed = nodes.iter().filter(|node| node.card.is_down && node.face != Face::Lines);
     let downs: Vec<Piece> = crashed.filter_map(|node| down(node, unit, placer)).collect();
     // These come last, so that no outline crosses them.
-    let remarks = [content.remarks(&rows, block, placer), downs].concat();
+    let quorums =
+        if view.world.observer().is_none() { content.remarks(&rows, block, placer) } else { Vec::new() };
+    let remarks = [quorums, downs].concat();
     Some(Surroundings { ballots: content.ballots(block), headings, remarks })
 }
 

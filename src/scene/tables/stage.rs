@@ -2,10 +2,12 @@
 
 use crate::protocol::{MessageKind, NodeId, Role};
 use crate::scene::narration::describe_message;
+use crate::scene::node_view::hearsay;
 use crate::scene::offers::{Offer, Target, offers};
 use crate::scene::panels::node_panel;
 use crate::scene::{FieldRow, View};
 use crate::sim::MsgId;
+use crate::text::say;
 
 /// The stage as a table.
 #[derive(Clone, Debug, PartialEq)]
@@ -16,6 +18,8 @@ pub struct Table {
     pub messages: Vec<MessageLine>,
     /// The number of in-flight messages omitted from `messages`.
     pub hidden: usize,
+    /// No node can see the messages in flight.
+    pub has_network: bool,
 }
 
 /// Nodes with the same role and the same fields.
@@ -78,7 +82,11 @@ pub fn table(view: &View<'_>) -> Table {
     for node in view.shown() {
         let role = view.setup().role(node);
         let panel = node_panel(view, node);
-        let (fields, cells): (Vec<String>, Vec<_>) = panel.fields.into_iter().map(named).unzip();
+        let (fields, cells): (Vec<String>, Vec<_>) = if view.world.hides(node) {
+            (vec![say("view-heard", &[])], vec![(hearsay(view, node), false)])
+        } else {
+            panel.fields.into_iter().map(named).unzip()
+        };
         let line = NodeLine {
             node,
             name: view.notation().node(node),
@@ -97,7 +105,7 @@ pub fn table(view: &View<'_>) -> Table {
     let messages: Vec<MessageLine> =
         in_flight().take(MESSAGES_MAX).map(|packet| line(view, packet)).collect();
     let hidden = in_flight().count() - messages.len();
-    Table { groups, messages, hidden }
+    Table { groups, messages, hidden, has_network: view.world.observer().is_none() }
 }
 
 fn named(field: FieldRow) -> (String, (String, bool)) {

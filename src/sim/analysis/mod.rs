@@ -8,3 +8,5 @@ pub(super) mod rounds;
 pub(super) mod shared_ballots;
 pub(crate) mod side_by_side;
 pub(super) mod transpose;
+pub(super) mod knowledge;
+pub(super) mod local_history;

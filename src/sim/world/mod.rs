@@ -7,6 +7,7 @@ pub(super) mod ballots;
 pub(super) mod divergence;
 pub(super) mod enabled;
 pub(super) mod fingerprint;
+pub(super) mod observer;
 pub(super) mod timetable;
 
 mod clock;
@@ -29,6 +30,7 @@ use crate::protocol::{
     TimerChange, Trace,
 };
 use clock::Clock;
+use observer::Observer;
 use std::rc::Rc;
 use timetable::Timetable;
 
@@ -62,6 +64,7 @@ pub struct World {
     divergence: Divergence,
     /// The report of the step that is being taken, if one is wanted. It is `None` between steps.
     report: Option<Box<Report>>,
+    observer: Option<Rc<Observer>>,
 }
 
 /// A message in flight.
@@ -119,6 +122,7 @@ impl World {
             ledger: Rc::default(),
             divergence: Divergence::default(),
             report: None,
+            observer: None,
         };
         let mut step = Step::of(Event::Heal);
         for node in world.setup.nodes() {
@@ -197,7 +201,7 @@ impl World {
 
     /// The nodes that consider themselves leader.
     pub fn leaders(&self) -> NodeSet {
-        self.setup.nodes().filter(|&node| self.node(node).leads()).collect()
+        self.setup.nodes().filter(|&node| self.node(node).leads() && !self.hides(node)).collect()
     }
 
     /// The messages in flight, oldest first.

@@ -58,6 +58,7 @@ impl World {
             ledger,
             divergence: Divergence::default(),
             report: None,
+            observer: None,
         }
     }
 

@@ -10,3 +10,4 @@ pub mod sandbox;
 pub mod shell;
 pub mod stage;
 pub mod transport;
+pub mod node_view;

@@ -59,7 +59,7 @@ impl Playing {
             (phase.end, Store(Rc::new(actual.on_the_way_from(&earlier, phase.start, phase.end))))
         };
         let is_actual = |phase: &MotionPhase| {
-            actual.session().is_some_and(|session| session.history.position() == phase.end)
+            actual.shown_history().is_some_and(|history| history.position() == phase.end)
         };
         let waypoints = arrivals.iter().filter(|phase| !is_actual(phase)).map(waypoint).collect();
         Playing { serial, transition, earlier, waypoints }
@@ -154,7 +154,7 @@ fn place(state: &AppState) -> impl PartialEq + use<> {
     let moment = state
         .session()
         .map(|session| (Rc::as_ptr(session.history.world().setup()), session.history.cursor()));
-    (moment, state.page.lesson().map(|page| page.stop))
+    (moment, state.page.lesson().map(|page| page.stop), state.observer())
 }
 
 fn can_animate(state: &AppState) -> bool {

@@ -1,8 +1,8 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
 use crate::app::{
-    AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, Request, ToolsAction, Transfer,
-    WhatIfAction,
+    AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, NodeViewAction, Request, ToolsAction,
+    Transfer, WhatIfAction,
 };
 use crate::text::say;
 use crate::tools::Reply;
@@ -62,7 +62,13 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
     };
     use_lab_watchdog(state, dispatch);
     use_measurement_worker(state, dispatch);
-    use_what_if_worker(state, dispatch);
+    let search = &state.what_if.search;
+    use_search_worker(search.request(), search.generation, dispatch, |id, reply| {
+        WhatIfAction::Searched(id, reply).into()
+    });
+    use_search_worker(state.possible_runs_request(), 0, dispatch, |id, reply| {
+        NodeViewAction::Searched(id, reply).into()
+    });
     let to_lab = dispatch.clone();
     use_worker(requests, move |event| {
         to_lab.dispatch(match event {
@@ -112,23 +118,19 @@ fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
     });
 }
 
-/// Searches for a run that a *What if…* change breaks, in a worker of its own.
+/// Makes the request that hands a search its reply, or its error message.
+type Answer = fn(u32, Result<Rc<str>, Rc<str>>) -> Request;
+
+/// Runs a search that has one reply, in a worker of its own. A new generation replaces that worker.
 #[hook]
-fn use_what_if_worker(state: &AppState, dispatch: &Dispatch) {
-    let search = &state.what_if.search;
-    let requests = Requests {
-        pending: search.request().into_iter().collect(),
-        generation: search.generation,
-        on_main_thread: false,
-    };
+fn use_search_worker(request: Option<(u32, Rc<str>)>, generation: u32, dispatch: &Dispatch, answer: Answer) {
+    let requests = Requests { pending: request.into_iter().collect(), generation, on_main_thread: false };
     let dispatch = dispatch.clone();
     use_worker(requests, move |event| {
         dispatch.dispatch(match event {
-            WorkerEvent::Reply(Reply::Done(id, report)) => WhatIfAction::Searched(id, Ok(report.into())),
-            WorkerEvent::Reply(Reply::Failed(id, message)) => WhatIfAction::Searched(id, Err(message.into())),
-            WorkerEvent::Crashed(id) => {
-                WhatIfAction::Searched(id, Err(say("problem-tools-lost", &[]).into()))
-            }
+            WorkerEvent::Reply(Reply::Done(id, report)) => answer(id, Ok(report.into())),
+            WorkerEvent::Reply(Reply::Failed(id, message)) => answer(id, Err(message.into())),
+            WorkerEvent::Crashed(id) => answer(id, Err(say("problem-tools-lost", &[]).into())),
             WorkerEvent::Reply(Reply::Ready(_) | Reply::Progress(..)) | WorkerEvent::Unavailable => return,
         });
     });

@@ -58,7 +58,8 @@ fn Below(StateProps { state }: &StateProps) -> Html {
     let results = actual.as_ref().and_then(|actual| actual.lab.verdicts(&actual.page));
     use_lab_reveal(results.as_ref());
     let Some(view) = actual.and_then(|actual| actual.lab.view(actual.context())) else { return nothing() };
-    let tab = if matches!(state.marks().selected, Some(Target::Node(_))) { LabTab::Run } else { view.tab };
+    let is_about_node = matches!(state.marks().selected, Some(Target::Node(_))) || state.observer().is_some();
+    let tab = if is_about_node { LabTab::Run } else { view.tab };
     let choice = |offered: LabTab, label| {
         html! { <button type="button" class="small" aria-pressed={flag(offered == tab)} onclick={send(dispatch, LabAction::Tab(offered))}>{ localized(label) }</button> }
     };

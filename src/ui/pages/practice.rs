@@ -1,11 +1,12 @@
-//! "Play a role": one generated exercise.
+//! "Play a role": a ballot as one node sees it, and then as it really was.
 
 use super::learn::{revisit, score_text};
 use crate::app::{CourseAction, Scores, Section};
-use crate::lesson::{Judgement, PracticeRole, exercise};
+use crate::lesson::{BlindBallot, Exercise, Judgement, PracticeAnswer, PracticeRole};
 use crate::share::{Run, write_link};
+use crate::sim::{History, LocalHistory};
 use crate::text::{Terms, current_language, say};
-use crate::ui::components::common::words::{localized, localized_attr};
+use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
@@ -19,43 +20,37 @@ pub struct PracticeProps {
     pub scores: Rc<Scores>,
 }
 
+/// The turn on the screen, and the answer that has ended the ballot there.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Place {
+    turn: usize,
+    given: Option<usize>,
+}
+
 #[component]
 pub fn PracticePage(&PracticeProps { role, seed, ref scores }: &PracticeProps) -> Html {
     use_language();
-    let exercise = use_memo((role, seed, current_language()), |_| exercise(role, seed));
-    let given = use_state(|| None::<usize>);
-    let answer = given.map(|index| &exercise.answers[index]);
-    let run = answer.map_or(&exercise.history, |answer| &answer.run);
-    let from = exercise.history.position();
-    let mut linked = run.clone();
-    linked.seek(from);
-    let setter = given.setter();
     let dispatch = use_dispatch();
+    let place = use_state(Place::default);
+    let Place { turn, given } = *place;
+    let ballot = use_memo((role, seed, current_language()), |_| BlindBallot::new(role, seed));
+    let exercise = use_memo((role, seed, current_language(), turn), |_| ballot.turn(turn));
+    let answer = given.map(|index| &exercise.answers[index]);
     let correct = exercise.correct();
+    let is_last = turn + 1 == ballot.turn_count();
+    let setter = place.setter();
     let on_answer = Callback::from(move |index| {
-        setter.set(Some(index));
+        if index == correct && !is_last {
+            return setter.set(Place { turn: turn + 1, given: None });
+        }
+        setter.set(Place { turn, given: Some(index) });
         dispatch.dispatch(CourseAction::Practise { role, seed, is_right: index == correct });
     });
-    let question = quiz::of_exercise(&exercise, *given, &on_answer);
+    let again = Callback::from(move |_| place.set(Place::default()));
+    let real =
+        answer.map(|answer| if answer.judgement == Judgement::Correct { &ballot.end } else { &answer.run });
+    let from = answer.and_then(|answer| answer.lookalike).unwrap_or(exercise.history.position());
     let score = scores.in_practice(role);
-    let feedback = answer.map(|answer| {
-        let verdict = match answer.judgement {
-            Judgement::Correct => "practice-correct",
-            Judgement::Stalls => "practice-stalls",
-            Judgement::Unsafe => "practice-unsafe",
-        };
-        html! {
-            <>
-                if answer.judgement == Judgement::Correct {
-                    <p><b>{ localized(verdict) }</b>{ " " }{ &exercise.explanation }</p>
-                } else {
-                    <p><b>{ localized(verdict) }</b>{ " " }{ &answer.remark }</p>
-                    <p><b>{ say("quiz-shown", &[("answer", exercise.answers[correct].text.as_str().into())]) }</b>{ " " }{ &exercise.explanation }</p>
-                    <p>{ revisit(role.lesson()) }</p>
-                }
-            </>
-        }
-    });
     html! {
         <div class="exercise">
             <div>
@@ -65,12 +60,17 @@ pub fn PracticePage(&PracticeProps { role, seed, ref scores }: &PracticeProps) -
                             href={Section::Practice(other, seed).address()}>{ localized(&format!("role-{}", other.key())) }</a>
                     }
                 </nav>
-                { question }
-                <div class="feedback" aria-live="polite">{ feedback }</div>
-                if answer.is_some() {
+                <p class="quiet" aria-live="polite">
+                    { say(if turn > 0 && given.is_none() { "practice-next-turn" } else { "practice-turn" }, &[("number", (turn + 1).to_string().into())]) }
+                    if turn > 0 && given.is_none() { { leaf("span", "visually-hidden", format!(" {}", exercise.question)) } }
+                </p>
+                { quiz::of_exercise(&exercise, given, &on_answer) }
+                <div class="feedback" aria-live="polite">{ answer.map(|answer| feedback(role, &exercise, answer)) }</div>
+                if let Some(run) = real {
                     <p class="actions">
                         <a class="button solid" href={Section::Practice(role, scores.next_exercise(role, seed)).address()}>{ localized("practice-next") }</a>
-                        <a class="button line" href={write_link(&Run::of_line(&linked, Terms::Standard, None)).ok()}>{ localized("practice-open") }</a>
+                        <a class="button line" href={link(run, from)}>{ localized("practice-open") }</a>
+                        if given != Some(correct) { { button("line", localized("practice-again"), again) } }
                     </p>
                 }
                 <p class="actions">
@@ -78,7 +78,43 @@ pub fn PracticePage(&PracticeProps { role, seed, ref scores }: &PracticeProps) -
                     if score.total > 0 { <span class="quiet">{ score_text("practice-score", score) }</span> }
                 </p>
             </div>
-            <Replay own={exercise.node} history={Rc::new(run.clone())} {from} rest_ms=900 has_details=true is_secret={answer.is_none()} />
+            { match real {
+                Some(run) => html! { <Replay key="real" history={Rc::new(run.clone())} {from} rest_ms=900 has_details=true /> },
+                None => blind_stage(&exercise),
+            } }
         </div>
+    }
+}
+
+fn blind_stage(exercise: &Exercise) -> Html {
+    let view = LocalHistory::of(&exercise.history, exercise.node).view();
+    let from = view.position();
+    html! { <Replay key={from} history={Rc::new(view)} {from} rest_ms=0 is_secret=true /> }
+}
+
+fn link(run: &History, position: usize) -> Option<String> {
+    let mut linked = run.clone();
+    linked.seek(position);
+    write_link(&Run::of_line(&linked, Terms::Standard, None)).ok()
+}
+
+fn feedback(role: PracticeRole, exercise: &Exercise, answer: &PracticeAnswer) -> Html {
+    let verdict = match answer.judgement {
+        Judgement::Correct => "practice-correct",
+        Judgement::Stalls => "practice-stalls",
+        Judgement::Unsafe => "practice-unsafe",
+    };
+    let correct = &exercise.answers[exercise.correct()].text;
+    html! {
+        <>
+            if answer.judgement == Judgement::Correct {
+                <p><b>{ localized(verdict) }</b>{ " " }{ &exercise.explanation }</p>
+            } else {
+                <p><b>{ localized(verdict) }</b>{ " " }{ &answer.remark }</p>
+                <p><b>{ say("quiz-shown", &[("answer", correct.as_str().into())]) }</b>{ " " }{ &exercise.explanation }</p>
+                <p>{ revisit(role.lesson()) }</p>
+            }
+            { leaf("p", "quiet", localized(if answer.lookalike.is_some() { "practice-lookalike" } else { "practice-revealed" })) }
+        </>
     }
 }

@@ -12,6 +12,7 @@ use crate::ui::components::lesson::narration::Narration;
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::lesson::task::Standing;
 use crate::ui::components::lesson::{LessonPanel, figure, new_figure};
+use crate::ui::components::node_view::{self, PossibleRuns};
 use crate::ui::components::panels::in_flight::in_flight_region;
 use crate::ui::components::panels::inspector::Inspector;
 use crate::ui::components::panels::safety::{SafetyBadge, SafetyPanel};
@@ -28,14 +29,15 @@ use yew::prelude::*;
 pub fn RunPage(RunProps { state, deferred }: &RunProps) -> Html {
     let dispatch = use_dispatch();
     let has_details = state.layout().preferences.details && !state.is_writing() && state.shows_cluster();
-    let shows_knowledge = state.session().is_some_and(|session| session.knower.is_some());
+    let observer_title = state.view_title();
+    let has_details = has_details && observer_title.is_none();
     html! {
         <>
-            <main class={if has_details { "workbench" } else { "overview" }} data-asked={shows_knowledge.then_some("true")}
+            <main class={if has_details { "workbench" } else { "overview" }} data-node-view={observer_title.as_ref().map(|_| "true")}
                 data-secret={state.keeps_secret().then_some("true")} data-lesson={flag(state.page.lesson().is_some())}
                 data-diagram={<&str>::from(state.diagram_place())} data-editing={state.is_writing().then_some("true")}>
                 <h1 class="visually-hidden">{ heading(state) }</h1>
-                if !has_details && !state.is_writing() { { lesson_bar(state) } }
+                if !has_details && !state.is_writing() && !state.is_blind() { { lesson_bar(state) } }
                 if state.is_writing() { <Editor /> } else if state.shows_cluster() { <Panel state={deferred.clone()} /> }
                 if !state.shows_cluster() {
                     <div class="without-stage" tabindex="0">
@@ -103,6 +105,7 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
     let layout = state.layout();
     let has_details = layout.preferences.details;
     match &state.page {
+        _ if state.observer().is_some() => nothing(),
         Page::Lesson(page) if has_details => {
             html! { <LessonPanel page={page.clone()} heading={state.shown_heading().unwrap_or_default().to_owned()} order={state.option_order()} author={(page.played.lesson.slug == OWN).then(|| state.author.clone())}
             task={state.task()} standing={Standing::of(state)} /> }
@@ -119,6 +122,14 @@ fn Panel(StateProps { state }: &StateProps) -> Html {
 pub fn Beside(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let Some(run) = OpenRun::of(state) else { return nothing() };
+    if let Some(title) = state.view_title() {
+        return html! {
+            <div class="beside">
+                <header class="view-head">{ leaf("h2", "", title) }{ node_view::status(&dispatch, state) }</header>
+                <PossibleRuns state={state.clone()} />
+            </div>
+        };
+    }
     let setup = run.view().setup();
     let style =
         format!("--nodes:{};--voters:{}", setup.size(), setup.with_role(setup.replicated_role()).count());
@@ -148,7 +159,6 @@ pub fn Beside(StateProps { state }: &StateProps) -> Html {
 fn Lists(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
     let Some(run) = OpenRun::of(state) else { return nothing() };
-    let session = run.session();
     let view = run.view();
     // While a question is shown, the digit keys answer it.
     let has_question =
@@ -156,7 +166,7 @@ fn Lists(StateProps { state }: &StateProps) -> Html {
     let marks = state.marks();
     html! {
         <aside class="side">
-            { in_flight_region(&dispatch, &view, marks, session.knowledge().as_ref(), !has_question) }
+            { in_flight_region(&dispatch, &view, marks, !has_question) }
             <Inspector run={run.clone()} />
             <SafetyPanel run={run.clone()} />
         </aside>

@@ -24,7 +24,7 @@ lesson-unknown-scene = „{ $text }“ ist keine Szene aus dem Foliensatz der Le
 lesson-fence-inside = Dieser Block darf nicht in einer Liste oder einem Zitat stehen
 lesson-unknown-fence = Der Block „{ $text }“ wird als Code gezeigt. Meinst du „{ $nearest }“?
 lesson-unsupported-formula = Die Formel „{ $text }“ erscheint als Quelltext: Sie enthält einen Fehler oder einen nicht unterstützten Befehl.
-lesson-unknown-figure = „{ $text }“ ist keine Abbildung. Es gibt „majorities KNOTEN“, „failures KNOTEN“ und „roles“
+lesson-unknown-figure = „{ $text }“ ist keine Abbildung. Es gibt „majorities KNOTEN“, „failures KNOTEN“, „roles“ und „see as KNOTEN“
 lesson-figure-nodes = Eine Abbildung braucht eine ungerade Zahl von Knoten, von 3 bis { $max }
 lesson-paragraph = Der Text einer Frage, Antwort oder Erklärung fehlt
 lesson-choices = Eine Frage braucht mindestens zwei Antworten („- falsch“ oder „+ richtig“), und genau eine muss richtig sein. Endet eine Antwort mit Fakten wie „{"{"}chosen = foo{"}"}“, braucht auch die richtige Fakten, und ihr „+“ ist optional

@@ -23,7 +23,7 @@ lesson-unknown-scene = The lesson's deck has no scene "{ $text }"
 lesson-fence-inside = This block can't be nested in a list or a quotation
 lesson-unknown-fence = The "{ $text }" block is shown as code. Did you mean "{ $nearest }"?
 lesson-unsupported-formula = The formula "{ $text }" is shown as its source: it has an error or an unsupported command.
-lesson-unknown-figure = Unknown figure "{ $text }": expected "majorities NODES", "failures NODES" or "roles"
+lesson-unknown-figure = Unknown figure "{ $text }": expected "majorities NODES", "failures NODES", "roles" or "see as NODE"
 lesson-figure-nodes = A figure needs an odd number of nodes, from 3 to { $max }
 lesson-paragraph = The text of a question, answer or explanation is missing
 lesson-choices = A question needs at least two answers ("- wrong" or "+ right"), and exactly one must be right. If any answer ends with facts, such as "{"{"}chosen = foo{"}"}", the right one must have facts, and its "+" is optional

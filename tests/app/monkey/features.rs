@@ -7,9 +7,10 @@ use paxoscope::app::LayoutChange;
 use paxoscope::app::lecture::{Clip, LectureAction, LectureDialog, LectureEdit, NewItem};
 use paxoscope::app::{
     AuthorAction, CheckAction, ClassAction, ClassVisit, ClockAction, CourseAction, EditorAction,
-    LocaleSource, MeasurementAction, Navigation, Playback, PreferenceChange, PresentationAction, Quiz,
-    Request, RunsAction, Simulation, TaskAction, ViewChange, request_for,
+    LocaleSource, MeasurementAction, Navigation, NodeViewAction, Playback, PreferenceChange,
+    PresentationAction, Quiz, Request, RunsAction, Simulation, TaskAction, ViewChange, request_for,
 };
+use paxoscope::check::possible::Case;
 use paxoscope::share::parse_cluster;
 use serde_json::{Value, json};
 
@@ -28,7 +29,7 @@ const ADDRESSES: [&str; 12] = [
     "#/what-if/size=5/lesson/duel/20",
 ];
 const LESSONS: [&str; 4] = ["course-adoption", "course-duel", "course-crashes", "course-phases"];
-const KEYS: [&str; 16] = [
+const KEYS: [&str; 17] = [
     "ArrowRight",
     "ArrowRight",
     "ArrowRight",
@@ -45,6 +46,7 @@ const KEYS: [&str; 16] = [
     "q",
     "b",
     "Shift+d",
+    "Shift+v",
 ];
 
 impl Monkey {
@@ -70,6 +72,9 @@ impl Monkey {
         if let Some(path) = self.state.pending_lectures().pop() {
             let source = std::fs::read_to_string(repository().join("static").join(&path)).expect("a lecture");
             return Some(LectureAction::Fetched(path, Some(source.into())).into());
+        }
+        if let Some((id, request)) = self.state.possible_runs_request() {
+            return Some(crate::app::node_view::answer(id, &request).into());
         }
         // The question covers every other feature's buttons.
         if self.state.what_if_view().is_some() {
@@ -132,6 +137,7 @@ impl Monkey {
             LectureAction::Toggle(LectureDialog::Overview).into(),
             RunsAction::Name(cursor, "here".to_owned()).into(),
             LayoutChange::OpenSlot(self.pick([None, Some(1), Some(3)])?).into(),
+            self.pick([NodeViewAction::Open(Case::Chosen), NodeViewAction::BreakRule])?.into(),
             EditorAction::AddText.into(),
             CourseAction::Review.into(),
             MeasurementAction::Open.into(),

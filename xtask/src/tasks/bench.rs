@@ -36,6 +36,8 @@ pub enum Subject {
     Pictures,
     /// Every protocol's preset, with and without reduction
     Presets,
+    /// "What could be true" in random runs: its time, and how often it misses a run
+    PossibleRuns,
     /// The random search: runs per second, and the time to find each known bug
     Random,
     /// The page in Chromium
@@ -64,6 +66,7 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
             Subject::Elections => process::run(&mut benchmark(workspace, "elections")),
             Subject::Pictures => process::run(&mut benchmark(workspace, "pictures")),
             Subject::Presets => process::run(&mut benchmark(workspace, "presets")),
+            Subject::PossibleRuns => process::run(&mut benchmark(workspace, "possible_runs")),
             Subject::Random => process::run(&mut benchmark(workspace, "random_search")),
             Subject::Page => page_in_chromium(workspace, &page()?, options.row.as_deref()),
             Subject::Class => class::measure(&build_command(workspace, &page()?)?),

@@ -13,8 +13,8 @@ mod workload;
 use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
 use crate::check::interface::standstill::NeededQuorum;
 use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::ladder::{Config, Rung, Takeover};
-use crate::protocol::{Cluster, NodeId, Setup, Timer};
+use crate::protocol::ladder::{self, Config, Request, Rung, Takeover};
+use crate::protocol::{Cluster, Message, NodeId, Setup, Timer};
 use crate::sim::Event;
 
 /// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
@@ -120,5 +120,22 @@ impl HasPreset for Config {
                 cluster(3, 0).requesting(competing).within(takeover)
             }
         }
+    }
+}
+
+/// The requests that a message carries, with their clients.
+pub(in crate::check) fn requests_in(message: &Message) -> Vec<&Request> {
+    match message {
+        Message::Ladder(ladder::Message::Promise(_, Some((votes, _)))) => {
+            votes.iter().map(|(_, vote)| &vote.request).collect()
+        }
+        Message::Ladder(
+            ladder::Message::Request(request)
+            | ladder::Message::Accept(_, request, _)
+            | ladder::Message::Learn(_, request, _)
+            | ladder::Message::Commit(_, request, _),
+        )
+        | Message::Textbook(ladder::textbook::Message::Accept { request, .. }) => vec![request],
+        _ => Vec::new(),
     }
 }

@@ -96,11 +96,10 @@ impl Pen<'_> {
     /// Writes "lost" beside one loss in each column, and "in flight" beside one message that is on its way.
     pub(super) fn open_ends(&mut self) {
         let mut ends = std::mem::take(&mut self.open_ends);
-        ends.sort_by_key(|end| !end.is_lost);
+        ends.sort_by_cached_key(|end| !end.is_lost);
         let mut labelled = BTreeSet::new();
         for OpenEnd { is_lost, column, step, rect } in ends {
             self.begin(step);
-            self.canvas.is_unknown = self.layout.story.knowledge.is_some();
             let word = say(if is_lost { "diagram-loss" } else { "diagram-on-its-way" }, &[]);
             if !labelled.contains(&(column, is_lost))
                 && self.canvas.close_note(rect, &word, Font::STAGE, Tone::Muted).is_some()
@@ -212,7 +211,6 @@ impl Pen<'_> {
         } else {
             arrow.packet.sent_at as usize
         });
-        self.canvas.is_unknown = self.layout.story.knowledge.is_some();
     }
 
     fn open_end(&mut self, arrow: &Arrow<'_>, tip: Point) {

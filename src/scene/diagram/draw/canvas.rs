@@ -45,7 +45,6 @@ pub(super) struct Canvas {
     pub placer: Placer,
     /// The step that the next shapes show.
     pub step: Option<usize>,
-    pub is_unknown: bool,
 }
 
 impl Canvas {
@@ -64,7 +63,7 @@ impl Canvas {
             explanation: None,
             scrollback: 0,
         };
-        Canvas { diagram, placer: Placer::new(size), step: None, is_unknown: false }
+        Canvas { diagram, placer: Placer::new(size), step: None }
     }
 
     pub fn finish(mut self) -> Diagram {
@@ -85,7 +84,7 @@ impl Canvas {
             ) => 3,
             _ => 4,
         };
-        self.diagram.drawing.parts.sort_by_key(|part| layer(part.ink));
+        self.diagram.drawing.parts.sort_by_cached_key(|part| layer(part.ink));
         self.diagram
     }
 
@@ -99,11 +98,7 @@ impl Canvas {
     }
 
     fn add(&mut self, shape: Shape, ink: DiagramInk) {
-        self.diagram.drawing.parts.push(Part {
-            rest: self.step,
-            is_unknown: self.is_unknown,
-            ..Part::new(shape, ink)
-        });
+        self.diagram.drawing.parts.push(Part { rest: self.step, ..Part::new(shape, ink) });
     }
 
     /// Describes the last shape other than text, for an exported picture's readers.

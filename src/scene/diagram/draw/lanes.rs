@@ -19,10 +19,8 @@ const BUTTON_HEIGHT: f32 = 19.0;
 impl Pen<'_> {
     pub(super) fn lanes(&mut self) {
         let layout = self.layout;
-        self.canvas.is_unknown = layout.story.knowledge.is_some();
         self.bands();
         for ((node, y), text) in layout.rows.iter().zip(&layout.ends.lanes) {
-            self.canvas.is_unknown = false;
             let tone = node_slot(layout.wording.view.setup(), node).map_or(Tone::Ink, Tone::Owner);
             let gutter = Rect::around(
                 point(layout.ruler.left / 2.0, y),
@@ -32,23 +30,22 @@ impl Pen<'_> {
             self.canvas.anchored_text(point(EDGE, y), Anchor::Start, &text.name, Font::STAGE_BOLD, tone);
             self.canvas.placer.occupy([gutter]);
             self.canvas.handle(Subject::Name(node), gutter, layout.wording.view.notation().node(node));
-            let is_visible = layout.story.knowledge.is_none_or(|known| known.knower == node);
-            self.lifeline(node, y, is_visible);
+            self.lifeline(node, y);
             self.gaps(node, y);
             self.ellipses(y);
-            if is_visible && layout.ruler.form != Form::Strip && layout.has_states {
+            if layout.ruler.form != Form::Strip && layout.has_states {
                 self.state(node, y, text);
             }
-            if is_visible && layout.ends.buttons_width > 0.0 {
+            if layout.ends.buttons_width > 0.0 {
                 self.buttons(node, y);
             }
         }
         self.axis();
     }
 
-    fn lifeline(&mut self, node: NodeId, y: f32, shows_crashes: bool) {
+    fn lifeline(&mut self, node: NodeId, y: f32) {
         let layout = self.layout;
-        let ink = |is_down| if is_down && shows_crashes { DiagramInk::LaneDown } else { DiagramInk::Lane };
+        let ink = |is_down| if is_down { DiagramInk::LaneDown } else { DiagramInk::Lane };
         let changes = self.changes_on_lane(node, |stop| {
             matches!(stop.activity, Some(Activity::Crashed | Activity::Restarted))
         });
@@ -78,7 +75,7 @@ impl Pen<'_> {
         let mut changes: Vec<(usize, f32)> =
             skips.map(|(index, skip)| (skip.step, layout.x_of_column(index))).collect();
         changes.extend(stops.map(|stop| (stop.step, x(stop))));
-        changes.sort_by_key(|&(step, _)| step);
+        changes.sort_by_cached_key(|&(step, _)| step);
         changes
     }
 

@@ -75,6 +75,5 @@ impl Pen<'_> {
     /// Attributes the next shapes to a step.
     fn begin(&mut self, step: usize) {
         self.canvas.step = Some(step);
-        self.canvas.is_unknown = self.layout.story.knowledge.is_some_and(|known| !known.knows_step(step));
     }
 }

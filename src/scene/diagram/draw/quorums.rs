@@ -71,7 +71,6 @@ impl Pen<'_> {
             return Vec::new();
         }
         self.begin(step);
-        self.canvas.is_unknown = layout.story.knowledge.is_some_and(|known| !known.knows_choice(step));
         let outlines = self.outlines(&votes);
         let notation = layout.wording.view.notation();
         let title: Vec<String> = choices.iter().rev().map(|choice| choice_text(&notation, choice)).collect();

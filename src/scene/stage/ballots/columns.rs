@@ -120,9 +120,9 @@ fn causes(view: &View<'_>, recent: &Recent<'_>, quorum: Option<PromiseQuorum>) -
     for id in view.setup().nodes() {
         let node = world.node(id);
         let reported = proposer(node).and_then(|proposer| proposer.reported.as_ref());
-        let ballots = [node.promised(), node.last_ballot(id), reported.map(|vote| vote.ballot)];
+        let ballots = [world.known_promise(id), node.last_ballot(id), reported.map(|vote| vote.ballot)];
         causes.extend(ballots.into_iter().flatten().map(|ballot| (ballot, Weight::Cause)));
-        causes.extend(node.accepted().map(|vote| (vote.ballot, Weight::Voted)));
+        causes.extend(world.known_vote(id, None).map(|vote| (vote.ballot, Weight::Voted)));
     }
     let handled = recent.last_wave().iter().filter_map(|step| step.consumed.as_ref()?.message.ballot());
     let chosen = first_choices(world).into_iter().map(|choice| choice.proposal.ballot);

@@ -47,7 +47,7 @@ pub(in crate::scene::stage) struct Measures {
 }
 
 /// Returns a ballot in full, and without the parentheses of a pair.
-pub(super) fn ballot_forms(view: &View<'_>, short: &ShortForms, ballot: Ballot) -> [String; 2] {
+pub(in crate::scene) fn ballot_forms(view: &View<'_>, short: &ShortForms, ballot: Ballot) -> [String; 2] {
     let text = view.notation().ballot(ballot);
     [short.within(&text, SHORT_LENGTH), short.within(&text, 3).replace(['(', ')'], "")]
 }

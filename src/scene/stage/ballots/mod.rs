@@ -6,7 +6,7 @@
 mod audience;
 mod columns;
 mod desk;
-pub(super) mod measures;
+pub(in crate::scene) mod measures;
 mod row;
 mod seats;
 
@@ -130,6 +130,8 @@ impl Ballots<'_> {
         let node = layout.card.node;
         let subject = Subject { world, node, width: width / self.unit, height: height / self.unit, reports };
         let pieces = match layout.card.role {
+            _ if world.hides(node) && layout.face.is_row() => self.row(subject),
+            _ if world.hides(node) => Vec::new(),
             Role::Proposer => self.proposer(subject),
             Role::Learner => self.learner(subject),
             Role::Acceptor => self.row(subject),
@@ -142,7 +144,8 @@ impl Ballots<'_> {
     fn cued_pieces(&self, layout: &NodeLayout) -> Vec<Piece> {
         let reports = reports(self.view, self.recent, layout.card.node);
         let mut pieces = self.pieces(self.view.world, layout, &reports);
-        let Some(before) = self.view.before.filter(|_| layout.card.is_active) else { return pieces };
+        let may_change = layout.card.is_active || self.view.world.hides(layout.card.node);
+        let Some(before) = self.view.before.filter(|_| may_change) else { return pieces };
         let earlier = self.pieces(before, layout, &reports);
         let refuses = layout.refusal.as_ref().is_some_and(|refusal| refusal.severity == Severity::Refused);
         for piece in &mut pieces {

@@ -15,8 +15,8 @@ const PROMISE_FONT_SIZE: u8 = 18;
 
 impl Ballots<'_> {
     pub(super) fn row(&self, subject: Subject<'_>) -> Vec<Piece> {
-        let node = subject.world.node(subject.node);
-        let stored = node.accepted();
+        let stored = subject.world.known_vote(subject.node, None);
+        let stored = stored.as_ref();
         let mut pieces = Vec::new();
         let mut filled: Vec<&BallotColumn> = Vec::new();
         let mut votes = Vec::new();
@@ -33,8 +33,10 @@ impl Ballots<'_> {
             });
             filled.push(column);
         }
-        if let Some((ballot, column)) =
-            node.promised().and_then(|ballot| Some((ballot, self.columns.of(ballot)?)))
+        if let Some((ballot, column)) = subject
+            .world
+            .known_promise(subject.node)
+            .and_then(|ballot| Some((ballot, self.columns.of(ballot)?)))
         {
             pieces.extend(self.promise(ballot, cell(subject, column), filled.contains(&column)));
         }

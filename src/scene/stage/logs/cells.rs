@@ -65,6 +65,10 @@ impl Logs<'_> {
 
     /// Returns a node's command in a slot.
     pub(super) fn held(&self, world: &World, node: NodeId, slot: u32) -> Option<Held> {
+        if world.hides(node) {
+            let vote = world.known_vote(node, Some(slot))?;
+            return Some(self.command(PieceKind::Vote, &vote.value, Some(vote.ballot)));
+        }
         let entry = self.entries.shown_entry(world, node, slot)?;
         let kind = match entry.status {
             Status::Proposed => PieceKind::Pending,
@@ -109,6 +113,9 @@ impl Logs<'_> {
 
     pub(super) fn ground(&self, node: NodeId, slot: u32) -> Ground {
         let view = self.view;
+        if view.world.hides(node) {
+            return Ground::Plain;
+        }
         let Some(entry) = self.entries.shown_entry(view.world, node, slot) else {
             let vacant = self.entries.vacant(node, slot);
             let is_outsider = |change: &super::ChangeOfMembers| change.excludes(view, node, slot);
@@ -123,7 +130,8 @@ impl Logs<'_> {
             };
         };
         let is_told = !(self.has_terms() && view.is_secret);
-        match self.entries.conflict(&entry, slot) {
+        // Only the audience knows what is chosen.
+        match self.entries.conflict(&entry, slot).filter(|_| view.world.observer().is_none()) {
             Some(Emphasis::Conflict) => Ground::Conflict,
             Some(_) => Ground::Stale,
             None if entry.status == Status::Executed && is_told => Ground::Executed,

@@ -93,7 +93,9 @@ impl Logs<'_> {
 
     /// The last slot that a node uses, or that a reconfiguration concerns.
     fn last_slot(&self) -> u32 {
-        let used = self.nodes.iter().map(|node| self.view.world.node(node).last_slot());
+        let world = self.view.world;
+        let heard = |node| *world.observer()?.heard(node)?.votes.keys().last()?;
+        let used = self.nodes.iter().map(|node| heard(node).unwrap_or(0).max(world.node(node).last_slot()));
         used.chain(self.change.as_ref().and_then(ChangeOfMembers::last_known_slot)).max().unwrap_or(0)
     }
 

@@ -37,7 +37,7 @@ impl Logs<'_> {
         let node = layout.card.node;
         let slot = column.slot;
         let held = self.held(self.view.world, node, slot);
-        let before = self.view.before.filter(|_| layout.card.is_active);
+        let before = self.view.before.filter(|before| layout.card.is_active || before.hides(node));
         let earlier = before.map_or_else(|| held.clone(), |before| self.held(before, node, slot));
         let incoming = self.incoming(node, slot);
         // One disc stands for both if the report only confirms what the node holds.

@@ -17,7 +17,7 @@ impl Pen {
         let Piece { kind, rect, tint, .. } = *piece;
         let radius = match kind {
             _ if piece.cue == Cue::Fall || rect.width <= 0.0 => return,
-            PieceKind::Caption | PieceKind::Note => None,
+            PieceKind::Caption | PieceKind::Note | PieceKind::Hearsay => None,
             PieceKind::Closed | PieceKind::Promise | PieceKind::Bar | PieceKind::Executed => {
                 Some(2.0 * self.unit)
             }

@@ -1,8 +1,6 @@
 //! Small helpers for markup: catalogue text, boolean attributes and plain buttons.
 
 use crate::protocol::MessageKind;
-use crate::protocol::NodeId;
-use crate::scene::Knowledge;
 use crate::scene::stage::emphasis::is_reply;
 use crate::text::{current_language, say};
 use crate::ui::store::slot_attribute;
@@ -34,11 +32,6 @@ pub fn flag(value: bool) -> &'static str {
     if value { "true" } else { "false" }
 }
 
-/// Returns the `data-unknown` attribute, which greys out an element, if a node is inspected and lacks this knowledge.
-pub fn unknown(known: Option<&Knowledge>, lacks: impl FnOnce(&Knowledge) -> bool) -> Option<&'static str> {
-    known.is_some_and(lacks).then_some("true")
-}
-
 /// Renders a button with a text label.
 pub fn button(class: &'static str, label: impl Into<Html>, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" {class} {onclick}>{ label.into() }</button> }
@@ -49,13 +42,6 @@ pub fn icon_button(label: AttrValue, icon: Html, disabled: bool, onclick: Callba
     html! {
         <button type="button" class="icon" aria-label={label.clone()} title={label} {disabled} {onclick}>{ icon }</button>
     }
-}
-
-/// Describes the last message that the inspected node received from `node`. Returns `None` unless another node is
-/// inspected.
-pub fn last_message_from(known: Option<&Knowledge>, node: NodeId) -> Option<String> {
-    let known = known.filter(|known| known.knower != node)?;
-    Some(known.heard(node).map_or_else(|| say("card-unheard", &[]), str::to_owned))
 }
 
 /// Returns the output of a component with no content. Yew 0.23 can panic on a component that renders no node

@@ -9,7 +9,7 @@ pub mod runs;
 pub mod specification;
 
 use super::common::icons::icon;
-use super::common::words::{flag, localized, localized_attr, nothing, unknown};
+use super::common::words::{flag, localized, localized_attr, nothing};
 use super::diagram::bar::DiagramBar;
 use super::diagram::{DiagramView, Reach, Sight};
 use crate::app::{
@@ -19,7 +19,7 @@ use crate::app::{
 use crate::protocol::{NodeId, Role, Setup};
 use crate::scene::diagram::Form;
 use crate::scene::what_if::Past;
-use crate::scene::{self, JournalRow, Knowledge, Marks};
+use crate::scene::{self, JournalRow, Marks};
 use crate::sim::History;
 use crate::text::Label as _;
 use crate::text::{Arg, say};
@@ -77,7 +77,7 @@ fn page(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppStat
         TimeTab::Log => {
             let stretch = TimeView::log_stretch(history.position()).until(until);
             let rows = scene::journal(history, session.terms, stretch);
-            log_list(dispatch, &rows, history, marks, session.knowledge().as_ref())
+            log_list(dispatch, &rows, history, marks)
         }
         TimeTab::Runs => html! {
             <div class="runs-page" tabindex="0" role="group" aria-label={localized_attr("time-runs")}>
@@ -103,7 +103,6 @@ fn diagram(dispatch: &Dispatch, session: &Session, time: &TimeView, state: &AppS
     let sight = Sight {
         past: Past::of(session.history.clone(), session.terms),
         lanes: session.lanes.clone(),
-        knowledge: session.knowledge(),
         is_secret: state.keeps_secret(),
         form,
         zoom: time.zoom_factor(),
@@ -266,13 +265,7 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
 }
 
 /// Renders the log. Clicking a step goes to its moment.
-fn log_list(
-    dispatch: &Dispatch,
-    rows: &[JournalRow],
-    history: &History,
-    marks: Marks,
-    known: Option<&Knowledge>,
-) -> Html {
+fn log_list(dispatch: &Dispatch, rows: &[JournalRow], history: &History, marks: Marks) -> Html {
     let now = history.position();
     html! {
         <ol class="log" tabindex="0" aria-label={localized_attr("time-log")}>
@@ -281,7 +274,7 @@ fn log_list(
             }
             for row in rows {
                 <li key={row.moment.0} data-target={row.target.map(target_attribute)} data-future={flag(row.at > now)}
-                    data-lit={flag(row.is_lit(marks))} data-unknown={unknown(known, |known| row.at <= now && !known.knows_step(row.at))}>
+                    data-lit={flag(row.is_lit(marks))}>
                     <button type="button" aria-current={(row.at == now).then_some("step")} onclick={send(dispatch, Playback::TravelTo(row.at))}>
                         <span class="log-at">{ row.at }</span>
                         <span class="swatch" data-kind={row.mark.key()} data-owner={scene::arrival_owner(history, row.moment).map(slot_attribute)} aria-hidden="true"></span>

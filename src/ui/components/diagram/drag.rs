@@ -63,7 +63,6 @@ pub fn use_drag(props: &DiagramProps, diagram: &Rc<Diagram>, size: Size) -> Drag
                 first: past.timed_start(),
                 why: None,
                 past,
-                knowledge: None,
                 leftovers: Vec::new(),
                 settled: usize::MAX,
                 ..props.sight.clone()

@@ -14,7 +14,7 @@ use crate::scene::causes::Why;
 use crate::scene::diagram::key::Mark;
 use crate::scene::diagram::{Diagram, Form, Plan, Story, Window};
 use crate::scene::what_if::{Change, Past};
-use crate::scene::{Knowledge, Lanes, Marks, Rect, Size};
+use crate::scene::{Lanes, Marks, Rect, Size};
 use crate::sim::MsgId;
 use crate::text::{current_language, say};
 use crate::ui::hooks::size::use_size_callback;
@@ -45,7 +45,6 @@ impl Reach {
 pub struct Sight {
     pub past: Past,
     pub lanes: Lanes,
-    pub knowledge: Option<Knowledge>,
     pub is_secret: bool,
     pub form: Form,
     pub zoom: f32,
@@ -64,7 +63,6 @@ impl Sight {
         Sight {
             past,
             lanes: Lanes::default(),
-            knowledge: None,
             is_secret: false,
             form: Form::Full,
             zoom: 1.0,
@@ -85,7 +83,6 @@ impl Sight {
             changes: &changes,
             leftovers: &self.leftovers,
             why: self.why,
-            knowledge: self.knowledge.as_ref(),
             is_secret: self.is_secret,
             ..Story::new(self.past.shown(), self.past.terms, &self.lanes).with_plan(self.plan.as_deref())
         };

@@ -125,7 +125,7 @@ fn item_html(
 ) -> Html {
     match item {
         Item::Prose(block) => prose::block(block, met),
-        Item::Figure(figure) => figure_html(page, *figure),
+        Item::Figure(figure) => figure_html(page, *figure).unwrap_or_default(),
         Item::Ask(question) => quiz::of_lesson(dispatch, page, (index, question), order, met),
         _ => {
             let view = current.filter(|view| view.item == index);
@@ -134,8 +134,8 @@ fn item_html(
     }
 }
 
-fn figure_html(page: &LessonPage, figure: Figure) -> Html {
-    drawing::illustration(&illustration(page, figure))
+fn figure_html(page: &LessonPage, figure: Figure) -> Option<Html> {
+    illustration(page, figure).as_ref().map(drawing::illustration)
 }
 
 /// Renders the list of parts.
@@ -181,7 +181,7 @@ pub fn figure(state: &AppState) -> Option<Html> {
 /// Renders the `figure` block that the lesson has just shown.
 pub fn new_figure(page: &LessonPage) -> Option<Html> {
     page.visible().iter().enumerate().find_map(|(index, item)| match item {
-        Item::Figure(figure) if page.is_news(index) => Some(figure_html(page, *figure)),
+        Item::Figure(figure) if page.is_news(index) => figure_html(page, *figure),
         _ => None,
     })
 }

@@ -3,7 +3,7 @@
 use super::author::author_bar;
 use super::quiz;
 use super::task::{self, Standing};
-use crate::app::{AppState, Navigation, is_enabled};
+use crate::app::{AppState, Navigation, Playback, is_enabled};
 use crate::lesson::Item;
 use crate::scene;
 use crate::share::OWN;
@@ -28,7 +28,8 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
     if state.session().is_none() {
         return nothing();
     }
-    let lesson = state.page.shown_lesson();
+    let has_card = state.current_question().is_some() || state.task().is_some();
+    let lesson = state.page.shown_lesson().filter(|_| has_card || !state.is_blind());
     let met = Met::default();
     let story: Html = super::text_of(state).map(|block| prose::block(block, &met)).collect();
     let has_story = super::text_of(state).next().is_some();
@@ -53,6 +54,9 @@ pub fn Narration(StateProps { state }: &StateProps) -> Html {
         <div class="last-step" tabindex="0">
             <p class="why">{ state.caption(caption_width(state)) }</p>
             { counters(state) }
+            if state.offers_way_back_to_view() {
+                { button("line small", localized("view-return"), send(dispatch, Playback::Undo)) }
+            }
             if is_enabled(state, "return") && !state.is_off_script() && state.attempt().is_none() {
                 { button("line small", state.return_label(), send(dispatch, Navigation::Return)) }
             }
@@ -116,8 +120,10 @@ pub fn counters(state: &AppState) -> Html {
         .lesson()
         .is_some_and(|page| page.played.lesson.beside() == Some(crate::lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
-    let costs =
-        state.view().filter(|view| is_wanted && !view.is_secret).map_or_default(|view| scene::costs(&view));
+    let costs = state
+        .view()
+        .filter(|view| is_wanted && !view.is_secret && state.observer().is_none())
+        .map_or_default(|view| scene::costs(&view));
     html! {
         // A slide keeps room for the counters.
         if !costs.is_empty() || (is_presented && is_usual && is_wanted) {

@@ -1,28 +1,20 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
 use crate::app::ViewChange;
-use crate::scene::{self, Knowledge, Marks, MessageRow, Target, View};
-use crate::sim::Event;
+use crate::scene::{self, Marks, MessageRow, Target, View};
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::Move;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch, unknown};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch};
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
-/// Renders the In flight region with its selection and highlight. Entries unknown to the inspected node are greyed out.
-pub fn in_flight_region(
-    dispatch: &Dispatch,
-    view: &View<'_>,
-    marks: Marks,
-    known: Option<&Knowledge>,
-    has_digits: bool,
-) -> Html {
+/// Renders the In flight region with its selection and highlight.
+pub fn in_flight_region(dispatch: &Dispatch, view: &View<'_>, marks: Marks, has_digits: bool) -> Html {
     let list = &scene::in_flight(view, marks);
     // While a question is open, the digit keys answer it.
     let digit = |at: usize| digit(if has_digits { at } else { usize::MAX });
     // A node cannot know what another node is about to do.
-    let is_others = |event: &Event| unknown(known, |known| event.node() != Some(known.knower));
     let steps = list.steps.len();
     let messages = list.messages.len();
     let owner = |row: &MessageRow| scene::hue(view.setup(), view.world.packet(row.id)?);
@@ -35,19 +27,19 @@ pub fn in_flight_region(
             }
             <ul class="rows">
                 for (index, offer) in list.steps.iter().enumerate() {
-                    <li class="row" data-unknown={is_others(&offer.event)} key={format!("s{index}")}>
+                    <li class="row" key={format!("s{index}")}>
                         { digit(index) }
                         <Move class="line small" event={offer.event.clone()}>{ &offer.label }</Move>
                     </li>
                 }
                 for (index, row) in list.messages.iter().enumerate() {
-                    { message_item(dispatch, (row, owner(row)), digit(steps + index), marks, known) }
+                    { message_item(dispatch, (row, owner(row)), digit(steps + index), marks) }
                 }
                 if hidden > 0 {
                     { leaf("li", "row quiet", say("in-flight-hidden", &[("count", hidden.to_string().into())])) }
                 }
                 for (index, timer) in list.timers.iter().enumerate() {
-                    <li class="row" data-unknown={is_others(&timer.event)} key={format!("t{index}")}>
+                    <li class="row" key={format!("t{index}")}>
                         { digit(steps + list.count + index) }
                         { icon("fire") }{ leaf("span", "row-label", &timer.label) }
                         <span class="go">
@@ -75,12 +67,11 @@ fn message_item(
     (row, owner): (&MessageRow, Option<usize>),
     digit: Html,
     marks: Marks,
-    known: Option<&Knowledge>,
 ) -> Html {
     let target = Target::Message(row.id);
     let is_selected = marks.selects(target);
     html! {
-        <li class="row message" data-unknown={unknown(known, |_| true)} data-target={target_attribute(target)} data-selected={flag(is_selected)}
+        <li class="row message" data-target={target_attribute(target)} data-selected={flag(is_selected)}
             data-lit={flag(marks.lights(target))} data-held={flag(row.is_held)} key={format!("m{}", row.id.0)}>
             { digit }
             <button type="button" class="row-main" aria-pressed={flag(is_selected)}

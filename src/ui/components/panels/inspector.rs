@@ -1,61 +1,53 @@
 //! The inspector, which explains the selected node, link or message, or else the last step.
 
 use super::links::{Links, link_list};
-use crate::app::{Simulation, ViewChange};
+use crate::app::Simulation;
 use crate::protocol::synod::Config;
 use crate::protocol::{Act, NodeId, Role, Value};
-use crate::scene::{self, Knowledge, MessagePanel, Target, View};
+use crate::scene::{self, MessagePanel, Target, View};
 use crate::sim::Event;
 use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
-use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, unknown};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
+use crate::ui::components::node_view::see_as_button;
 use crate::ui::pages::glossary::marked;
-use crate::ui::store::{Dispatch, OpenRunProps, send, target_attribute, use_dispatch, use_language};
+use crate::ui::store::{Dispatch, OpenRunProps, target_attribute, use_dispatch, use_language};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The Inspector region: the selected node or message, and the last step. Anything unknown to the inspected node is
-/// greyed out.
+/// The Inspector region: the selected node or message, and the last step.
 #[component]
 pub fn Inspector(OpenRunProps { run }: &OpenRunProps) -> Html {
     let dispatch = &use_dispatch();
     let session = run.session();
     let view = &run.view();
-    let knowledge = session.knowledge();
-    let known = knowledge.as_ref();
     let step = scene::step_panel(view);
     let met = Met::default();
     let node = match session.selection {
-        Some(Target::Node(node)) => node_view(dispatch, view, node, known, &met),
+        Some(Target::Node(node)) if view.world.hides(node) => {
+            see_as_button(dispatch, view, node, "line small")
+        }
+        Some(Target::Node(node)) => node_view(dispatch, view, node, &met),
         Some(Target::Message(id)) => {
             scene::message_panel(view, id).map_or_else(Html::default, |panel| message_view(&panel))
         }
         _ => Html::default(),
     };
-    let is_unknown = unknown(known, |known| !known.knows_step(session.history.position()));
     html! {
         <section class="block" aria-label={localized_attr("region-inspector")}>
             { node }
             { leaf("h3", "", localized("inspector-why")) }
-            <p class="why" data-unknown={is_unknown}>{ marked(&run.describe_step(), &met) }</p>
+            <p class="why">{ marked(&run.describe_step(), &met) }</p>
             for reason in &step.reasons {
                 { leaf("p", "source", &reason.source) }
             }
-            <Links list={link_list(view)} />
+            if view.world.observer().is_none() { <Links list={link_list(view)} /> }
         </section>
     }
 }
 
-fn node_view(
-    dispatch: &Dispatch,
-    view: &View<'_>,
-    node: NodeId,
-    known: Option<&Knowledge>,
-    met: &Met,
-) -> Html {
-    let is_inspected = known.is_some_and(|known| known.knower == node);
-    let is_stale = unknown(known, |known| known.knower != node);
+fn node_view(dispatch: &Dispatch, view: &View<'_>, node: NodeId, met: &Met) -> Html {
     let panel = scene::node_panel(view, node);
     let offers = scene::offers(view, Target::Node(node));
     let takes_requests = view.world.node(node).takes_requests() && !panel.is_down;
@@ -66,7 +58,7 @@ fn node_view(
                     { " · " }{ localized("card-down") }
                 }
             </h3>
-            <dl class="fields" data-unknown={is_stale}>
+            <dl class="fields">
                 for field in &panel.fields {
                     <div data-changed={flag(field.is_changed)}>
                         <dt>{ marked(&field.label, met) }
@@ -82,8 +74,7 @@ fn node_view(
             { leaf("p", "quiet", &panel.storage) }
             <p class="actions">
                 { crate::ui::components::common::offers::buttons(&offers, "line small") }
-                <button type="button" class="line small" aria-pressed={flag(is_inspected)} title={localized_attr("know-hint")}
-                    onclick={send(dispatch, ViewChange::ShowKnowledge((!is_inspected).then_some(node)))}>{ localized("know") }</button>
+                { see_as_button(dispatch, view, node, "line small") }
             </p>
             if takes_requests {
                 <Propose {node} label={view.setup().say(propose_label(view.setup().role(node)), &[])} />

@@ -6,25 +6,22 @@ use crate::scene::{self, Safety};
 use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
-use crate::ui::components::stage::chips::possible;
+use crate::ui::components::stage::chips::{knowers, possible};
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{OpenRun, OpenRunProps, send, use_dispatch};
 use yew::prelude::*;
 
-/// The Safety region, with the run's costs if the protocol counts them. It is greyed out while a node's knowledge is
-/// shown, because no single node can evaluate the properties.
+/// The Safety region, with the run's costs if the protocol counts them.
 #[component]
 pub fn SafetyPanel(OpenRunProps { run }: &OpenRunProps) -> Html {
-    let session = run.session();
     let view = run.view();
     let safety = &scene::safety(&view);
     let costs = &scene::costs(&view);
-    let shows_knowledge = session.knower.is_some();
     let met = Met::default();
     // The panel may be too low for the whole list.
     let (violated, others): (Vec<_>, Vec<_>) = safety.properties.iter().partition(|row| !row.holds);
     html! {
-        <section class="block" data-unknown={shows_knowledge.then_some("true")} aria-label={localized_attr("region-safety")}>
+        <section class="block" aria-label={localized_attr("region-safety")}>
             { leaf("h3", "", localized("region-safety")) }
             if *safety == Safety::default() {
                 { leaf("p", "quiet", localized("safety-secret")) }
@@ -113,6 +110,7 @@ pub fn SafetyBadge(SafetyBadgeProps { run, is_open }: &SafetyBadgeProps) -> Html
                 if !status.is_empty() {
                     { " · " }{ status }
                 }
+                if safety.standstill.is_none() { { knowers(&scene::who_knows(&run.session().history, &view)) } }
                 { possible(&safety) }
             </button>
             if is_open {

@@ -7,7 +7,9 @@ use crate::picture::number as px;
 use crate::protocol::Act;
 use crate::scene::stage::node::Countdown;
 use crate::scene::stage::tray::PlacedButton;
-use crate::scene::{Dots, Effect, Face, Line, Marks, NodeLayout, Severity, Target, ValuePill};
+use crate::scene::{
+    Card, Dots, Effect, Exposure, Face, Line, Marks, NodeLayout, Severity, Target, ValuePill,
+};
 use crate::sim::Event;
 use crate::text::say;
 use crate::ui::components::common::icons::icon;
@@ -23,12 +25,6 @@ pub struct CardProps {
     pub buttons: Buttons,
     /// Whether two quorums intersect in this node.
     pub in_intersection: bool,
-    /// Whether the stage shows this node's knowledge.
-    pub is_inspected: bool,
-    /// If the stage shows another node's knowledge, the last message that node received from this one.
-    pub last_message: Option<String>,
-    /// Whether the student plays this node.
-    pub is_own: bool,
 }
 
 #[component]
@@ -36,8 +32,7 @@ pub fn NodeCard(props: &CardProps) -> Html {
     use_language();
     let dispatch = use_dispatch();
     let restrictions = use_restrictions();
-    let CardProps { placed, marks, in_intersection, is_inspected, .. } = props;
-    let last_message = props.last_message.as_ref();
+    let CardProps { placed, marks, in_intersection, .. } = props;
     let card = &placed.card;
     let rect = placed.rect;
     let target = Target::Node(placed.card.node);
@@ -46,23 +41,20 @@ pub fn NodeCard(props: &CardProps) -> Html {
     let style =
         format!("translate:{x}px {y}px;width:{width}px;height:{height}px;--head:{head}px;--tail:{tail}px");
     let role = card.role.key();
-    // The inspected node cannot observe another node's state.
-    let is_observable = last_message.is_none();
-    let is_down = card.is_down && is_observable;
-    let chose = card.chose.filter(|_| is_observable);
-    let effect = placed.effect.filter(|_| is_observable);
+    let Card { is_down, chose, .. } = *card;
+    let effect = placed.effect;
     let chose_now = if let Some(Effect::Quorum(value)) = effect { Some(value) } else { None };
     let state = if is_down { "down" } else { "up" };
-    let buttons = placed.buttons.iter().filter(|_| is_observable && props.buttons != Buttons::None);
+    let buttons = placed.buttons.iter().filter(|_| props.buttons != Buttons::None);
     let mark = chose.and_then(|_| placed.quorum_mark(*in_intersection));
     html! {
         <li>
-            <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-unknown={last_message.map(|_| "true")} data-knows={is_inspected.then_some("true")} data-role={role} data-state={state}
-                data-face={<&str>::from(placed.face)} data-banner={(placed.has_banner() && is_observable).then_some("true")}
-                data-target={target_attribute(target)} data-owner={card.owner.filter(|_| is_observable).map(slot_attribute)}
-                data-lit={flag(marks.lights(target))} data-active={flag(card.is_active && is_observable)} data-chose={chose_now.or(chose).map(slot_attribute)}
-                data-leader={(placed.is_leader && is_observable).then_some("true")} data-own={props.is_own.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
-                <span class="visually-hidden">{ last_message.map_or_else(|| card.description.clone(), |last_message| [&card.name, ": ", last_message].concat()) }</span>
+            <button type="button" class={classes!("card", effect.map(|_| "affected"))} {style} data-exposure={<&str>::from(placed.exposure)} data-role={role} data-state={state}
+                data-face={<&str>::from(placed.face)} data-banner={placed.has_banner().then_some("true")}
+                data-target={target_attribute(target)} data-owner={card.owner.map(slot_attribute)}
+                data-lit={flag(marks.lights(target))} data-active={flag(card.is_active)} data-chose={chose_now.or(chose).map(slot_attribute)}
+                data-leader={placed.is_leader.then_some("true")} data-effect={effect.map(Effect::key)} aria-pressed={flag(marks.selects(target))}>
+                <span class="visually-hidden">{ &card.description }</span>
                 <span class="card-head" aria-hidden="true" data-covered={(placed.is_heading_covered && props.buttons == Buttons::Natural).then_some("true")}>
                     <span class="card-name">{ &card.name }</span>
                     if !card.headline.is_empty() {
@@ -73,25 +65,22 @@ pub fn NodeCard(props: &CardProps) -> Html {
                             { icon("check") }{ mark }
                         </span>
                     }
-                    if let Some(last_message) = last_message {
-                        <span class="card-heard" title={last_message.clone()}>{ last_message }</span>
-                    }
                     if is_down && placed.face == Face::Lines {
                         <span class="card-down">{ localized("card-down") }</span>
                     }
                 </span>
                 { for card.lines.iter().map(line_html) }
-                { for placed.countdown.filter(|_| is_observable).map(stopwatch) }
+                { for placed.countdown.map(stopwatch) }
             </button>
-            if !placed.pieces.is_empty() { { pieces(placed.pieces.iter(), !is_observable) } }
-            if props.is_own {
+            if !placed.pieces.is_empty() { { pieces(placed.pieces.iter()) } }
+            if placed.exposure == Exposure::Own {
                 // The ballots' headings lie above a row.
                 <span class="own-tag" style={format!("left:{x}px;top:{}px", px(rect.y + if placed.face.is_row() { rect.height + 12.0 } else { 0.0 }))}>{ localized("practice-you") }</span>
             }
             if effect == Some(Effect::Timeout) {
                 <span class="alarm" style={format!("left:{x}px;top:{y}px")}>{ icon("fire") }</span>
             }
-            if let Some((tag, refusal)) = placed.tag.as_ref().zip(placed.refusal.as_ref()).filter(|_| is_observable) {
+            if let Some((tag, refusal)) = placed.tag.as_ref().zip(placed.refusal.as_ref()) {
                 <span class="refusal" style={rect_style(tag.rect)} role="img" data-refused={flag(refusal.severity == Severity::Refused)}
                     aria-label={say("refusal-label", &[("reason", refusal.text.as_str().into())])}>{ &tag.text }</span>
             }

@@ -2,31 +2,31 @@
 
 use super::card::value_pill;
 use crate::app::LayoutChange;
+use crate::scene::Safety;
 use crate::scene::causes::Why;
-use crate::scene::{Knowledge, Safety};
-use crate::ui::components::common::words::{localized, unknown};
+use crate::ui::components::common::words::localized;
 use crate::ui::store::{Dispatch, send, slot_attribute};
 use yew::prelude::*;
 
 /// A press on the chosen value asks why it is chosen.
-pub fn choice_chip(
-    dispatch: &Dispatch,
-    safety: &Safety,
-    why: Option<Why>,
-    knowledge: Option<&Knowledge>,
-) -> Html {
+pub fn choice_chip(dispatch: &Dispatch, safety: &Safety, knowers_words: &str, why: Option<Why>) -> Html {
     let why = if safety.choice_holds { why } else { Some(Why::Violation) };
     let onclick = why.map(|why| send(dispatch, LayoutChange::Explain(Some(why))));
     let chosen = safety.chosen.last().map(|choice| slot_attribute(choice.slot));
     let state = if safety.choice_holds { "sound" } else { "broken" };
     html! {
         if !safety.chosen_words.is_empty() {
-            <span class="chip" data-why={why.map(|_| "true")} {onclick} data-unknown={unknown(knowledge, |known| !known.knows_chosen)} data-value={chosen.clone()}
+            <span class="chip" data-why={why.map(|_| "true")} {onclick} data-value={chosen.clone()}
                 data-state={if chosen.is_some() { state } else { "open" }}>
-                <i aria-hidden="true"></i>{ &safety.chosen_words }{ possible(safety) }
+                <i aria-hidden="true"></i>{ &safety.chosen_words }{ knowers(knowers_words) }{ possible(safety) }
             </span>
         }
     }
+}
+
+/// Continues the status with who knows of the choice.
+pub fn knowers(words: &str) -> Option<Html> {
+    (!words.is_empty()).then(|| html! { <span class="knowers">{ " · " }{ words }</span> })
 }
 
 /// Lists the values that can still be chosen, and strikes out the others.
@@ -64,22 +64,20 @@ pub fn possible(safety: &Safety) -> Option<Html> {
     })
 }
 
-pub fn status_chips(dispatch: &Dispatch, safety: &Safety, knowledge: Option<&Knowledge>) -> Html {
-    // Leadership and connectivity are visible only to an outside observer.
-    let is_unobservable = unknown(knowledge, |_| true);
+pub fn status_chips(dispatch: &Dispatch, safety: &Safety) -> Html {
     html! {
         <>
             if let Some(row) = safety.properties.iter().find(|row| !row.holds) {
-                <span class="chip violated" data-unknown={is_unobservable} data-state="broken" title={row.reason.clone()}
+                <span class="chip violated" data-state="broken" title={row.reason.clone()}
                     data-why="true" onclick={send(dispatch, LayoutChange::Explain(Some(Why::Violation)))}>
                     { localized("property-broken") }{ " " }{ &row.label }
                 </span>
             }
             if let Some(leaders) = &safety.leaders_words {
-                <span class="chip" data-unknown={is_unobservable} data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
+                <span class="chip" data-state={safety.several_lead.then_some("warning")}>{ leaders }</span>
             }
             if let Some(standstill) = &safety.standstill {
-                <span class="chip standing" data-unknown={is_unobservable} data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
+                <span class="chip standing" data-state="warning" title={standstill.words.clone()}>{ &standstill.short }</span>
             }
             if !safety.quorum_words.is_empty() {
                 <span class="chip" data-state={safety.may_miss.then_some("warning")}>{ &safety.quorum_words }</span>

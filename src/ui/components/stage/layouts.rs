@@ -21,7 +21,7 @@ struct Frame {
 impl Frame {
     /// Returns the number of steps from this frame to a history's cursor, if they lead there.
     fn steps_to(&self, history: &History) -> Option<usize> {
-        let own = &self.state.session()?.history;
+        let own = self.state.shown_history()?;
         let is_same_run = Rc::ptr_eq(own.world().setup(), history.world().setup());
         let is_on_line = history.line().get(own.position()) == Some(&own.cursor());
         history.position().checked_sub(own.position()).filter(|_| is_same_run && is_on_line)
@@ -38,7 +38,8 @@ impl Layouts {
         if let Some(frame) = self.0.iter().find(|frame| frame.state == *state && frame.flow == flow) {
             return Some(Rc::clone(&frame.layout));
         }
-        let history = &state.session()?.history;
+        self.0.retain(|frame| frame.state.observer() == state.observer());
+        let history = state.shown_history()?;
         let same = self.0.iter().position(|frame| frame.steps_to(history) == Some(0) && frame.flow == flow);
         let earlier = if let Some(index) = same {
             // A hover or a selection must not move anything.
@@ -60,7 +61,7 @@ impl Layouts {
 pub fn has_actions(state: &AppState) -> bool {
     let is_slide =
         state.page.shown_lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
-    !(state.presentation.is_seen() && is_slide)
+    !(state.presentation.is_seen() && is_slide) || state.is_blind()
 }
 
 fn layout(

@@ -6,6 +6,7 @@ use crate::scene::{self, StageLayout, Target, Verb};
 use crate::text::say;
 use crate::ui::components::common::offers::{buttons_for, menu};
 use crate::ui::components::common::words::{button, localized, nothing};
+use crate::ui::components::node_view::see_as_button;
 use crate::ui::hooks::reveal::send_and_focus;
 use crate::ui::platform::beside::{outer_size, put_at};
 use crate::ui::platform::dom;
@@ -31,7 +32,7 @@ pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state, can_ask_
     let is_singled_out = *singled_out == Some(target);
     let view = run.view();
     let offers = scene::offers(&view, target);
-    let subject = stage.rect_of(target).filter(|_| !offers.is_empty());
+    let subject = stage.rect_of(target).filter(|_| !offers.is_empty() || target.node().is_some());
     // The menu stays put while playback moves messages around it.
     use_effect_with((target, subject, is_singled_out, offers.len()), {
         let stage = Rc::clone(stage);
@@ -59,7 +60,7 @@ pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state, can_ask_
             let text = say("menu-only", &[("from", name(packet.from)), ("to", name(packet.to))]);
             Some(button("", text, Callback::from(move |_| singled_out.set(Some(target)))))
         }
-        (Target::Node(node), _) if offers_state => {
+        (Target::Node(node), _) if offers_state && !view.world.hides(node) => {
             let inspect = send_and_focus(&dispatch, ViewChange::Inspect(node), ":is(.inspector, .enlarged)");
             Some(button("", localized("menu-state"), inspect))
         }
@@ -71,10 +72,11 @@ pub fn StageMenu(&MenuProps { ref run, ref stage, target, offers_state, can_ask_
     };
     let ask =
         |(label, why): (String, Why)| button("", label, send(&dispatch, LayoutChange::Explain(Some(why))));
+    let see_as = target.node().map(|node| see_as_button(&dispatch, &view, node, ""));
     menu(
         target,
         messages,
-        html! { <>{ buttons_for(messages, &offers, "") }{ for questions.into_iter().map(ask) }{ detail }</> },
+        html! { <>{ buttons_for(messages, &offers, "") }{ for questions.into_iter().map(ask) }{ see_as }{ detail }</> },
     )
 }
 

@@ -31,20 +31,16 @@ use yew::prelude::*;
 #[component]
 pub fn Network(StateProps { state }: &StateProps) -> Html {
     let dispatch = use_dispatch();
-    let (Some(session), Some(view)) = (state.session(), state.view()) else { return nothing() };
+    let Some(view) = state.view() else { return nothing() };
     if !state.progress.reads_tables {
         return html! { <StageView state={state.clone()} /> };
     }
     let table = scene::table(&view);
     let rules = scene::unsafe_rules(view.setup());
-    table_region(
-        &dispatch,
-        &table,
-        &scene::safety(&view),
-        &rules,
-        state.marks(),
-        session.knowledge().as_ref(),
-    )
+    let safety = scene::safety(&view);
+    let mut status = vec![safety.chosen_words, state.knowledge_words(), safety.quorum_words];
+    status.retain(|words| !words.is_empty());
+    table_region(&dispatch, &table, &status.join(" · "), &rules, state.marks())
 }
 
 /// The stage's frame. Only this component is rendered again when the phase of the motion changes.
@@ -64,7 +60,7 @@ fn StageView(StateProps { state: told }: &StateProps) -> Html {
     let movement = use_flow_movement(flow).or(phase.map(Movement::Step));
     let buttons = match () {
         () if !has_actions || is_waypoint => Buttons::None,
-        () if actual.is_driven_by_hand() => Buttons::Natural,
+        () if actual.is_driven_by_hand() || actual.is_blind() => Buttons::Natural,
         () => Buttons::OnDemand,
     };
     // A node's menu stays open during playback, so that the node can be crashed at any time.
@@ -80,10 +76,10 @@ fn StageView(StateProps { state: told }: &StateProps) -> Html {
             <Canvas state={state.clone()} {travel} {flow} {movement} {buttons} {menu} />
             if told.is_duelling() { { duel_answers(&dispatch) } }
             <div class="stage-bar">
-                if let Some(bar) = has_actions.then(|| RoundBarProps::of(&actual, state)).flatten() {
+                if let Some(bar) = (has_actions && actual.observer().is_none()).then(|| RoundBarProps::of(&actual, state)).flatten() {
                     <RoundBar ..bar />
                 }
-                if let Some(clock) = ClockProps::of(&actual, flow) { <Clock ..clock /> }
+                if let Some(clock) = ClockProps::of(&actual, flow).filter(|_| actual.observer().is_none()) { <Clock ..clock /> }
             </div>
             // A slide has them in its heading.
             if !state.presentation.is_seen() { { phases(state) } }
@@ -103,9 +99,8 @@ fn duel_answers(dispatch: &Dispatch) -> Html {
 fn chips(dispatch: &Dispatch, state: &AppState) -> Option<Html> {
     let view = state.view()?;
     let safety = &scene::safety(&view);
-    let knowledge = state.session()?.knowledge();
-    let choice = choice_chip(dispatch, safety, Why::about_choice(view.world), knowledge.as_ref());
-    Some(html! { <p class="chips">{ choice }{ status_chips(dispatch, safety, knowledge.as_ref()) }</p> })
+    let choice = choice_chip(dispatch, safety, &state.knowledge_words(), Why::about_choice(view.world));
+    Some(html! { <p class="chips">{ choice }{ status_chips(dispatch, safety) }</p> })
 }
 
 /// Alternates with every frame of a timed run, which restarts the tokens' animations.
@@ -144,7 +139,7 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     let canvas = use_size(|size| ViewChange::Resize(size).into());
     let layouts = use_mut_ref(Layouts::default);
     let drag = use_mut_ref(Vec::new);
-    let (Some(session), Some(view)) = (state.session(), &state.view()) else { return nothing() };
+    let Some(view) = &state.view() else { return nothing() };
     let Some(mut stage) = layouts.borrow_mut().of(state, state.stage_size, flow) else { return nothing() };
     if let Some(travel) = travel
         && let Some(next) = layouts.borrow_mut().of(&travel.next, state.stage_size, None)
@@ -153,7 +148,6 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     }
     let stage = &stage;
     let safety = &scene::safety(view);
-    let knowledge = session.knowledge();
     let marks = state.marks();
     let is_presented = state.presentation.is_seen();
     let inspected = state.inspected_node().filter(|_| is_presented);
@@ -161,14 +155,14 @@ fn Canvas(&CanvasProps { ref state, ref travel, flow, movement, buttons, menu }:
     html! {
         <div class="canvas" style={format!("--u:{}", decimal(stage.unit, 3))} ref={canvas} data-narrow={flag(stage.is_narrow)}
             data-flat={flag(stage.is_flat)} onclick={select(&dispatch, menu)}
-            onpointerdown={gestures::on_press(&dispatch, stage, view.setup().nodes().collect(), &drag)}>
-            { contents(&Scene { stage, safety, marks, knowledge: knowledge.as_ref(), buttons, movement, own: None }) }
+            onpointerdown={state.observer().is_none().then(|| gestures::on_press(&dispatch, stage, view.setup().nodes().collect(), &drag))}>
+            { contents(&Scene { stage, safety, marks, buttons, movement }) }
             <svg class="wires stroke" aria-hidden="true"><polyline class="divider" /></svg>
             if let Some(note) = &stage.overflow {
                 <p class="hidden-messages" style={rect_style(note.rect)}>{ &note.text }</p>
             }
             if let Some((target, run)) = menu.zip(OpenRun::of(state)) {
-                <StageMenu {run} stage={Rc::clone(stage)} {target} can_ask_why={state.can_ask_why()} offers_state={is_presented || !state.layout().preferences.details} />
+                <StageMenu {run} stage={Rc::clone(stage)} {target} can_ask_why={state.can_ask_why()} offers_state={is_presented || !state.layout().preferences.details || state.observer().is_some()} />
             }
             { enlarged.map(|node| enlarged_state(&dispatch, view, node, stage.size)) }
         </div>

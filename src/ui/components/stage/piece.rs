@@ -7,8 +7,8 @@ use crate::ui::store::slot_attribute;
 use yew::prelude::*;
 
 /// Renders pieces in the stage's coordinates. A card's description says the same in words.
-pub fn pieces<'a>(pieces: impl Iterator<Item = &'a Piece>, is_unknown: bool) -> Html {
-    html! { <span class="pieces" aria-hidden="true" data-unknown={is_unknown.then_some("true")}>{ for pieces.map(piece) }</span> }
+pub fn pieces<'a>(pieces: impl Iterator<Item = &'a Piece>) -> Html {
+    html! { <span class="pieces" aria-hidden="true">{ for pieces.map(piece) }</span> }
 }
 
 fn piece(piece: &Piece) -> Html {

@@ -3,12 +3,10 @@
 use super::token::Movement;
 use super::{Scene, contents};
 use crate::picture::decimal;
-use crate::protocol::NodeId;
-use crate::scene::{self, GridWindow, Medium, PhaseKind, Size, StageLayout, StepGroup, Transition, View};
+use crate::scene::{self, Medium, PhaseKind, Size, StageLayout, StepGroup, Transition, View};
 use crate::sim::History;
 use crate::text::Terms;
 use crate::ui::components::common::words::{button, flag, localized};
-use crate::ui::components::companion::grid::static_grid;
 use crate::ui::hooks::motion::{phase_style, use_phases};
 use crate::ui::platform::document;
 use crate::ui::platform::geometry::SizeWatch;
@@ -28,15 +26,12 @@ pub struct ReplayProps {
     pub from: usize,
     /// The pause after each wave of steps, in milliseconds.
     pub rest_ms: u32,
-    /// Whether to add the ballot table, a description of the last step and a pause button.
+    /// Whether to add a description of the last step and a pause button.
     #[prop_or_default]
     pub has_details: bool,
     /// Whether to hide the chosen value.
     #[prop_or_default]
     pub is_secret: bool,
-    /// The node that the student plays. The steps up to `from` are then only the setting, and are not highlighted.
-    #[prop_or_default]
-    pub own: Option<NodeId>,
     /// Receives the position whose state is shown.
     #[prop_or_default]
     pub on_shown: Callback<usize>,
@@ -79,7 +74,8 @@ pub fn Replay(props: &ReplayProps) -> Html {
     use_effect_with(phases.current.as_ref().map_or(end, scene::MotionPhase::told), move |position| {
         on_shown.emit(*position);
     });
-    let is_setting = props.own.is_some() && history.position() == props.from;
+    // The steps before an exercise are only its setting, and are not highlighted.
+    let is_setting = (props.has_details || props.is_secret) && history.position() == props.from;
     let group =
         if is_setting { StepGroup::since(history, props.from) } else { last_wave(history, props.from) };
     let view_of = |history| View {
@@ -101,8 +97,7 @@ pub fn Replay(props: &ReplayProps) -> Html {
     let stage = &stage;
     let safety = &scene::safety(view);
     let phase = phases.current.as_ref().map(|phase| phase.kind);
-    let scene =
-        Scene { own: props.own, movement: phase.map(Movement::Step), ..Scene::passive(stage, safety) };
+    let scene = Scene { movement: phase.map(Movement::Step), ..Scene::passive(stage, safety) };
     let label = localized(if *is_paused { "replay-resume" } else { "replay-pause" });
     let pause = Callback::from(move |_| is_paused.set(!*is_paused));
     html! {
@@ -110,10 +105,9 @@ pub fn Replay(props: &ReplayProps) -> Html {
             <div class="canvas" ref={canvas} inert=true style={format!("--u:{}", decimal(stage.unit, 3))}
                 data-narrow={flag(stage.is_narrow)} data-flat={flag(stage.is_flat)}>{ contents(&scene) }</div>
             if props.has_details {
-                { for scene::grid(history, view, GridWindow::default()).map(static_grid) }
                 <p class="replay-step">
                     if end < props.history.position() { { button("line small", label, pause) } }
-                    <b role="status" data-holds={flag(safety.choice_holds)}>if !props.is_secret { { &safety.chosen_words } }</b>
+                    <b role="status" data-holds={flag(safety.choice_holds)}>{ &safety.chosen_words }</b>
                     if history.position() > props.from { <span>{ scene::caption(view, &group, scene::SENTENCES_MAX, &|_| true) }</span> }
                 </p>
             }

@@ -4,37 +4,34 @@
 
 use crate::app::ViewChange;
 use crate::protocol::saturating_u32;
-use crate::scene::{Knowledge, Marks, MessageLine, NodeGroup, NodeLine, Offer, Safety, Table, Target};
+use crate::scene::{Marks, MessageLine, NodeGroup, NodeLine, Offer, Table, Target};
 use crate::text::say;
 use crate::ui::components::common::moves::Move;
-use crate::ui::components::common::words::{
-    flag, last_message_from, leaf, localized, localized_attr, swatch, unknown,
-};
+use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch};
 use crate::ui::store::{Dispatch, send, target_attribute};
 use yew::prelude::*;
 
-/// Renders the Network region as tables. Anything unknown to the inspected node is greyed out.
+/// Renders the Network region as tables.
 pub fn table_region(
     dispatch: &Dispatch,
     table: &Table,
-    safety: &Safety,
+    status: &str,
     changed_rules: &str,
     marks: Marks,
-    known: Option<&Knowledge>,
 ) -> Html {
     html! {
         <section class="network table" aria-label={localized_attr("region-network")} key="table">
             <header>
                 { table_switch(dispatch, true) }
-                <p>{ &safety.chosen_words }{ " · " }{ &safety.quorum_words }</p>
+                <p>{ status }</p>
             </header>
             <div class="tables" tabindex="0" role="group" aria-label={localized_attr("stage-table")}>
                 if !changed_rules.is_empty() {
                     <p class="changed-rules">{ changed_rules }</p>
                 }
-                { messages(table, known) }
+                if table.has_network { { messages(table) } }
                 for group in &table.groups {
-                    { nodes(dispatch, group, marks, known) }
+                    { nodes(dispatch, group, marks) }
                 }
             </div>
         </section>
@@ -49,7 +46,7 @@ pub fn table_switch(dispatch: &Dispatch, is_table: bool) -> Html {
     }
 }
 
-fn messages(table: &Table, known: Option<&Knowledge>) -> Html {
+fn messages(table: &Table) -> Html {
     if table.messages.is_empty() {
         return leaf("p", "quiet", localized("in-flight-none"));
     }
@@ -65,7 +62,7 @@ fn messages(table: &Table, known: Option<&Knowledge>) -> Html {
             </thead>
             <tbody role="rowgroup">
                 for message in &table.messages {
-                    { message_line(message, known) }
+                    { message_line(message) }
                 }
             </tbody>
             if table.hidden > 0 {
@@ -75,9 +72,9 @@ fn messages(table: &Table, known: Option<&Knowledge>) -> Html {
     }
 }
 
-fn message_line(line: &MessageLine, known: Option<&Knowledge>) -> Html {
+fn message_line(line: &MessageLine) -> Html {
     html! {
-        <tr role="row" data-unknown={unknown(known, |_| true)}
+        <tr role="row"
             data-target={target_attribute(Target::Message(line.id))} key={line.id.0}>
             <th scope="row" role="rowheader">
                 { swatch(line.kind, None) }{ " " }{ &line.label }
@@ -95,7 +92,7 @@ fn message_line(line: &MessageLine, known: Option<&Knowledge>) -> Html {
     }
 }
 
-fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks, known: Option<&Knowledge>) -> Html {
+fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks) -> Html {
     html! {
         <table role="table" key={group.nodes.first().map_or(0, |line| line.node.0)}>
             { leaf("caption", "", &group.title) }
@@ -110,36 +107,27 @@ fn nodes(dispatch: &Dispatch, group: &NodeGroup, marks: Marks, known: Option<&Kn
             </thead>
             <tbody role="rowgroup">
                 for node in &group.nodes {
-                    { node_line(dispatch, &group.fields, node, marks, known) }
+                    { node_line(dispatch, &group.fields, node, marks) }
                 }
             </tbody>
         </table>
     }
 }
 
-fn node_line(
-    dispatch: &Dispatch,
-    fields: &[String],
-    line: &NodeLine,
-    marks: Marks,
-    known: Option<&Knowledge>,
-) -> Html {
+fn node_line(dispatch: &Dispatch, fields: &[String], line: &NodeLine, marks: Marks) -> Html {
     let target = Target::Node(line.node);
     let is_selected = marks.selects(target);
-    let last_message = last_message_from(known, line.node);
     html! {
-        <tr role="row" data-unknown={last_message.is_some().then_some("true")} data-target={target_attribute(target)} key={line.node.0}>
+        <tr role="row" data-target={target_attribute(target)} key={line.node.0}>
             <th scope="row" role="rowheader">
                 <button type="button" class="small" aria-pressed={flag(is_selected)} title={localized_attr("table-inspect")}
                     onclick={send(dispatch, if is_selected { ViewChange::Select(None) } else { ViewChange::Inspect(line.node) })}>{ &line.name }</button>
-                if let Some(last_message) = &last_message {
-                    { leaf("span", "held", last_message) }
-                } else if line.is_down {
+                if line.is_down {
                     { leaf("span", "held", localized("card-down")) }
                 }
             </th>
             for (field, (value, is_changed)) in fields.iter().zip(&line.cells) {
-                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span aria-hidden={last_message.is_some().then_some("true")}>{ value }</span></td>
+                <td role="cell" data-changed={flag(*is_changed)} data-label={field.clone()}><span>{ value }</span></td>
             }
             { actions_cell(&line.offers, &line.name) }
         </tr>

@@ -34,12 +34,10 @@ pub struct TokenProps {
     pub movement: Option<Movement>,
     pub token: Token,
     pub marks: Marks,
-    /// Whether the message is unknown to the node whose knowledge is shown.
-    pub is_unknown: bool,
 }
 
 #[component]
-pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenProps) -> Html {
+pub fn MessageToken(TokenProps { movement, token, marks }: &TokenProps) -> Html {
     let start = token.start.map_or_default(|at| format!("--x0:{}px;--y0:{}px;", px(at.x), px(at.y)));
     let duration = if let Some(Movement::Flow { ms, .. }) = movement {
         format!("--flow:{ms}ms;")
@@ -65,7 +63,7 @@ pub fn MessageToken(TokenProps { movement, token, marks, is_unknown }: &TokenPro
     };
     html! {
         <li>
-            <button type="button" class={classes!("pill", motion_classes(token), token.landing.map(|_| "landing"))} {style} data-unknown={is_unknown.then_some("true")} data-kind={token.kind.key()}
+            <button type="button" class={classes!("pill", motion_classes(token), token.landing.map(|_| "landing"))} {style} data-kind={token.kind.key()}
                 data-movement={movement.map(Movement::key)} data-state={token.state.key()} data-copy={token.is_copy.then_some("×2")} data-owner={token.owner.map(slot_attribute)}
                 data-reply={flag(token.is_reply())} data-messages={messages_attribute(&token.stands_for)} data-dot={flag(token.is_dot)}
                 data-prominence={<&str>::from(token.prominence)} data-finger={token.fits_finger.then_some("true")}

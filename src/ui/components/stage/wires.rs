@@ -3,19 +3,18 @@
 use super::piece::tint_attributes;
 use super::token::motion_classes;
 use crate::picture::number as px;
-use crate::scene::{Curve, Knowledge, Marks, Point, StageLayout, Target, TokenState};
-use crate::ui::components::common::words::{flag, localized, unknown};
+use crate::scene::{Curve, Marks, Point, StageLayout, Target, TokenState};
+use crate::ui::components::common::words::{flag, localized};
 use crate::ui::store::{slot_attribute, target_attribute};
 use yew::prelude::*;
 
 /// Renders the links and the message arrows. Links can be clicked, and keyboard users reach them through the inspector.
-/// No node can observe that a link is cut.
-pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Html {
+pub fn wires(stage: &StageLayout, marks: Marks) -> Html {
     let regions = stage.regions();
     html! {
         <svg class="wires" aria-hidden="true" data-busy={flag(stage.tokens.iter().any(|token| token.state.is_in_flight()))}>
             for wire in &stage.wires {
-                <g class="wire" data-cut={flag(wire.is_cut)} data-across={wire.crosses_partition(&regions).then_some("true")} data-unknown={unknown(known, |_| wire.is_cut)}
+                <g class="wire" data-cut={flag(wire.is_cut)} data-across={wire.crosses_partition(&regions).then_some("true")}
                     data-target={target_attribute(Target::Link(wire.link))} data-lit={flag(marks.lights(Target::Link(wire.link)))}
                     data-selected={flag(marks.selects(Target::Link(wire.link)))}>
                     { curve("grip", &wire.route) }
@@ -27,10 +26,10 @@ pub fn wires(stage: &StageLayout, marks: Marks, known: Option<&Knowledge>) -> Ht
             }
             for points in stage.dividers(&regions) {
                 <polyline class="divider-grip" points={coordinates(&points)}><title>{ localized("stage-heal") }</title></polyline>
-                <polyline class="divider" points={coordinates(&points)} data-unknown={unknown(known, |_| true)} />
+                <polyline class="divider" points={coordinates(&points)} />
             }
             for token in &stage.tokens {
-                <g class={classes!("arrow", motion_classes(token))} data-unknown={unknown(known, |_| true)} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
+                <g class={classes!("arrow", motion_classes(token))} data-kind={token.kind.key()} data-owner={token.owner.map(slot_attribute)}
                     data-state={token.state.key()} data-dot={flag(token.is_faint())}
                     data-lit={flag(marks.lights(Target::Message(token.id)))} key={token.id.0}>
                     { curve("shaft", &token.route) }

@@ -35,8 +35,8 @@ fn timeline(state: &AppState, session: &Session) -> (Timeline, Vec<Option<usize>
 
 #[derive(PartialEq, Properties)]
 pub struct TransportProps {
-    timeline: Timeline,
-    owners: Vec<Option<usize>>,
+    /// The steps and their owners. A node does not know how many steps the run has, so its view has none.
+    timeline: Option<(Timeline, Vec<Option<usize>>)>,
     setup: Rc<Setup>,
     terms: Terms,
     is_playing: bool,
@@ -52,10 +52,8 @@ pub struct TransportProps {
 impl TransportProps {
     pub fn of(state: &AppState) -> Option<Self> {
         let session = state.session()?;
-        let (timeline, owners) = timeline(state, session);
         Some(TransportProps {
-            timeline,
-            owners,
+            timeline: state.observer().is_none().then(|| timeline(state, session)),
             setup: Rc::clone(session.history.world().setup()),
             terms: session.terms,
             is_playing: session.is_playing,
@@ -78,7 +76,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="transport" role="toolbar" aria-label={localized_attr("region-transport")}>
                 { buttons(dispatch, props) }
                 <input type="checkbox" class="more" aria-label={localized_attr("transport-more")} title={localized_attr("transport-more")} />
-                { scrubber(dispatch, &props.timeline, &props.owners) }
+                if let Some((timeline, owners)) = &props.timeline { { scrubber(dispatch, timeline, owners) } } else { <div class="scrubber-gap"></div> }
                 <div class="next">
                     { icon_button(localized_attr("command-undo"), icon("undo"), !props.can_undo, send(dispatch, Playback::Undo)) }
                     { icon_button(localized_attr("command-redo"), icon("redo"), !props.can_redo, send(dispatch, Playback::Redo)) }
@@ -107,8 +105,10 @@ fn buttons(dispatch: &Dispatch, props: &TransportProps) -> Html {
                 onclick={send(dispatch, Playback::Play)}>{ icon(play_icon) }</button>
             { button("step", "step", Playback::Step.into()) }
             { button("last", "last", Jump::Last.into()) }
-            { button("decide", "decide", Playback::RunTo(Goal::Decision).into()) }
-            { run_to_menu(dispatch, &props.setup, props.terms) }
+            if props.timeline.is_some() {
+                { button("decide", "decide", Playback::RunTo(Goal::Decision).into()) }
+                { run_to_menu(dispatch, &props.setup, props.terms) }
+            }
             <span class="speed" role="group" aria-label={localized_attr("speed-label")}>
                 <button type="button" class="icon" aria-label={localized_attr("command-slower")} onclick={send(dispatch, Playback::Slower)}>{ "−" }</button>
                 <output>{ speed_label(props.speed) }</output>

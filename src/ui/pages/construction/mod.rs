@@ -16,6 +16,8 @@ use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
 use crate::ui::components::diagram::{DiagramView, Reach, Sight};
+use crate::ui::components::node_view::PossibleRuns;
+use crate::ui::components::stage::network::Network;
 use crate::ui::components::stage::pointer::pointer_overlay;
 use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::pages::glossary::marked;
@@ -45,14 +47,17 @@ pub fn BeatPage(StateProps { state }: &StateProps) -> Html {
     let report = PresenterReport::of(state).filter(|_| presentation.is_seen());
     html! {
         <>
-            <main class="construction" data-pointer={<&str>::from(presentation.pointer)}>
+            <main class="construction" data-node-view={state.observer().map(|_| "true")} data-pointer={<&str>::from(presentation.pointer)}>
                 { stage_row(&stages, current, state.player().is_some_and(|player| player.lecture.construction().is_some())) }
                 <header class="beat-head">
                     <h1>{ &view.title }</h1>
-                    { for view.status.as_ref().map(status) }
+                    { for state.view_title().map(Status::Neutral).as_ref().or(view.status.as_ref()).map(status) }
                 </header>
                 <section class="beat-picture" aria-label={localized_attr("region-time")}>
-                    if view.recap.is_empty() { { diagram(dispatch, state, &view) } } else {
+                    if state.observer().is_some() {
+                        <Network state={state.clone()} />
+                        <PossibleRuns state={state.clone()} />
+                    } else if view.recap.is_empty() { { diagram(dispatch, state, &view) } } else {
                         <div class="beat-recap" tabindex="0">{ prose::node(recap(&view.recap).into(), None) }</div>
                     }
                     if !view.choices.is_empty() { { choices(dispatch, &view.choices) } }

@@ -4,7 +4,7 @@ mod band;
 pub mod toolbar;
 
 use crate::app::{
-    AppState, Backdrop, PresentationAction, PresenterReport, Session, SlideLayout, ViewChange, WhatIfAction,
+    AppState, Backdrop, PresentationAction, PresenterReport, SlideLayout, ViewChange, WhatIfAction,
 };
 use crate::app::{Exhibit, Slide};
 use crate::picture::decimal;
@@ -17,6 +17,7 @@ use crate::ui::components::companion::exhibits;
 use crate::ui::components::companion::grid::GridView;
 use crate::ui::components::lab::pane::LabPane;
 use crate::ui::components::lesson::figure;
+use crate::ui::components::node_view::{self, PossibleRuns};
 use crate::ui::components::shell::class;
 use crate::ui::components::stage::chips::{choice_chip, status_chips};
 use crate::ui::components::stage::network::Network;
@@ -73,13 +74,19 @@ fn head(
     layout: &SlideLayout,
     backdrop: Backdrop,
 ) -> Html {
-    let title = report.trail.last().cloned().unwrap_or_default();
-    let above = report.trail.iter().rev().nth(1).cloned().unwrap_or_default();
+    let mut trail = report.trail.clone();
+    // A part's title may tell what the node does not know.
+    if state.is_blind() {
+        trail.clear();
+    }
+    let view_place = if state.is_blind() { 0 } else { trail.len().saturating_sub(1) };
+    trail.splice(view_place..view_place, state.view_title());
+    let title = trail.pop().unwrap_or_default();
+    let above = trail.pop().unwrap_or_default();
     let safety = state
         .view()
         .filter(|_| backdrop != Backdrop::Nothing && state.shows_cluster())
         .map_or_default(|view| scene::safety(&view));
-    let knowledge = state.session().and_then(Session::knowledge);
     // The stage and the diagram name the unsafe rules themselves.
     let has_diagram = backdrop == Backdrop::Picture && state.presentation.has_diagram();
     let is_proof = state.exhibit() == Some(Exhibit::Proof);
@@ -94,12 +101,18 @@ fn head(
         <header class="presentation-head">
             <div>
                 { leaf("h1", "", prose::title(&title)) }
-                <p class="chips">{ choice_chip(dispatch, &safety, state.view().and_then(|view| Why::about_choice(view.world)), knowledge.as_ref()) }</p>
-                if state.presentation.is_on && state.context().can_ask_what_if() {
+                <p class="chips">
+                    if state.observer().is_some() {
+                        { node_view::status(dispatch, state) }
+                    } else {
+                        { choice_chip(dispatch, &safety, &state.knowledge_words(), state.view().and_then(|view| Why::about_choice(view.world))) }
+                    }
+                </p>
+                if state.presentation.is_on && state.observer().is_none() && state.context().can_ask_what_if() {
                     { button("line", localized("command-what-if"), send(dispatch, WhatIfAction::Open)) }
                 }
             </div>
-            <div>{ subtitle }{ phases }<p class="chips">{ status_chips(dispatch, &safety, knowledge.as_ref()) }</p></div>
+            <div>{ subtitle }{ phases }<p class="chips">{ status_chips(dispatch, &safety) }</p></div>
         </header>
     }
 }
@@ -116,6 +129,14 @@ fn picture(
     layout: &SlideLayout,
     slide: &Slide,
 ) -> Html {
+    if state.observer().is_some() && slide.backdrop != Backdrop::Nothing {
+        return html! {
+            <div class="middle" data-node-view="true">
+                <Network state={state.clone()} />
+                <PossibleRuns state={state.clone()} />
+            </div>
+        };
+    }
     if let Some((run, step)) = OpenRun::of(state).zip(slide.proof.as_ref()) {
         return exhibits::proof_slide(dispatch, &run, step);
     }

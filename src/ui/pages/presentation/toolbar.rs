@@ -30,7 +30,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
     html! {
         <footer>
             <div class="presentation-bar" role="toolbar" aria-label={localized_attr("region-transport")}>
-                { progress(state, report) }
+                if !state.is_blind() { { progress(state, report) } }
                 <div class="presentation-tools">
                     { step("command-back", "back", Jump::Back.into()) }
                     { step("command-step", "step", Playback::Step.into()) }
@@ -41,7 +41,7 @@ pub fn bar(dispatch: &Dispatch, state: &AppState, report: &PresenterReport) -> H
                     }
                     if is_beat {
                         { button("line small", localized("beat-break"), send(dispatch, ConstructionAction::BreakIt)) }
-                    } else if state.grid_kind().is_some() {
+                    } else if state.grid_kind().is_some() && state.observer().is_none() {
                         { toggle("command-grid", "grid", state.shows_grid(), LayoutChange::ToggleGrid) }
                     }
                     if !is_beat && state.view().is_some_and(|view| scene::has_costs(&view)) {

@@ -1,7 +1,7 @@
 //! The home page, the Learn Paxos course and "Play a role".
 
 use anyhow::{Result, ensure};
-use paxoscope::lesson::{Judgement, PracticeRole, exercise};
+use paxoscope::lesson::{BlindBallot, Judgement, PracticeAnswer, PracticeRole};
 
 use crate::support::{PHONE, first_visit};
 use crate::views::overview::{LAPTOP, press, wait_for_text};
@@ -127,19 +127,22 @@ async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
 
 #[tokio::test]
 async fn unsafe_answer_plays_its_counterexample() -> Result<()> {
-    let (seed, question, answer) = (1..20)
+    let is_unsafe = |answer: &PracticeAnswer| answer.judgement == Judgement::Unsafe;
+    let (seed, turns) = (1..20)
         .find_map(|seed| {
-            let exercise = exercise(PracticeRole::Proposer, seed);
-            Some((
-                seed,
-                exercise.question,
-                exercise.answers.iter().position(|it| it.judgement == Judgement::Unsafe)? + 1,
-            ))
+            let ballot = BlindBallot::new(PracticeRole::Proposer, seed);
+            let turns: Vec<_> = (0..ballot.turn_count()).map(|index| ballot.turn(index)).collect();
+            let last = turns.iter().position(|turn| turn.answers.iter().any(is_unsafe))?;
+            Some((seed, turns[..=last].to_vec()))
         })
         .unwrap();
     first_visit(&format!("#/practice/proposer/{seed}"), async |page| {
-        wait_for_text(page, ".quiz", &question).await?;
-        press(page, &format!(".quiz button:nth-of-type({answer})")).await?;
+        for turn in &turns {
+            wait_for_text(page, ".quiz", &turn.question).await?;
+            page.wait_for(".card[data-exposure=unknown]").await?;
+            let answer = turn.answers.iter().position(is_unsafe).unwrap_or_else(|| turn.correct());
+            press(page, &format!(".quiz button:nth-of-type({})", answer + 1)).await?;
+        }
         wait_for_text(page, ".feedback", "Unsafe").await?;
         page.wait_until("!document.querySelector('.replay-step button')").await?;
         page.wait_for(".replay-step [data-holds=false]").await?;

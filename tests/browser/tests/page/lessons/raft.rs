@@ -38,7 +38,7 @@ async fn comparison_steps_both_protocols_and_takes_a_students_move() -> Result<(
 async fn logs_get_a_run_or_a_reason() -> Result<()> {
     first_visit("#/raft-logs", async |page| {
         page.click("button", "Find out").await?;
-        page.wait_for(".replay .grid").await?;
+        page.wait_for(".replay .piece").await?;
         page.fill("S₂", "11222").await?;
         page.fill("S₃", "113").await?;
         page.click("button", "Find out").await?;

@@ -347,44 +347,6 @@ async fn earlier_runs_are_also_restored_after_closing_the_tab() -> Result<()> {
 }
 
 #[tokio::test]
-async fn knowledge_view_greys_out_events_outside_the_causal_past() -> Result<()> {
-    visit("#/sandbox", async |page| {
-        page.keys(&["1", "ArrowRight", "ArrowRight"]).await?;
-        page.evaluate("document.querySelector('.card[data-target=n2]').click()").await?;
-        page.click_in("Inspector", "button", "What does it know?").await?;
-        page.settle().await?;
-        let grey = "[...document.querySelectorAll('.card[data-unknown=true] .card-name')].map(name => name.textContent)";
-        assert_eq!(page.list(grey).await?, ["A", "B", "A₂", "A₃", "L"], "the state of other nodes is unknown");
-        let last_known = "[...document.querySelectorAll('.card-heard')].map(words => words.textContent)";
-        assert_eq!(page.list(last_known).await?, ["prepare (1,A)", "unknown", "unknown", "unknown", "unknown"]);
-        ensure!(page.holds("!document.querySelector('.pill:not([data-unknown=true])')").await?);
-        ensure!(page.holds("document.querySelectorAll('.diagram [data-unknown=true]').length > 0").await?);
-        for part in [".arrow", ".row.message"] {
-            let is_grey = format!("!document.querySelector('{part}:not([data-unknown=true])')");
-            ensure!(page.holds(&is_grey).await?, "{part}: the node cannot know whether a message is still in flight");
-        }
-        for part in [".block", ".why", ".row:not(.message)"] {
-            ensure!(page.holds(&format!("document.querySelector('{part}[data-unknown=true]')")).await?, "{part}");
-        }
-        for part in [".next-step b", ".track"] {
-            let is_grey = format!("getComputedStyle(document.querySelector('{part}')).filter === 'grayscale(1)'");
-            ensure!(page.holds(&is_grey).await?, "{part}: the next step and other nodes' steps should be grey");
-        }
-        page.check_accessibility("what A₁ knows").await?;
-        page.click_in("Space–time", "button", "Log").await?;
-        let steps = "[...document.querySelectorAll('.log [data-unknown=true] .log-at')].map(at => at.textContent)";
-        assert_eq!(page.list(steps).await?, ["3"], "A₂'s step is unknown");
-        page.check_accessibility("the log as A₁ knows it").await?;
-        page.click_in("Space–time", "button", "Diagram").await?;
-        page.click_in("Inspector", "button", "What does it know?").await?;
-        page.settle().await?;
-        assert_eq!(page.list(grey).await?, Vec::<String>::new());
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
 async fn ballot_table_is_saved_as_svg_tikz_and_png() -> Result<()> {
     visit("#/lesson/duel/20", async |page| {
         page.client.execute(CAPTURE_DOWNLOADS, Vec::new()).await?;

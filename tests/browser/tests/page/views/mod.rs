@@ -3,6 +3,7 @@
 pub mod class;
 mod motion;
 mod gestures;
+mod node_view;
 mod lectures;
 mod lecture_pictures;
 pub mod overview;

@@ -1,0 +1,80 @@
+# A node's view.
+command-see-as = Den Lauf aus Sicht des gewählten Knotens zeigen
+key-only-as-observer = In der Sicht eines Knotens handelst du nur als dieser Knoten. Esc zeigt den ganzen Lauf.
+view-enter = Aus Sicht von { $node }
+view-leave = Alles zeigen
+view-return = Zurück zur Sicht des Knotens
+view-title = Aus Sicht von { $node }
+view-next = das nächste Ereignis bei { $node }
+view-continue = weiter
+view-silence = Bei { $node } geschieht nichts mehr.
+view-empty = Bei { $node } ist noch nichts geschehen.
+view-crashed = { $node } ist abgestürzt. Es bleibt nur, was auf der Platte steht.
+view-unknown = unbekannt
+view-heard = Gehört
+view-last-heard = zuletzt gehört: { $message }
+view-events = Seine letzten Ereignisse
+view-unknown-node = In diesem Cluster gibt es keinen Knoten „{ $name }“.
+view-knows = { $node } weiß, dass { $value } gewählt ist
+view-believes = { $node } hält { $value } für gewählt
+view-knows-nothing = { $node } weiß von keinem gewählten Wert
+knows = { $count ->
+    [0] noch weiß es niemand
+    [one] { $nodes } weiß es
+   *[other] { $nodes } wissen es
+  }
+knows-many = { $count } Knoten wissen es
+
+# What could be true.
+possible-region = Was wahr sein könnte
+possible-secret = Was wahr sein könnte, erscheint nach der Antwort.
+possible-playing = Halte an, um zu sehen, was wahr sein könnte.
+possible-searching = Suche nach Läufen, die genauso aussehen …
+possible-ask-below = Was ist unterhalb von Ballot { $ballot } geschehen?
+possible-ask-slot = Was ist in Slot { $slot } unterhalb von Ballot { $ballot } geschehen?
+possible-ask-vote = Ist { $value } gewählt?
+possible-ask-tie = Welche Anfrage hat Slot { $slot } gewonnen?
+possible-ask-any = Ist ein Wert gewählt?
+possible-ask-outcome = Was hat { $coordinator } entschieden?
+possible-lead-only = Zum Beispiel:
+possible-lead-first = Es könnte so sein,
+possible-lead-next = oder so,
+possible-lead-last = oder so.
+possible-row = hat { $promised } versprochen, letzte Stimme { $vote }.
+possible-chosen = { $value } ist gewählt
+possible-open = { $value } kann noch gewählt werden
+possible-failed = { $value } kann in Ballot { $ballot } nicht gewinnen
+possible-all-failed = Kein kleineres Ballot kann gewinnen
+possible-nothing = Nichts ist gewählt
+possible-committed = { $coordinator } hat Commit entschieden
+possible-undecided = { $coordinator } hat nicht entschieden
+possible-aborted = { $coordinator } hat Abort entschieden
+possible-new-command = ein neuer Befehl
+possible-safe = { $value } ist sicher
+possible-unsafe = { $value } ist unsicher
+possible-counted = Stimmen und Promises zusammen zeigen { $node } ein Quorum in einem Ballot. Also weiß es, dass { $value } gewählt ist, auch wenn seine Regeln sie nicht so zählen.
+possible-told = { $node } hat das Ergebnis erfahren und weiß daher, dass { $value } gewählt ist.
+possible-no-run = Innerhalb ihrer Grenzen fand die Suche keinen Lauf, der für { $node } genauso aussieht und die Frage beantwortet.
+possible-no-other = Ein Lauf mit einer anderen Antwort wurde nicht gefunden.
+possible-alike = { $node } kann diese Läufe nicht unterscheiden.
+possible-blocks = Es darf allein weder Commit noch Abort entscheiden und muss warten. Deshalb blockiert Two-Phase Commit.
+possible-tie = Jede der beiden Anfragen kann ausgeführt sein. Also darf es weder beharren noch nachgeben.
+possible-needs-quorum = Vor einem Vorschlag braucht es ein Quorum von Promises.
+possible-free = Kein Promise meldet eine Stimme, also darf { $node } frei vorschlagen: { $own }.
+possible-only = Nur { $value } ist in allen sicher: Jeder andere Wert könnte ein zweiter gewählter werden.
+possible-only-here = Nur { $value } ist hier sicher: Jeder andere Wert könnte ein zweiter gewählter werden.
+possible-cautious = Nach der Regel schlägt { $node } { $value } vor, doch auch { $own } ist sicher. Hier ist die Regel nur vorsichtig.
+possible-safe-anyway = { $node } schlägt { $value } vor, und das ist sicher.
+possible-misled = Mit diesen Einstellungen führen die Promises { $node } zu keinem Wert, der bestimmt sicher ist.
+possible-break = Regel brechen: { $own } trotzdem vorschlagen
+possible-broken = { $node } ignoriert die gemeldete Stimme. Sieh zu, wie ein zweiter Wert gewählt wird.
+possible-open-hint = Diesen Lauf in der Sandbox öffnen
+possible-opened = Für { $node } sieht dieser Lauf aus wie der, von dem du kommst.
+possible-reveal = Was stimmt?
+possible-actual = Die wahre Antwort
+possible-actual-none = Noch trifft keine dieser Antworten zu.
+possible-proposed = { $value } ist vorgeschlagen und kann noch gewählt werden
+possible-example = Von { $value } hat { $node } nichts gehört: Es steht für einen beliebigen Wert.
+possible-broken-log = Promises melden jetzt keine Stimmen, also vergibt { $node } den Slot an einen anderen Befehl. Sieh zu, wie beide gewählt werden.
+possible-key = Gepunktete Knoten zeigen, was zuletzt zu hören war; das kann veraltet sein. Ein Klick öffnet einen Lauf.
+possible-safe-key = Ein Wert ist sicher, wenn kein kleineres Ballot einen anderen wählen kann.

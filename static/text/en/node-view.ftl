@@ -1,0 +1,80 @@
+# A node's view.
+command-see-as = See the run as the selected node does
+key-only-as-observer = In a node’s view, you can act only as that node. Esc shows the whole run.
+view-enter = See as { $node }
+view-leave = See everything
+view-return = Back to the node’s view
+view-title = As { $node } sees it
+view-next = the next event at { $node }
+view-continue = continue
+view-silence = Nothing more happens at { $node }.
+view-empty = Nothing has happened at { $node } yet.
+view-crashed = { $node } has crashed. It keeps only what is on its disk.
+view-unknown = unknown
+view-heard = Heard
+view-last-heard = last heard: { $message }
+view-events = Its latest events
+view-unknown-node = This cluster has no node “{ $name }”.
+view-knows = { $node } knows that { $value } is chosen
+view-believes = { $node } takes { $value } to be chosen
+view-knows-nothing = { $node } knows of no chosen value
+knows = { $count ->
+    [0] nobody knows yet
+    [one] { $nodes } knows
+   *[other] { $nodes } know
+  }
+knows-many = { $count } nodes know
+
+# What could be true.
+possible-region = What could be true
+possible-secret = What could be true is shown after the answer.
+possible-playing = Pause to see what could be true.
+possible-searching = Searching for runs that look the same…
+possible-ask-below = What has happened below ballot { $ballot }?
+possible-ask-slot = What has happened in slot { $slot }, below ballot { $ballot }?
+possible-ask-vote = Is { $value } chosen?
+possible-ask-tie = Which request has won slot { $slot }?
+possible-ask-any = Is a value chosen?
+possible-ask-outcome = What has { $coordinator } decided?
+possible-lead-only = For example:
+possible-lead-first = It could be this,
+possible-lead-next = or this,
+possible-lead-last = or this.
+possible-row = has promised { $promised }, last vote { $vote }.
+possible-chosen = { $value } is chosen
+possible-open = { $value } may yet be chosen
+possible-failed = { $value } cannot win in ballot { $ballot }
+possible-all-failed = No lower ballot can win
+possible-nothing = Nothing is chosen
+possible-committed = { $coordinator } has committed
+possible-undecided = { $coordinator } has not decided
+possible-aborted = { $coordinator } has aborted
+possible-new-command = a new command
+possible-safe = { $value } is safe
+possible-unsafe = { $value } is unsafe
+possible-counted = Between them, votes and promises have told { $node } of a quorum in one ballot. So it knows that { $value } is chosen, even if its rules do not count them that way.
+possible-told = { $node } has learned the result, so it knows that { $value } is chosen.
+possible-no-run = Within its limits, the search found no run that looks the same to { $node } and answers this.
+possible-no-other = No run with another answer was found.
+possible-alike = { $node } cannot tell these runs apart.
+possible-blocks = It may neither commit nor abort on its own, so it must wait. This is why two-phase commit blocks.
+possible-tie = Either request may have been executed, so it may neither insist nor give way.
+possible-needs-quorum = It needs a quorum of promises before it may propose.
+possible-free = No promise reports a vote, so { $node } may propose { $own }.
+possible-only = Only { $value } is safe in all of them: any other value could become a second chosen one.
+possible-only-here = Only { $value } is safe here: any other value could become a second chosen one.
+possible-cautious = The rule makes { $node } propose { $value }, but { $own } is safe too. Here the rule is merely cautious.
+possible-safe-anyway = { $node } proposes { $value }, which is safe.
+possible-misled = With these settings, the promises do not lead { $node } to a value that is sure to be safe.
+possible-break = Break the rule: propose { $own } anyway
+possible-broken = { $node } ignores the reported vote. Watch a second value get chosen.
+possible-open-hint = Open this run in the sandbox
+possible-opened = To { $node }, this run looks like the one that you came from.
+possible-reveal = Which is true?
+possible-actual = The true answer
+possible-actual-none = None of these answers is the true one yet.
+possible-proposed = { $value } is proposed, and may yet be chosen
+possible-example = { $node } has not heard of { $value }: it stands for any value.
+possible-broken-log = Promises now report no votes, so { $node } uses the slot for another command. Watch both get chosen.
+possible-key = Dotted nodes are shown as last heard, which may be out of date. Click a run to open it.
+possible-safe-key = A value is safe if no lower ballot can choose another.
