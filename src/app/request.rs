@@ -7,10 +7,9 @@ use super::{
     TaskAction, TimeChange, ToolsAction, WhatIfAction, Work,
 };
 use crate::app::Route;
-use crate::protocol::{NodeId, Setup};
+use crate::protocol::{Map, NodeId, Setup};
 use crate::scene::{Size, Target, Verb};
 use crate::sim::{Event, MomentId, MsgId, Schedule};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A request to change the application state. Each variant belongs to one feature.
@@ -273,7 +272,7 @@ pub enum Transfer {
         text: Rc<str>,
     },
     /// Download this tab's work, and what browser storage has.
-    ExportBackup(BTreeMap<Work, Stored>),
+    ExportBackup(Map<Work, Stored>),
     /// Replay the next slice of a long run that is being imported.
     ContinueImport,
     /// Download the log grid or ballot table in this picture format, under this title.

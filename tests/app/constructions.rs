@@ -194,7 +194,7 @@ fn place_is_remembered_across_visits() {
 #[test]
 fn backup_keeps_the_later_place() {
     let mut state = at("#/build/helwer/5/1");
-    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
+    state.handle(Transfer::ExportBackup(paxoscope::protocol::Map::default()));
     let file = state.requests.finished().last().expect("a download").text.clone();
     for (own, kept) in
         [("#/build/helwer/2/0", "#/build/helwer/5/1"), ("#/build/helwer/7/0", "#/build/helwer/7/0")]

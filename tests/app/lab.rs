@@ -237,7 +237,7 @@ fn downloaded_file_and_backup_bring_the_code_back() {
     let mut state = at("#/lab/crash");
     edit(&mut state, "// mine\n");
     state.handle(LabAction::Download);
-    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
+    state.handle(Transfer::ExportBackup(paxoscope::protocol::Map::default()));
     let [code, backup] = state.requests.finished() else { panic!("expected two files") };
     let mut other = at("#/");
     other.handle(Transfer::ImportFile {

@@ -6,8 +6,8 @@ use paxoscope::app::{
     Stored, TaskStatus, Transfer, Work,
 };
 use paxoscope::lesson::{Catalogue, Syllabus};
+use paxoscope::protocol::Map;
 use paxoscope::sim::World;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub fn at(address: &str) -> AppState {
@@ -90,7 +90,7 @@ pub fn hear(state: &mut AppState, kind: Work, text: &str) {
 /// Exports a backup of this tab's work, and returns the file.
 pub fn backup(state: &AppState) -> Rc<str> {
     let mut state = state.clone();
-    state.handle(Transfer::ExportBackup(BTreeMap::new()));
+    state.handle(Transfer::ExportBackup(Map::default()));
     Rc::clone(&state.requests.finished().last().expect("a download").text)
 }
 

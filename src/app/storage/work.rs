@@ -8,7 +8,6 @@ use crate::app::construction::Places;
 use crate::app::{AppState, Backup, CourseAction, Effect, LabAction, LabRecord, Problem, Progress, Scores};
 use crate::protocol::Map;
 use crate::text::say;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use strum::IntoEnumIterator;
 
@@ -217,7 +216,7 @@ impl AppState {
     }
 
     /// Downloads this tab's work, together with what other tabs have stored.
-    pub(crate) fn export_backup(&self, stored: &BTreeMap<Work, Stored>) -> Effect {
+    pub(crate) fn export_backup(&self, stored: &Map<Work, Stored>) -> Effect {
         let text_of =
             |kind| stored.get(&kind).map_or_else(|| self.work(kind), |stored| self.merged_with(kind, stored));
         Effect::Download { name: "paxoscope-backup.json".to_owned(), text: Backup::write(text_of).into() }

@@ -6,7 +6,9 @@ use super::ink::Tone;
 use super::lanes::{Separation, separation};
 use super::operations::{Operation, Reply};
 use super::plot::{Arrow, Delivery, Leg, Plot, Reception, Topic};
-use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Value, saturating_u32};
+use crate::protocol::{
+    Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Set, Value, saturating_u32,
+};
 use crate::scene::causes::{Causes, proposal_of};
 use crate::scene::diagram::activities::Activity;
 use crate::scene::narration::operation_text;
@@ -14,7 +16,6 @@ use crate::scene::typesetting::{Font, ShortForms};
 use crate::scene::{RequestOrder, View, bank_slot, hue};
 use crate::sim::Packet;
 use crate::text::say;
-use std::collections::BTreeSet;
 
 /// The number of letters above which a name or a value is shortened.
 const LENGTH: usize = 9;
@@ -195,7 +196,7 @@ impl<'a> Wording<'a> {
         let counted = plot.sent_in_round(column).filter(is_reply).filter(is_counted);
         let mut arrived: Vec<&Packet> = counted.map(|arrow| arrow.packet).collect();
         // A duplicate is not another reply.
-        let mut seen = BTreeSet::new();
+        let mut seen = Set::default();
         arrived.retain(|packet| seen.insert((packet.from, packet.message.kind())));
         if arrived.is_empty() {
             let mut kinds = replies()

@@ -4,16 +4,16 @@ use crate::app::AppState;
 use crate::app::lecture::LectureAction;
 use crate::lesson::is_lecture;
 use crate::lesson::pictures::names;
+use crate::protocol::Set;
 use crate::ui::components::common::stored_picture::StoredPicture;
 use crate::ui::platform::pictures::Limit;
 use crate::ui::platform::{network, pictures};
 use crate::ui::store::Dispatch;
-use std::collections::BTreeSet;
 use yew::prelude::*;
 
 #[hook]
 pub fn use_lecture_files(state: &AppState, dispatch: &Dispatch) {
-    let in_flight = use_mut_ref(BTreeSet::new);
+    let in_flight = use_mut_ref(Set::default);
     for path in state.lectures.pending(state.context()) {
         if in_flight.borrow_mut().insert(path.clone()) {
             let in_flight = in_flight.clone();

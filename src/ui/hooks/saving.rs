@@ -1,6 +1,7 @@
 //! Saves every kind of work, follows other tabs, and warns if the browser refuses.
 
 use crate::app::{AppState, Transfer, Work};
+use crate::protocol::Set;
 use crate::protocol::saturating_u32;
 use crate::text::say;
 use crate::ui::components::common::stored_picture::use_stored_pictures;
@@ -10,7 +11,6 @@ use crate::ui::store::{Dispatch, Store};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::StorageEvent;
@@ -26,7 +26,7 @@ struct Saver {
     state: Store,
     dispatch: Dispatch,
     /// The kinds whose latest changes are not stored.
-    refused: BTreeSet<Work>,
+    refused: Set<Work>,
     is_tab_refused: bool,
     tab_version: String,
     timer: Option<Timeout>,
@@ -80,9 +80,9 @@ impl Saver {
     }
 
     fn report(&self) {
-        let mut refused = self.refused.clone();
-        refused.extend(self.is_tab_refused.then_some(Work::Runs));
-        refused.extend((unsaved_pictures(&self.state) > 0).then_some(Work::Lectures));
+        let runs = self.is_tab_refused.then_some(Work::Runs);
+        let lectures = (unsaved_pictures(&self.state) > 0).then_some(Work::Lectures);
+        let refused: Set<Work> = self.refused.iter().copied().chain(runs).chain(lectures).collect();
         let refused = Vec::from_iter(refused);
         // The notice of an import must be taken back even if the storage was full before.
         if refused != self.state.refused_work() || !refused.is_empty() && self.state.has_just_imported() {
@@ -106,7 +106,7 @@ pub fn use_saving(store: &Store, dispatch: &Dispatch) {
     let saver = use_mut_ref(|| Saver {
         state: store.clone(),
         dispatch: dispatch.clone(),
-        refused: BTreeSet::new(),
+        refused: Set::default(),
         is_tab_refused: false,
         tab_version: String::new(),
         timer: None,

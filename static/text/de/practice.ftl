@@ -1,5 +1,5 @@
 practice-title = Spiel eine Rolle
-practice-lead = Spiel ein Ballot als Acceptor, Proposer oder Learner, und sieh nur, was dieser Knoten sieht. Ist eine Antwort unsicher, siehst du, was schiefgeht.
+practice-lead = Spiel ein Ballot blind, als einzelner Knoten. Ist eine Antwort unsicher, siehst du, was schiefgeht.
 practice-ask-acceptor = Du bist { $node }. Versprochenes Ballot: { $promised }. Zuletzt akzeptiert: { $vote }. Jetzt kommt „{ $message }“ von { $from }. Was tust du?
 practice-ask-proposer = Du bist { $node } und willst { $value }. Es gibt { $count } Acceptoren. Deine Promises bisher: { $reports }. Was tust du?
 practice-ask-learner = Du bist { $node }. Mit der Nachricht, die gerade ankommt, kennst du jede Stimme der { $count } Acceptoren: { $votes }. Ist { $value } gewählt?

@@ -1,5 +1,5 @@
 practice-title = Play a role
-practice-lead = Play a ballot as an acceptor, a proposer or a learner, and see only what that node sees. If an answer is unsafe, you watch what goes wrong.
+practice-lead = Play a ballot blind, as one node. If an answer is unsafe, you see what goes wrong.
 practice-ask-acceptor = You are { $node }. Promised ballot: { $promised }. Last accepted proposal: { $vote }. Now “{ $message }” arrives from { $from }. What do you do?
 practice-ask-proposer = You are { $node } and want { $value }. There are { $count } acceptors. Your promises so far: { $reports }. What do you do?
 practice-ask-learner = You are { $node }. With the message that is arriving, you have heard every vote of the { $count } acceptors: { $votes }. Is { $value } chosen?

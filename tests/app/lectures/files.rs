@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 fn backup(state: &AppState) -> String {
     let mut state = state.clone();
-    state.handle(Transfer::ExportBackup(std::collections::BTreeMap::new()));
+    state.handle(Transfer::ExportBackup(paxoscope::protocol::Map::default()));
     state.requests.finished().last().expect("a download").text.to_string()
 }
 

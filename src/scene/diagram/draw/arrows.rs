@@ -2,6 +2,7 @@
 
 use super::Pen;
 use super::canvas::point;
+use crate::protocol::Set;
 use crate::scene::diagram::activities::Turn;
 use crate::scene::diagram::plot::{Arrow, Delivery, Leg, Stop, Topic};
 use crate::scene::diagram::ruler::{Extent, SHORT_RUN};
@@ -12,7 +13,6 @@ use crate::scene::narration::describe_message;
 use crate::scene::typesetting::{Font, Placer, count};
 use crate::scene::{Point, Rect};
 use crate::text::say;
-use std::collections::BTreeSet;
 
 /// The room for the end of a message that has not arrived.
 const TIP: f32 = 13.0;
@@ -97,7 +97,7 @@ impl Pen<'_> {
     pub(super) fn open_ends(&mut self) {
         let mut ends = std::mem::take(&mut self.open_ends);
         ends.sort_by_cached_key(|end| !end.is_lost);
-        let mut labelled = BTreeSet::new();
+        let mut labelled = Set::default();
         for OpenEnd { is_lost, column, step, rect } in ends {
             self.begin(step);
             let word = say(if is_lost { "diagram-loss" } else { "diagram-on-its-way" }, &[]);

@@ -1,7 +1,7 @@
 //! Writes a few words beside the boxes that do not explain themselves. Each is left out if there is no room for it.
 
 use super::Pen;
-use crate::protocol::MessageKind;
+use crate::protocol::{MessageKind, Set};
 use crate::scene::Rect;
 use crate::scene::causes::{Record, proposal_of};
 use crate::scene::diagram::Tone;
@@ -9,7 +9,6 @@ use crate::scene::diagram::activities::Activity;
 use crate::scene::diagram::plot::{Leg, Reception, Stop, Topic};
 use crate::scene::typesetting::Font;
 use crate::text::say;
-use std::collections::BTreeSet;
 
 impl<'a> Pen<'a> {
     fn drawn_stops(&self) -> Vec<(&'a Stop, Rect)> {
@@ -25,7 +24,7 @@ impl<'a> Pen<'a> {
             .into_iter()
             .filter(|(stop, _)| matches!(stop.activity, Some(Activity::Promised(_))));
         let promises: Vec<_> = promises.collect();
-        let mut marked = BTreeSet::new();
+        let mut marked = Set::default();
         for &index in layout.columns.keys() {
             let column = &layout.plot.columns[index];
             let Topic::Round(request) = column.topic else { continue };
@@ -74,7 +73,7 @@ impl<'a> Pen<'a> {
 
     /// Writes each remark once in a column.
     pub(super) fn remarks(&mut self, remark: impl Fn(&Self, &Stop) -> Option<String>) {
-        let mut written = BTreeSet::new();
+        let mut written = Set::default();
         for (stop, rect) in self.drawn_stops() {
             let Some(text) = remark(self, stop) else { continue };
             self.begin(stop.step);

@@ -96,6 +96,7 @@ fn head(
     let phases = phases(state).filter(|_| {
         backdrop == Backdrop::Picture && figure(state).is_none() && state.shows_cluster() && !is_proof
     });
+    let knowers = knowers_beside(state, &[&title, &safety.chosen_words]);
     let subtitle = warning.map_or_else(|| leaf("p", "quiet", above), |text| leaf("p", "changed-rules", text));
     html! {
         <header class="presentation-head">
@@ -105,7 +106,7 @@ fn head(
                     if state.observer().is_some() {
                         { node_view::status(dispatch, state) }
                     } else {
-                        { choice_chip(dispatch, &safety, &state.knowledge_words(), state.view().and_then(|view| Why::about_choice(view.world))) }
+                        { choice_chip(dispatch, &safety, &knowers, state.view().and_then(|view| Why::about_choice(view.world))) }
                     }
                 </p>
                 if state.presentation.is_on && state.observer().is_none() && state.context().can_ask_what_if() {
@@ -167,4 +168,12 @@ fn picture(
             if has_algorithm { { exhibits::algorithm(deferred) } }
         </div>
     }
+}
+
+/// Says who knows of the choice, unless that would break the heading's line and so shrink the stage.
+fn knowers_beside(state: &AppState, heading: &[&str]) -> String {
+    const LINE_LENGTH: usize = 68;
+    let words = state.knowledge_words();
+    let length: usize = heading.iter().chain([&words.as_str()]).map(|text| text.chars().count()).sum();
+    if length <= LINE_LENGTH { words } else { String::new() }
 }

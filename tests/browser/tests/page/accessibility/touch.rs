@@ -112,7 +112,7 @@ async fn key_hints_are_hidden_on_touch_screens_in_chromium() -> Result<()> {
 }
 
 /// The button label for each command whose button is not named after the command.
-const BUTTON_LABELS: [(&str, &str); 20] = [
+const BUTTON_LABELS: [(&str, &str); 21] = [
     ("step-size", "A round at a time"),
     ("lessons", "Lessons"),
     ("skip", "Skip it"),
@@ -127,6 +127,7 @@ const BUTTON_LABELS: [(&str, &str); 20] = [
     ("drop-round", "Drop all"),
     ("details", "Details"),
     ("crash", "Crash"),
+    ("see-as", "See as"),
     ("fire", "Retry with"),
     ("time", "Hide the diagram"),
     ("search", "Search lessons and scenarios"),

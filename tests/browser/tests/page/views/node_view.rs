@@ -12,7 +12,7 @@ async fn proposer_sees_three_possible_runs_and_breaks_the_rule() -> Result<()> {
     first_visit(ADOPTION, async |page| {
         page.resize(LAPTOP).await?;
         press(page, ".card[data-target=n1]").await?;
-        page.key("Shift+v").await?;
+        page.keys(&["Shift+v", "ArrowRight"]).await?;
         wait_for_text(page, ".possible-conclusion", "Only x is safe in all of them").await?;
         let unknown = page.list(
             "[...document.querySelectorAll('.card[data-exposure=unknown]')].map(card => card.dataset.target)",

@@ -15,7 +15,10 @@ const STAGE_SIZE: &str =
 async fn stage_sizes(page: &Visit, presses: usize) -> Result<Vec<String>> {
     let (mut sizes, mut has_feedback) = (Vec::new(), false);
     for _ in 0..presses {
-        sizes.push(page.eval_text(STAGE_SIZE).await?);
+        // A node's view shares the room with the runs that could be true.
+        if !page.holds("document.querySelector('.possible-runs')").await? {
+            sizes.push(page.eval_text(STAGE_SIZE).await?);
+        }
         has_feedback |= page.holds("document.querySelector('.explanation')").await?;
         // Outside a presentation, a question must be answered or skipped.
         let is_asked =
@@ -131,6 +134,8 @@ async fn phone_scrolls_to_the_feedback_and_to_the_named_table() -> Result<()> {
         page.resize(PHONE).await?;
         page.press_on(Pointer::Finger, &page.wait_for(".quiz button").await?).await?;
         page.wait_until(&is_in_view(".explanation:last-child")).await?;
+        page.key("PageDown").await?;
+        page.wait_for(".possible-runs").await?;
         page.key("PageDown").await?;
         page.wait_until(&is_in_view(".grid table")).await
     })
