@@ -5,7 +5,7 @@ use crate::common::runs::scheduled_events;
 use crate::common::{Run, seeds, two};
 use paxoscope::check::possible::{Case, PossibleRuns, Question, possible_runs};
 use paxoscope::check::{Property, judge};
-use paxoscope::protocol::{Act, Node, NodeId, Phase, Setup, Timer};
+use paxoscope::protocol::{Act, Bug, Node, NodeId, Phase, Setup, Timer};
 use paxoscope::share::parse_cluster;
 use paxoscope::sim::{Event, History, Knowledge, LocalHistory, RandomSchedule, Schedule, World};
 use std::collections::BTreeSet;
@@ -117,6 +117,40 @@ fn new_leader_cannot_tell_whether_a_reported_command_is_chosen() {
     assert!(judge(Property::Agreement, broken.world()).is_violated());
 }
 
+/// S2 has voted for S1's command and takes over. The rule can be broken before and after S2 has followed it.
+#[test]
+fn new_leader_can_break_the_rule_in_a_slot_in_which_it_has_voted() {
+    // On the rung, a follower among three would learn the command from its own vote and the leader's.
+    for (protocol, promisers) in
+        [("textbook-multi-paxos", &["S3"][..]), ("multi-paxos&servers=5", &["S3", "S4"])]
+    {
+        let mut run = Run::of(parse_cluster(&format!("protocol={protocol}&clients=0")).expect("a cluster"));
+        run.apply(&run.world.new_request(NodeId(0), "a")).expect("a request");
+        run.apply(&Event::Act(NodeId(0), Act::Propose { place: 0 })).expect("the leader");
+        run.play(&["S1>S2 accept"]).apply(&Event::Fire(NodeId(1), Timer::Detector)).expect("a follower");
+        for server in promisers {
+            run.play(&[&format!("S2>{server} prepare"), &format!("{server}>S2 promise")]);
+        }
+        let before = local(&run, "S2");
+        run.apply(&Event::Act(NodeId(1), Act::Resend { place: 0 })).expect("a reported command");
+        for local in [before, local(&run, "S2")] {
+            let (broken, start) = search(&local).broken.expect("a new command is unsafe");
+            assert!(judge(Property::SlotAgreement, broken.world()).is_violated(), "{protocol}");
+            assert_eq!(broken.report_at(start + 1).bugs, [Bug::IgnoresReport], "{protocol}");
+        }
+    }
+}
+
+/// In these runs, the observer misses a slot, is asked for one, or hears each commit index in turn.
+#[test]
+fn search_explains_gaps_inquiries_and_commit_indices() {
+    for (servers, seed) in [(3, 82), (3, 99), (3, 111), (3, 369), (5, 87), (5, 122), (5, 277)] {
+        let query = format!("protocol=textbook-multi-paxos&servers={servers}");
+        let (asked, missed) = misses(&query, seed..seed + 1, |seed| 10 + seed % 150);
+        assert!(asked > 0 && missed == 0, "{servers} servers, seed {seed}");
+    }
+}
+
 fn one_ballot_each(world: &World, event: &Event) -> bool {
     match event {
         Event::Act(node, Act::Prepare { .. }) => world.node(*node).phase() == Phase::Idle,
@@ -186,11 +220,11 @@ fn search_finds_every_case_that_enumeration_does_in_ci() {
 }
 
 /// Counts the searches in stormy runs, and those that miss the case of the actual run, which is one that could be true.
-fn misses(query: &str, seeds: Range<u64>) -> (usize, usize) {
+fn misses(query: &str, seeds: Range<u64>, length: fn(u64) -> u64) -> (usize, usize) {
     let setup = Rc::new(parse_cluster(query).expect(query));
     let (mut asked, mut missed) = (0, 0);
     for seed in seeds {
-        let length = 4 + usize::try_from(seed * seed / 25).expect("a small number");
+        let length = usize::try_from(length(seed)).expect("a small number");
         let events = scheduled_events(&setup, &Schedule::Random(RandomSchedule::stormy(seed)), length);
         let history = replay(&setup, &events);
         for local in setup.nodes().map(|node| LocalHistory::of(&history, node)) {
@@ -215,11 +249,12 @@ fn search_finds_the_case_of_almost_every_random_run_in_ci() {
         ("adoption=own", 0),
         ("promises=none", 0),
         ("protocol=two-phase-commit", 0),
-        ("protocol=textbook-multi-paxos", 15),
-        ("protocol=textbook-multi-paxos&servers=5", 15),
-        ("protocol=multi-paxos", 15),
+        ("protocol=textbook-multi-paxos", 4),
+        ("protocol=textbook-multi-paxos&servers=5", 4),
+        ("protocol=textbook-multi-paxos&adoption=own", 4),
+        ("protocol=multi-paxos", 4),
     ] {
-        let (asked, missed) = misses(query, 0..60);
+        let (asked, missed) = misses(query, 0..60, |seed| 4 + seed * seed / 25);
         assert!(
             asked > 0 && missed * 100 <= asked * percent_missed_max,
             "{query}: missed {missed} of {asked}"

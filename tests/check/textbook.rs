@@ -118,7 +118,7 @@ fn random_search_finds_the_bugs_on_five_servers_in_ci() {
     };
     for seed in seeds::of(1..4) {
         for members in ["new-servers=0", "new-servers=2"] {
-            for bug in ["commit=any-ballot", "duplicates=executed", "reports=none"] {
+            for bug in ["commit=any-ballot", "duplicates=executed", "reports=none", "adoption=own"] {
                 assert!(
                     matches!(search(&format!("{members}&{bug}"), seed), Some(Violation::Goal(_))),
                     "{members} {bug} {seed}"

@@ -20,7 +20,7 @@ use std::rc::Rc;
 pub const PROJECTOR: Window = window(1280.0, 520.0, Form::Full);
 const HALF_SLIDE: Window = window(710.0, 550.0, Form::Full);
 
-const CLUSTERS: [&str; 14] = [
+const CLUSTERS: [&str; 15] = [
     "acceptors=5&proposers=x:1,y:2,z:3",
     "acceptors=5&numbers=plain&rejections=answered",
     "adoption=own",
@@ -29,6 +29,7 @@ const CLUSTERS: [&str; 14] = [
     "counting=stale",
     "protocol=textbook-multi-paxos&servers=5",
     "protocol=textbook-multi-paxos&reports=none",
+    "protocol=textbook-multi-paxos&adoption=own",
     "protocol=textbook-multi-paxos&reads=local&operations=Put k x;Get k;Put k y",
     "protocol=multi-paxos&servers=5",
     "protocol=pmmc&adoption=own",
@@ -348,7 +349,7 @@ fn every_deliberate_bug_is_blamed_in_its_counterexample_in_ci() {
         assert!(!text.contains("this reply"), "{cluster}: {text}");
         explained += 1;
     }
-    assert_eq!(explained, 29);
+    assert_eq!(explained, 31);
 }
 
 fn actor(step: &Step) -> Option<NodeId> {

@@ -150,8 +150,7 @@ impl AppState {
             return;
         };
         let (start, end) = (run.line()[start], run.cursor());
-        let has_log = run.world().setup().first_slot().is_some();
-        self.open_beside_view(run, if has_log { "possible-broken-log" } else { "possible-broken" });
+        self.open_beside_view(run, "possible-broken");
         self.watch(start, end);
     }
 

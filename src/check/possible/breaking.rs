@@ -22,7 +22,13 @@ pub(super) fn propose_own_value(
     if !has_quorum(world, proposer) || question.is_safe(world, own_value(world.node(proposer))) {
         return None;
     }
-    let mut broken = transpose(&with_adopted_wishes(run, ballot)?, &without_adoption(world.setup())?).history;
+    let prepared = match slot {
+        Some(_) => with_waiting_request(run, ballot, slot)?,
+        None => with_adopted_wishes(run, ballot)?,
+    };
+    let mut setup = Setup::clone(world.setup());
+    setup.cluster_mut().set("adoption", "own").ok()?;
+    let mut broken = transpose(&prepared, &setup.into()).history;
     let has_own_proposal = |world: &World| has_proposed(world, slot, ballot);
     let before_proposal = broken.steps().map(|(at, _)| at).find(|&at| has_own_proposal(&broken.at(at).world));
     let start = before_proposal.map_or(broken.position(), |at| at - 1);
@@ -38,11 +44,23 @@ pub(super) fn propose_own_value(
     None
 }
 
-fn without_adoption(setup: &Setup) -> Option<Rc<Setup>> {
-    let mut setup = setup.clone();
-    let settings = [("adoption", "own"), ("reports", "none"), ("promises", "empty")];
-    settings.into_iter().find(|(key, option)| setup.cluster_mut().set(key, option).is_ok())?;
-    Some(setup.into())
+/// Gives the leader a request of its own, if it has none when it is about to propose for the slot.
+fn with_waiting_request(run: &History, ballot: Ballot, slot: Option<u32>) -> Option<History> {
+    let mut history = History::new(Rc::clone(run.world().setup()));
+    let request = run.world().new_request(ballot.proposer, run.world().unused_command().as_str());
+    let lacks_request = |world: &World| {
+        !has_proposed(world, slot, ballot) && own_value(world.node(ballot.proposer)).is_none()
+    };
+    for (at, step) in run.steps() {
+        if has_proposed(&run.at(at).world, slot, ballot) && lacks_request(history.world()) {
+            history.act(&request).ok()?;
+        }
+        history.act(&step.event).ok()?;
+    }
+    if lacks_request(history.world()) {
+        history.act(&request).ok()?;
+    }
+    Some(history)
 }
 
 /// The rule is off for all ballots. The others stay the same if each proposer wants the value that it has adopted.
@@ -75,7 +93,7 @@ fn next_event(world: &World, proposer: NodeId, slot: Option<u32>, has_proposed: 
         return Some(Event::Act(proposer, act));
     }
     if !has_proposed {
-        return slot.map(|_| world.new_request(proposer, world.unused_command().as_str()));
+        return None;
     }
     let is_heeded = |to, message: &Message| {
         let promise = world.node(to).promised().zip(message.ballot());

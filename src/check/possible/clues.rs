@@ -1,6 +1,6 @@
 //! What the messages that a node has received say about the other nodes.
 
-use crate::check::protocols::ladder::requests_in;
+use crate::check::protocols::ladder::{asked_in, requests_in};
 use crate::protocol::ladder::{self, Request};
 use crate::protocol::{
     Ballot, Content, Map, Message, MessageKind, Node, NodeId, Premise, Proposal, Set, Value,
@@ -114,6 +114,9 @@ pub(super) fn can_still_send(world: &World, Envelope { from, message, .. }: &Env
     if let (Node::Commit(site), Content::State(state)) = (node, message.content()) {
         return site.site().outcome().is_none_or(|outcome| state.outcome() == Some(outcome));
     }
+    if node.server().is_some_and(|server| asked_in(message).iter().any(|&slot| server.knows_chosen(slot))) {
+        return false;
+    }
     let Some(ballot) = message.promised().or(message.ballot()) else { return true };
     let is_within = |own: Option<Ballot>, limit: Option<Ballot>| {
         own.is_none_or(|own| limit.is_some_and(|limit| world.setup().numbering().compare(own, limit).is_le()))
@@ -141,7 +144,7 @@ pub(super) fn can_still_send(world: &World, Envelope { from, message, .. }: &Env
         })
     };
     let has_log_within = node.server().is_none_or(|server| {
-        message.commit_index().is_none_or(|index| server.commit_index() <= index)
+        message.commit_index().is_none_or(|index| !server.knows_chosen(index + 1))
             && executed_in(message).is_none_or(|done| server.done <= done)
     });
     is_within(own_ballot, Some(ballot))

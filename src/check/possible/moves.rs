@@ -4,6 +4,7 @@ use super::Question;
 use super::answer::{has_proposed, proposals};
 use super::clues::{current_ballot, executed_in};
 use super::search::{Attempt, Votes};
+use crate::check::protocols::ladder::asked_in;
 use crate::protocol::ladder::{Request, Server};
 use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, Phase, Premise, Proposal, Role, Timer, Value};
 use crate::sim::{Envelope, Event, NodeEvent, Step, World};
@@ -186,15 +187,24 @@ impl Attempt<'_> {
     /// Returns the request that a leader needs for its next slot.
     fn wanted_request(&self, leader: NodeId) -> Option<Request> {
         let node = self.world.node(leader);
-        let server = node.server().filter(|server| node.leads() && server.resend.is_empty())?;
+        let server = node.server().filter(|_| node.leads())?;
         let clues = &self.search.clues;
+        let unless_pending = |value: &Value| {
+            server.pending.iter().all(|request| request.value != *value).then(|| clues.request(value))
+        };
+        // Without adoption, a request can take the place of a reported command.
+        if let Some((&slot, reported)) = server.resend.iter().next() {
+            return unless_pending(
+                clues.value(Some(slot), server.round).filter(|&own| *own != reported.value)?,
+            );
+        }
         let slot = Some(node.last_slot() + 1).filter(|&slot| self.proposes(server.round, Some(slot)))?;
         let later = || clues.later_values(&self.world, Some(slot), server.round).next();
         let Some(value) = clues.value(Some(slot), server.round).or_else(later) else {
             let has_other = server.pending.iter().any(|request| !holds(node, &request.value));
             return (!has_other).then(|| clues.request(&self.world.unused_command()));
         };
-        server.pending.iter().all(|request| request.value != *value).then(|| clues.request(value))
+        unless_pending(value)
     }
 
     /// Returns the events that could bring a node the value that it must propose, or make it send a request that is due.
@@ -256,7 +266,8 @@ impl Attempt<'_> {
         let sends_due = sent.iter().any(|envelope| self.due.iter().any(|due| **due == *envelope));
         let has_effect = after.node(node) != self.world.node(node);
         let is_news = sent.iter().any(|envelope| !self.sent.contains(envelope));
-        if self.contradicts(after, step) || !sends_due && self.preempts(&sent, pass) {
+        let is_early = pass == Pass::Careful && self.answers_inquiry_early(&candidate.event);
+        if is_early || self.contradicts(after, step) || !sends_due && self.preempts(&sent, pass) {
             return Decision::Postpone;
         }
         let is_wanted = match (candidate.purpose, &candidate.event) {
@@ -299,6 +310,16 @@ impl Attempt<'_> {
         sent.iter()
             .filter(is_final)
             .any(|envelope| self.due.iter().any(|due| subject(due) == subject(envelope)))
+    }
+
+    /// Whether an accept would reach a follower that has yet to ask its sender for that slot.
+    fn answers_inquiry_early(&self, event: &NodeEvent) -> bool {
+        let accept = event.envelope().filter(|envelope| envelope.message.kind() == MessageKind::Accept);
+        accept.filter(|_| self.policy.misses_accepts).is_some_and(|accept| {
+            let mut inquiries = self.due.iter().filter(|due| (due.from, due.to) == (accept.to, accept.from));
+            inquiries
+                .any(|due| accept.message.slot().is_some_and(|slot| asked_in(&due.message).contains(&slot)))
+        })
     }
 
     /// A later leader proposes a slot again only if the servers that it hears from have not all executed it.
@@ -355,12 +376,7 @@ impl Attempt<'_> {
                 message.proposal().zip(known).is_none_or(|(report, known)| report.value == *known)
             }
             (MessageKind::Request, _) => {
-                let is_forwarded =
-                    self.due.iter().any(|due| due.from == *to && due.message.request() == message.request());
-                is_forwarded
-                    || self
-                        .wanted_request(*to)
-                        .is_some_and(|request| Some(&request.value) == message.request())
+                self.wanted_request(*to).is_some_and(|request| Some(&request.value) == message.request())
             }
             (MessageKind::Vote, _) => self.policy.votes != Votes::Fewest,
             (MessageKind::Accepted | MessageKind::Reject | MessageKind::Success, _) if !has_log => {

@@ -6,6 +6,7 @@
 
 use super::clues::{Clues, can_still_send};
 use super::{Case, Question};
+use crate::check::protocols::ladder::adopts_reports;
 use crate::check::protocols::questions::next_round;
 use crate::protocol::{Ballot, Map, MessageKind, NodeId, Set};
 use crate::sim::{Envelope, LocalHistory, NodeEvent, SeededRng, Step, World};
@@ -35,6 +36,8 @@ pub(super) struct Policy {
     pub has_secrets: bool,
     /// Whether a proposer may be asked for another value than its configured one.
     pub changes_wishes: bool,
+    /// Whether a follower that asks for a slot has missed its accept. Otherwise it has a vote in an older ballot.
+    pub misses_accepts: bool,
 }
 
 pub(super) struct Search<'a> {
@@ -109,8 +112,12 @@ impl<'a> Attempt<'a> {
             0 => Votes::Fewest,
             _ => Votes::Most,
         };
-        let policy =
-            Policy { votes, has_secrets: number >= 2 && number % 8 != 7, changes_wishes: number >= 12 };
+        let policy = Policy {
+            votes,
+            has_secrets: number >= 2 && number % 8 != 7,
+            changes_wishes: number >= 12,
+            misses_accepts: matches!(number % 8, 0 | 1 | 4 | 5),
+        };
         let mut rng = SeededRng::for_search(number);
         let own = match question {
             Question::Below { ballot, .. } => Some(*ballot),
@@ -205,7 +212,7 @@ impl<'a> Attempt<'a> {
         server.is_some_and(|server| {
             self.search.clues.values_of(server.round).any(|(slot, value)| {
                 slot.is_some_and(|slot| match server.resend.get(&slot) {
-                    Some(reported) => reported.value != *value,
+                    Some(reported) => reported.value != *value && adopts_reports(after.setup()),
                     None => slot <= node.last_slot(),
                 })
             })

@@ -24,6 +24,7 @@ const CONFLICTS: [&str; 2] = ["first", "last"];
 const BEGINS: [&str; 2] = ["nobody", "first"];
 const INSTANCES: [&str; 2] = ["many", "one"];
 const EXECUTED: [&str; 2] = ["kept", "overwritten"];
+pub(super) const ADOPTION: [&str; 2] = ["highest", "own"];
 
 const GAPS_OF: [Gaps; 3] = [Gaps::Ignored, Gaps::Discarded, Gaps::Buffered];
 const TAKEOVER_OF: [Takeover; 4] = [Takeover::Never, Takeover::Alone, Takeover::Lead, Takeover::Prepare];
@@ -51,6 +52,11 @@ impl Config {
     fn executed_rule(&self) -> Option<(&'static str, String)> {
         let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
         matters.then(|| ("executed", EXECUTED[usize::from(self.overwrites_executed)].to_owned()))
+    }
+
+    fn adoption_rule(&self) -> Option<(&'static str, String)> {
+        let matters = self.promise_carries || self.ignores_reports;
+        matters.then(|| ("adoption", ADOPTION[usize::from(self.ignores_reports)].to_owned()))
     }
 
     /// Returns the default cluster, if `key` names a rung or textbook Multi-Paxos.
@@ -243,14 +249,15 @@ impl Cluster for Config {
         } else {
             settings.extend(self.fills_gaps.then(|| ("no-ops", "yes".to_owned())));
             settings.extend(self.executed_rule().filter(|_| self.overwrites_executed));
+            settings.extend(self.adoption_rule().filter(|_| self.ignores_reports));
         }
         settings.extend(Erratum::ReusedSlots.rule(self.reuses_learned_slots));
         settings
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
-        let mut rules =
-            if self.is_textbook() { self.textbook_rules() } else { Vec::from_iter(self.executed_rule()) };
+        let of_rung = || self.executed_rule().into_iter().chain(self.adoption_rule()).collect();
+        let mut rules = if self.is_textbook() { self.textbook_rules() } else { of_rung() };
         rules.extend(Erratum::ReusedSlots.rule(self.reuses_learned_slots));
         rules
     }
@@ -262,6 +269,7 @@ impl Cluster for Config {
             "clients" => self.clients = u8::try_from(count(6)?).expect("at most 6"),
             "requests" => self.requests = count(REQUESTS_MAX)?,
             "executed" if !self.is_textbook() => self.overwrites_executed = option(&EXECUTED, value)? == 1,
+            "adoption" if !self.is_textbook() => self.ignores_reports = option(&ADOPTION, value)? == 1,
             "learned-slots" => self.reuses_learned_slots = Erratum::ReusedSlots.parse(value)?,
             "no-ops" if !self.is_textbook() => self.fills_gaps = option(&NO_YES, value)? == 1,
             _ => {
@@ -290,7 +298,8 @@ impl Cluster for Config {
         if self.is_textbook() && key != "begins" {
             return Config::textbook_options(key);
         }
-        let mut all = OPTIONS.into_iter().chain([("executed", &EXECUTED[..]), ("no-ops", &NO_YES[..])]);
+        let optional = [("executed", &EXECUTED[..]), ("adoption", &ADOPTION), ("no-ops", &NO_YES)];
+        let mut all = OPTIONS.into_iter().chain(optional);
         all.find(|(other, _)| *other == key).map_or(&[], |(_, options)| options)
     }
 

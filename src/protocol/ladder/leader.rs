@@ -155,7 +155,7 @@ impl Server {
     }
 
     /// Sends a proposal to the other servers, and votes for it.
-    fn send_accepts(&mut self, ctx: Context<'_>, slot: u32, request: Request, out: &mut Out) {
+    pub(super) fn send_accepts(&mut self, ctx: Context<'_>, slot: u32, request: Request, out: &mut Out) {
         let round = self.round;
         out.broadcast(self.peers(ctx), &Message::Accept(round, request.clone(), slot));
         self.await_learns(slot);

@@ -101,6 +101,8 @@ pub struct Config {
     pub is_single_decree: bool,
     /// The first request of each client, for the palette.
     firsts: Vec<Value>,
+    /// Deliberate bug: a new leader proposes a waiting request in place of a reported command.
+    ignores_reports: bool,
     /// Deliberate bug: an executed slot can be overwritten with another command.
     overwrites_executed: bool,
     /// Deliberate bug: a leader can propose another command in a slot that it has learned.
@@ -220,6 +222,11 @@ impl Config {
     /// is not decided, so it must accept another one.
     pub(crate) fn keeps_executed(&self) -> bool {
         self.executes != Executes::OnAccept && !self.overwrites_executed
+    }
+
+    /// Whether a new leader hears of earlier votes, and proposes their commands again.
+    pub(crate) fn adopts_reports(&self) -> bool {
+        self.promise_carries && !self.ignores_reports
     }
 
     /// Whether a new leader respects the slots that it has learned. Its quorum reports them anyway, unless a disk is lost.

@@ -140,6 +140,7 @@ impl Config {
             firsts: Vec::new(),
             overwrites_executed: false,
             reuses_learned_slots: false,
+            ignores_reports: false,
             fills_gaps: false,
             textbook: None,
         };

@@ -111,7 +111,10 @@ impl Server {
         let request = match act {
             Act::Propose { place } => leader::proposable(self, ctx).into_iter().nth(place as usize),
             Act::Execute { place } => replica::executable(self, ctx).into_iter().nth(place as usize),
-            Act::Resend { place } => self.resends(ctx).nth(place as usize).map(|(_, request)| request),
+            Act::Resend { place } => {
+                let (slot, reported) = self.resends(ctx).nth(place as usize)?;
+                leader::replacement(self, ctx, slot).or(Some(reported))
+            }
             Act::Reply { place } => self.owed.get(place as usize).map(|(request, _)| request.clone()),
             _ => None,
         };

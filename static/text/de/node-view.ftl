@@ -75,6 +75,5 @@ possible-actual = Die wahre Antwort
 possible-actual-none = Noch trifft keine dieser Antworten zu.
 possible-proposed = { $value } ist vorgeschlagen und kann noch gewählt werden
 possible-example = Von { $value } hat { $node } nichts gehört: Es steht für einen beliebigen Wert.
-possible-broken-log = Promises melden jetzt keine Stimmen, also vergibt { $node } den Slot an einen anderen Befehl. Sieh zu, wie beide gewählt werden.
 possible-key = Gepunktete Knoten zeigen, was zuletzt zu hören war; das kann veraltet sein. Ein Klick öffnet einen Lauf.
 possible-safe-key = Ein Wert ist sicher, wenn kein kleineres Ballot einen anderen wählen kann.

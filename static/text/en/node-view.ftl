@@ -75,6 +75,5 @@ possible-actual = The true answer
 possible-actual-none = None of these answers is the true one yet.
 possible-proposed = { $value } is proposed, and may yet be chosen
 possible-example = { $node } has not heard of { $value }: it stands for any value.
-possible-broken-log = Promises now report no votes, so { $node } uses the slot for another command. Watch both get chosen.
 possible-key = Dotted nodes are shown as last heard, which may be out of date. Click a run to open it.
 possible-safe-key = A value is safe if no lower ballot can choose another.

@@ -44,7 +44,7 @@ impl Backlog for Config {
     /// Without no-ops, only a new request can fill a slot that has no vote. If every known request is chosen in a later
     /// slot, each leader with a higher ballot adopts it there, and has nothing to propose for the gap.
     fn is_blocked(&self, world: &World) -> bool {
-        let finds_choices = self.promise_carries && self.quorums().is_some_and(|quorums| quorums.meet());
+        let finds_choices = self.adopts_reports() && self.quorums().is_some_and(|quorums| quorums.meet());
         if self.fills_gaps() || !finds_choices || self.new_servers() > 0 || world.has_lost_disk() {
             return false;
         }

@@ -82,8 +82,8 @@ impl HasPreset for Config {
         let clients_disagree = Goal::Breaks(Property::ClientsAgree);
         // Without an initial leader, the first timeout is spent on electing one.
         let takeover = timers(2 - u8::from(self.begins_led));
-        let is_repaired = self.promise_carries || self.takeover == Takeover::Never;
-        let is_flawed = !self.promise_carries || self.takeover != Takeover::Prepare;
+        let is_repaired = self.adopts_reports() || self.takeover == Takeover::Never;
+        let is_flawed = !self.adopts_reports() || self.takeover != Takeover::Prepare;
         match self.rung {
             Rung::SingleServer => cluster(1, 2).within(crash).seeking(Goal::Stuck),
             Rung::TwoServers | Rung::SendAccept | Rung::SequenceNumbers => {
@@ -121,6 +121,16 @@ impl HasPreset for Config {
             }
         }
     }
+}
+
+/// Whether these are servers whose new leaders propose the reported commands again.
+pub(in crate::check) fn adopts_reports(setup: &Setup) -> bool {
+    matches!(setup, Setup::Ladder(config) if config.adopts_reports())
+}
+
+/// The slots that a follower asks for.
+pub(in crate::check) fn asked_in(message: &Message) -> &[u32] {
+    if let Message::Textbook(ladder::textbook::Message::Inquire(slots)) = message { slots } else { &[] }
 }
 
 /// The requests that a message carries, with their clients.

@@ -100,7 +100,7 @@ pub(super) fn preset(config: &Config) -> Preset {
             .within(timers(takeovers))
     } else {
         // S1 can leave a gap, and S2's second accept can carry a commit index. A leader that adopts nothing needs z.
-        let requests = &[(0, "x"), (0, "y"), (1, "z")][..2 + usize::from(!config.promise_carries)];
+        let requests = &[(0, "x"), (0, "y"), (1, "z")][..2 + usize::from(!config.adopts_reports())];
         let mut preset = cluster(small, &[]).requesting(requests);
         let candidates = (u8::from(config.begins_led)..2).map(NodeId);
         preset.opening.extend(candidates.map(|server| Event::Fire(server, Timer::Detector)));

@@ -2,6 +2,7 @@
 
 use super::KEY;
 use crate::protocol::errata::Erratum;
+use crate::protocol::ladder::cluster::ADOPTION;
 use crate::protocol::ladder::{Config, Executes, Rung};
 use crate::protocol::settings::{is_majority, option};
 use crate::protocol::store::{self, Application, Operation, Store};
@@ -87,6 +88,7 @@ const READS: &str = "reads";
 #[strum(serialize_all = "kebab-case")]
 enum Switch {
     Reports,
+    Adoption,
     NoOps,
     Commit,
     Duplicates,
@@ -102,6 +104,7 @@ impl Switch {
     fn options(self) -> &'static [&'static str] {
         match self {
             Switch::Reports => &["votes", "none"],
+            Switch::Adoption => &ADOPTION,
             Switch::NoOps => &["yes", "no"],
             Switch::Commit => &["own-ballot", "any-ballot"],
             Switch::Duplicates => &["skipped", "executed"],
@@ -185,7 +188,7 @@ impl Config {
     /// Whether the settings leave every rule in force that keeps a slot from choosing two commands.
     pub(crate) fn runs_paxos_in_each_slot(&self) -> bool {
         let quorums_meet = self.quorums().is_some_and(|quorums| quorums.meet());
-        self.promise_carries && quorums_meet && !self.textbook().trusts_any_vote
+        self.adopts_reports() && quorums_meet && !self.textbook().trusts_any_vote
     }
 
     /// The result of a state's last command.
@@ -223,6 +226,7 @@ impl Config {
     fn is_off(&self, switch: Switch) -> bool {
         match switch {
             Switch::Reports => !self.promise_carries,
+            Switch::Adoption => self.ignores_reports,
             Switch::NoOps => !self.fills_gaps,
             Switch::Commit => self.textbook().trusts_any_vote,
             Switch::Duplicates => self.textbook().executes_duplicates,
@@ -314,6 +318,7 @@ impl Config {
                 let is_off = option(switch.options(), value)? == 1;
                 match switch {
                     Switch::Reports => self.promise_carries = !is_off,
+                    Switch::Adoption => self.ignores_reports = is_off,
                     Switch::NoOps => self.fills_gaps = !is_off,
                     Switch::Commit => options.trusts_any_vote = is_off,
                     Switch::Duplicates => options.executes_duplicates = is_off,

@@ -101,11 +101,25 @@ pub fn propose(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Ou
     server.queue.push(request);
 }
 
+/// Deliberate bug: the waiting request that takes the place of the command reported for an undecided slot.
+pub fn replacement(server: &Server, ctx: Context<'_>, slot: u32) -> Option<Request> {
+    let is_open = || slot > server.done && server.learned_entry(ctx, slot).is_none();
+    let reported = server.resend.get(&slot).filter(|_| ctx.config.ignores_reports && is_open())?;
+    let is_new = |request: &Request| server.resend.values().all(|other| other.value != request.value);
+    server.unordered().into_iter().find(is_new).filter(|_| !ctx.config.is_no_op(&reported.value))
+}
+
 /// Slide 76: a new leader resends a reported request in its own round.
 pub fn propose_again(server: &mut Server, ctx: Context<'_>, index: usize, out: &mut Out) {
     let Some((slot, request)) = server.resends(ctx).nth(index) else {
         return;
     };
+    if let Some(own) = replacement(server, ctx, slot) {
+        server.resend.remove(&slot);
+        out.bug(Bug::IgnoresReport);
+        out.rule(Rule::OrderNumbered { value: own.value.clone(), slot });
+        return server.send_accepts(ctx, slot, own, out);
+    }
     let overwrite = overwrite(server, ctx, slot, &request);
     server.propose_again(ctx, slot, request, out);
     if let Some(rule) = overwrite {

@@ -23,7 +23,7 @@ impl Depiction for Config {
             summary: Summary::Value,
             entries: Some(LogStyle::Rounds),
             has_self_messages: false,
-            adopts_reports: true,
+            adopts_reports: self.adopts_reports(),
             has_routine_steps: true,
             served_key: Some("costs-served"),
             learner_message: None,
