@@ -158,11 +158,15 @@ impl Setup {
     pub(crate) fn votes_shown_by(&self, sender: NodeId, message: &Message) -> Vec<(Option<u32>, Proposal)> {
         let is_vote = match message.kind() {
             MessageKind::Promise | MessageKind::Accepted => true,
-            // A server that leads votes for its proposal as it sends it.
-            MessageKind::Accept => self.first_slot().is_some() && self.role(sender) == Role::Server,
+            MessageKind::Accept => self.votes_as_it_proposes(sender),
             _ => false,
         };
         if is_vote { message.proposals() } else { Vec::new() }
+    }
+
+    /// Whether a node votes for each of its proposals as it sends it, as a server that leads does.
+    pub(crate) fn votes_as_it_proposes(&self, node: NodeId) -> bool {
+        self.first_slot().is_some() && self.role(node) == Role::Server
     }
 
     /// Whether nodes take follow-up actions immediately (eager mode).

@@ -117,6 +117,14 @@ fn new_leader_cannot_tell_whether_a_reported_command_is_chosen() {
     assert!(judge(Property::Agreement, broken.world()).is_violated());
 }
 
+/// S1 has proposed a command, and no accept has arrived.
+fn log_with_one_proposal(protocol: &str) -> Run {
+    let mut run = Run::of(parse_cluster(&format!("protocol={protocol}&clients=0")).expect("a cluster"));
+    run.apply(&run.world.new_request(NodeId(0), "a")).expect("a request");
+    run.apply(&Event::Act(NodeId(0), Act::Propose { place: 0 })).expect("the leader");
+    run
+}
+
 /// S2 has voted for S1's command and takes over. The rule can be broken before and after S2 has followed it.
 #[test]
 fn new_leader_can_break_the_rule_in_a_slot_in_which_it_has_voted() {
@@ -124,9 +132,7 @@ fn new_leader_can_break_the_rule_in_a_slot_in_which_it_has_voted() {
     for (protocol, promisers) in
         [("textbook-multi-paxos", &["S3"][..]), ("multi-paxos&servers=5", &["S3", "S4"])]
     {
-        let mut run = Run::of(parse_cluster(&format!("protocol={protocol}&clients=0")).expect("a cluster"));
-        run.apply(&run.world.new_request(NodeId(0), "a")).expect("a request");
-        run.apply(&Event::Act(NodeId(0), Act::Propose { place: 0 })).expect("the leader");
+        let mut run = log_with_one_proposal(protocol);
         run.play(&["S1>S2 accept"]).apply(&Event::Fire(NodeId(1), Timer::Detector)).expect("a follower");
         for server in promisers {
             run.play(&[&format!("S2>{server} prepare"), &format!("{server}>S2 promise")]);
@@ -136,9 +142,40 @@ fn new_leader_can_break_the_rule_in_a_slot_in_which_it_has_voted() {
         for local in [before, local(&run, "S2")] {
             let (broken, start) = search(&local).broken.expect("a new command is unsafe");
             assert!(judge(Property::SlotAgreement, broken.world()).is_violated(), "{protocol}");
-            assert_eq!(broken.report_at(start + 1).bugs, [Bug::IgnoresReport], "{protocol}");
+            let bugs: Vec<_> =
+                (start + 1..=broken.position()).flat_map(|at| &broken.report_at(at).bugs).collect();
+            assert_eq!(bugs, [&Bug::IgnoresReport], "{protocol}");
         }
     }
+}
+
+/// S1 is deposed with its own proposal still open, returns, and proposes it again.
+#[test]
+fn returning_leader_keeps_its_question_after_it_has_replaced_its_own_vote() {
+    let mut run = log_with_one_proposal("textbook-multi-paxos");
+    run.apply(&Event::Act(NodeId(0), Act::Prepare { round: 4 })).expect("one of its ballots");
+    run.play(&["S1>S3 prepare", "S3>S1 promise"]);
+    run.apply(&Event::Act(NodeId(0), Act::Resend { place: 0 })).expect("its own vote");
+    assert_eq!(cases(&local(&run, "S1")), ALL_CASES);
+}
+
+/// S1 has voted for its own proposal, so among three servers one more vote chooses it.
+#[test]
+fn server_keeps_knowing_what_it_has_counted() {
+    let mut run = log_with_one_proposal("textbook-multi-paxos");
+    let knowers = |run: &Run| {
+        let history = replay(run.world.setup(), &run.events);
+        [0, 1, 2].map(|server| Knowledge::of(&history, NodeId(server), Some(1)).is_some())
+    };
+    assert_eq!(knowers(run.play(&["S1>S2 accept"])), [false, true, false]);
+    run.play(&["crash S2", "restart S2"])
+        .apply(&Event::Fire(NodeId(2), Timer::Detector))
+        .expect("a follower");
+    assert_eq!(knowers(run.play(&["S3>S2 prepare", "S2>S3 promise"])), [false, true, true]);
+    run.apply(&Event::Act(NodeId(1), Act::Prepare { round: 5 })).expect("one of its ballots");
+    run.play(&["S2>S3 prepare", "S3>S2 promise"]);
+    run.apply(&Event::Act(NodeId(1), Act::Resend { place: 0 })).expect("its own vote");
+    assert_eq!(knowers(&run), [false, true, true]);
 }
 
 /// In these runs, the observer misses a slot, is asked for one, or hears each commit index in turn.

@@ -141,7 +141,9 @@ impl AppState {
     fn open_possible_run(&mut self, case: Case) {
         let runs = self.node_view.search.found().map_or(&[][..], |found| &found.runs);
         if let Some((_, run)) = runs.iter().find(|(other, _)| *other == case) {
-            self.open_beside_view(run.clone(), "possible-opened");
+            let notice = self.view().and_then(|view| say_of_observer(&view, "possible-opened"));
+            self.open_beside_view(run.clone());
+            self.notice = notice;
         }
     }
 
@@ -150,14 +152,13 @@ impl AppState {
             return;
         };
         let (start, end) = (run.line()[start], run.cursor());
-        self.open_beside_view(run, "possible-broken");
+        self.open_beside_view(run);
         self.watch(start, end);
     }
 
     /// Opens a run in the sandbox. Undo, or the way back to the lesson, returns to the view.
-    fn open_beside_view(&mut self, run: History, notice: &str) {
+    fn open_beside_view(&mut self, run: History) {
         let Some(terms) = self.session().map(|session| session.terms) else { return };
-        let notice = self.view().and_then(|view| say_of_observer(&view, notice));
         let origin = match &self.page {
             Page::Lesson(page) => Some(Rc::new(page.clone())),
             Page::Sandbox(sandbox) => sandbox.origin.clone(),
@@ -166,7 +167,6 @@ impl AppState {
         let session = Session::with_history(run, terms);
         let link = Some(Box::new(session.run()));
         self.perform(Effect::show_run(Sandbox { origin, link, ..Sandbox::imported(session) }));
-        self.notice = notice;
     }
 
     /// Whether the open run has been opened from a node's view in the sandbox, to which undo returns.

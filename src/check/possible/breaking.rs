@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// The number of steps after which the second value must be chosen.
 const STEPS_MAX: usize = 200;
 
-/// Returns the run continued until two values are chosen, and the position from which it differs.
+/// Returns the run continued until two values are chosen, and the position from which to show it.
 pub(super) fn propose_own_value(
     run: &History,
     proposer: NodeId,
@@ -30,8 +30,13 @@ pub(super) fn propose_own_value(
     setup.cluster_mut().set("adoption", "own").ok()?;
     let mut broken = transpose(&prepared, &setup.into()).history;
     let has_own_proposal = |world: &World| has_proposed(world, slot, ballot);
-    let before_proposal = broken.steps().map(|(at, _)| at).find(|&at| has_own_proposal(&broken.at(at).world));
-    let start = before_proposal.map_or(broken.position(), |at| at - 1);
+    // A log shows only each server's latest vote, so the rival's votes must be seen as they are cast.
+    let has_begun = |world: &World| match slot {
+        Some(_) => !proposals(world, slot).is_empty(),
+        None => has_own_proposal(world),
+    };
+    let first = broken.steps().map(|(at, _)| at).find(|&at| has_begun(&broken.at(at).world));
+    let start = first.map_or(broken.position(), |at| at - 1);
     for _ in 0..STEPS_MAX {
         let chosen =
             proposals(broken.world(), slot).into_iter().filter(|(_, voters)| world.setup().chooses(*voters));

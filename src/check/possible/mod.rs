@@ -27,7 +27,7 @@ const EVENTS_MAX: usize = 400;
 pub struct PossibleRuns {
     /// One run for each case that was found, in the order of the cases.
     pub runs: Vec<(Case, History)>,
-    /// A run in which the node proposes its own value and two are chosen, with the position at which it departs.
+    /// A run in which the node proposes its own value and two are chosen, with the position from which to show it.
     pub broken: Option<(History, usize)>,
 }
 

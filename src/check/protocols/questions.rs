@@ -18,7 +18,7 @@ pub(in crate::check) fn question(view: &History) -> Option<Question> {
             Some(own.unwrap_or_else(|| of_listener(world, observer)))
         }
         (Setup::Ladder(config), _) if config.promise_carries && config.new_servers() == 0 => {
-            of_new_leader(world, observer.node)
+            of_new_leader(view, observer.node)
         }
         (Setup::Ladder(config), _) if config.takeover == Takeover::Lead => of_rival(world, observer.node),
         (Setup::Commit(config), Node::Commit(node)) if config.phases == Phases::Two => {
@@ -49,14 +49,16 @@ fn of_listener(world: &World, observer: &Observer) -> Question {
 
 /// A server that has run phase 1 asks about the first open slot with a vote in a lower ballot. Without one, it asks
 /// about the slot that it will use first.
-fn of_new_leader(world: &World, me: NodeId) -> Option<Question> {
+fn of_new_leader(view: &History, me: NodeId) -> Option<Question> {
+    let world = view.world();
     let setup = world.setup();
     let node = world.node(me);
     let server = node.server().filter(|server| !server.promises.is_empty())?;
     let ballot = server.round;
     let is_open = |slot: &u32| !node.knows_decision(setup, me, *slot);
     let heard = setup.nodes().filter_map(|other| world.observer()?.heard(other));
-    let own = (1..=node.last_slot()).filter_map(|slot| Some((slot, node.accepted_in(slot)?.ballot)));
+    let own_in = |slot| view.remembered_votes(me, Some(slot)).map(move |vote| (slot, vote.ballot));
+    let own = (1..=node.last_slot()).filter(is_open).flat_map(own_in);
     let votes =
         heard.flat_map(|heard| heard.votes.iter()).filter_map(|(slot, vote)| Some(((*slot)?, vote.ballot)));
     let reported =

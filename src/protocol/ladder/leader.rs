@@ -141,6 +141,8 @@ impl Server {
         let value = request.value.clone();
         out.rule(if ctx.config.is_no_op(&value) {
             Rule::FillGap { slot }
+        } else if ctx.config.ignores_reports && self.unordered().iter().all(|own| own.value == value) {
+            Rule::ResendWithoutOwn { value, slot }
         } else {
             Rule::ResendReported { value, slot }
         });

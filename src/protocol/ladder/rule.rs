@@ -94,6 +94,10 @@ rules! {
     LatePromise { from: Node(NodeId) } = "late-round-promise";
     /// The new leader resends a reported entry.
     ResendReported { value: Value(Value), slot: Count(u32) } = "resend-reported";
+    /// The deliberate bug: the new leader proposes a waiting request in place of a reported command.
+    ReplaceReported { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "replace-reported";
+    /// With that bug, a leader that has no waiting request still resends a reported entry.
+    ResendWithoutOwn { value: Value(Value), slot: Count(u32) } = "resend-without-own";
     /// The deliberate bug: a server replaces the command of an executed slot.
     OverwriteExecuted { value: Value(Value), slot: Count(u32), holds: Value(Value) } = "overwrite-executed";
     /// A new leader fills a gap with a no-op.

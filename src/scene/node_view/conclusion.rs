@@ -168,6 +168,9 @@ impl Writer<'_> {
     /// The search can miss a run, so only the node's own evidence makes it *know*.
     fn certainty(&self, known: Option<&Knowledge>, found: &PossibleRuns) -> String {
         match (known, found.runs.len()) {
+            (Some(Knowledge::Counted(value)), _) if self.question.slot().is_some() => {
+                self.say_about("possible-counted-log", Some(value))
+            }
             (Some(Knowledge::Counted(value)), _) => self.say_about("possible-counted", Some(value)),
             (Some(Knowledge::Learned(value)), _) => self.say_about("possible-told", Some(value)),
             (None, 0) => self.say("possible-no-run"),

@@ -1,7 +1,7 @@
 //! What a node knows to be chosen. It uses only that node's state and the messages that it has received.
 
 use crate::protocol::{FieldKey, FieldValue, Map, NodeId, NodeSet, Phase, Proposal, Value};
-use crate::sim::{Event, History, World};
+use crate::sim::{Event, History, Step, World};
 
 /// The number of steps that are searched for reported votes.
 const STEPS_MAX: usize = 500;
@@ -41,27 +41,40 @@ fn learned(world: &World, id: NodeId, slot: Option<u32>) -> Option<Value> {
     })
 }
 
-/// Returns a value for which the node's own vote and those that it has heard of since its last crash make a quorum.
+impl History {
+    /// A node's steps since its last crash, latest first, with their positions.
+    fn remembered_steps(&self, node: NodeId) -> impl Iterator<Item = (usize, &Step)> {
+        let own = self.steps().rev().take(STEPS_MAX).filter(move |(_, step)| step.place() == Some(node));
+        own.take_while(move |(_, step)| step.event != Event::Crash(node))
+    }
+
+    /// The votes that a node has held since its last crash. A later vote does not undo an earlier one.
+    pub(crate) fn remembered_votes(&self, node: NodeId, slot: Option<u32>) -> impl Iterator<Item = Proposal> {
+        let earlier = self.remembered_steps(node).map(|(position, _)| &self.at(position).world);
+        [self.world()].into_iter().chain(earlier).filter_map(move |world| world.known_vote(node, slot))
+    }
+}
+
+/// Returns a value for which the votes that the node has cast or heard of since its last crash make a quorum.
 fn counted(history: &History, node: NodeId, slot: Option<u32>) -> Option<Value> {
-    let world = history.world();
-    let setup = world.setup();
+    let setup = history.world().setup();
     // In Raft, a majority of copies does not commit an entry. A reconfiguration changes who counts.
     let acceptors = setup.quorums().filter(|_| setup.cluster().proposes_in_ballots())?.voters;
-    let steps = history.steps().rev().take(STEPS_MAX).map(|(_, step)| step);
-    let own_steps = steps.filter(|step| step.place() == Some(node));
-    let received =
-        own_steps.take_while(|step| step.event != Event::Crash(node)).flat_map(|step| &step.consumed);
+    let received = history.remembered_steps(node).flat_map(|(_, step)| &step.consumed);
     let heard = received.flat_map(|packet| {
         let votes = setup.votes_shown_by(packet.from, &packet.message);
         votes.into_iter().filter(|(other, _)| *other == slot).map(|(_, vote)| (packet.from, vote))
     });
-    let own = world.known_vote(node, slot).map(|vote| (node, vote));
+    let own = history.remembered_votes(node, slot).map(|vote| (node, vote));
     let mut tallies: Map<Proposal, NodeSet> = Map::default();
-    for (voter, vote) in heard.chain(own).filter(|(voter, _)| acceptors.contains(*voter)) {
+    for (voter, vote) in heard.chain(own) {
         let ballot = setup.numbering().canonical(vote.ballot);
         let tally = tallies.get_or_insert(Proposal { ballot, value: vote.value.clone() }, NodeSet::default());
         tally.insert(voter);
-        if setup.chooses(*tally) {
+        if setup.votes_as_it_proposes(vote.ballot.proposer) {
+            tally.insert(vote.ballot.proposer);
+        }
+        if setup.chooses(tally.intersection(acceptors)) {
             return Some(vote.value);
         }
     }

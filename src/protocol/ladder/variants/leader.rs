@@ -117,7 +117,7 @@ pub fn propose_again(server: &mut Server, ctx: Context<'_>, index: usize, out: &
     if let Some(own) = replacement(server, ctx, slot) {
         server.resend.remove(&slot);
         out.bug(Bug::IgnoresReport);
-        out.rule(Rule::OrderNumbered { value: own.value.clone(), slot });
+        out.rule(Rule::ReplaceReported { value: own.value.clone(), slot, holds: request.value });
         return server.send_accepts(ctx, slot, own, out);
     }
     let overwrite = overwrite(server, ctx, slot, &request);

@@ -90,7 +90,9 @@ impl Depiction for Config {
             Rule::TakeOver { round } | Rule::Promise { round } | Rule::PromiseWithReport { round } => {
                 Some(Achievement::Promised(*round))
             }
-            Rule::ResendReported { .. } | Rule::FillGap { .. } => Some(Achievement::Recovers),
+            Rule::ResendReported { .. } | Rule::ResendWithoutOwn { .. } | Rule::FillGap { .. } => {
+                Some(Achievement::Recovers)
+            }
             Rule::StartLeading {} | Rule::Lead { .. } => Some(Achievement::Elected),
             Rule::ExecuteFirst { .. }
             | Rule::ExecuteAlone { .. }

@@ -17,7 +17,7 @@ use super::piece::Piece;
 use super::reports::{ReportedVote, reports};
 use super::rows::{Ends, Rows};
 use super::{Point, Recent, Rect};
-use crate::protocol::{Map, MessageKind, NodeId, NodeSet, Phase, Role};
+use crate::protocol::{Map, NodeId, NodeSet, Phase, Role};
 use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
 use crate::scene::tables::grid::slots::Cells;
 use crate::scene::typesetting::{Placer, ShortForms};
@@ -121,12 +121,10 @@ impl Rows for Logs<'_> {
 
     fn furnish(&self, nodes: &mut [NodeLayout]) -> Vec<Ribbon> {
         let rows: Map<NodeId, Rect> = nodes.iter().map(|node| (node.card.node, node.rect)).collect();
-        // In a node's view, another has a log only once it has promised or voted.
+        // In a node's view, another has a log only once it is known to have voted.
         let has_log = |node: NodeId| {
             let heard = self.view.world.observer().and_then(|observer| observer.heard(node));
-            !self.view.world.hides(node)
-                || heard
-                    .is_some_and(|heard| !heard.votes.is_empty() || heard.last.kind() == MessageKind::Promise)
+            !self.view.world.hides(node) || heard.is_some_and(|heard| !heard.votes.is_empty())
         };
         for node in nodes.iter_mut().filter(|node| node.face == Face::Log && has_log(node.card.node)) {
             node.pieces = self.row(node, &rows);
