@@ -118,7 +118,7 @@ fn new_leader_cannot_tell_whether_a_reported_command_is_chosen() {
 }
 
 /// S1 has proposed a command, and no accept has arrived.
-fn log_with_one_proposal(protocol: &str) -> Run {
+pub(crate) fn log_with_one_proposal(protocol: &str) -> Run {
     let mut run = Run::of(parse_cluster(&format!("protocol={protocol}&clients=0")).expect("a cluster"));
     run.apply(&run.world.new_request(NodeId(0), "a")).expect("a request");
     run.apply(&Event::Act(NodeId(0), Act::Propose { place: 0 })).expect("the leader");
@@ -157,6 +157,24 @@ fn returning_leader_keeps_its_question_after_it_has_replaced_its_own_vote() {
     run.play(&["S1>S3 prepare", "S3>S1 promise"]);
     run.apply(&Event::Act(NodeId(0), Act::Resend { place: 0 })).expect("its own vote");
     assert_eq!(cases(&local(&run, "S1")), ALL_CASES);
+}
+
+/// S2's vote in ballot 1 has completed a quorum of three. It has replaced that vote, and then crashed.
+#[test]
+fn forgotten_vote_may_have_chosen_a_command() {
+    let mut run = log_with_one_proposal("textbook-multi-paxos&servers=4");
+    let lead = |run: &mut Run, round| {
+        run.apply(&Event::Act(NodeId(1), Act::Prepare { round })).expect("one of its ballots");
+        run.play(&["S2>S3 prepare", "S3>S2 promise", "S2>S4 prepare", "S4>S2 promise"]);
+        run.apply(&Event::Act(NodeId(1), Act::Resend { place: 0 })).expect("a reported command");
+    };
+    run.play(&["S1>S2 accept", "S1>S3 accept"]);
+    lead(&mut run, 2);
+    run.play(&["crash S2", "restart S2"]);
+    lead(&mut run, 6);
+    let found = search(&local(&run, "S2"));
+    assert_eq!(found.runs.iter().map(|(case, _)| *case).collect::<Vec<_>>(), [Case::Chosen, Case::Failed]);
+    assert!(found.broken.is_some());
 }
 
 /// S1 has voted for its own proposal, so among three servers one more vote chooses it.

@@ -1,11 +1,13 @@
 //! What a node's view shows, and who knows of a choice.
 
-use crate::check::possible::replay;
+use crate::check::possible::{log_with_one_proposal, replay};
 use crate::common::runs::scheduled_events;
 use crate::common::stage::{LAPTOP, last};
 use crate::common::{ALL, Run, seeds, two};
-use paxoscope::scene::{Exposure, PieceKind, View, own_knowledge, who_knows};
-use paxoscope::sim::{History, LocalHistory, RandomSchedule, Schedule};
+use paxoscope::check::possible::{Question, possible_runs};
+use paxoscope::protocol::{Act, NodeId};
+use paxoscope::scene::{Exposure, PieceKind, View, own_knowledge, possibilities, who_knows};
+use paxoscope::sim::{Event, History, LocalHistory, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
 use std::rc::Rc;
 
@@ -80,4 +82,20 @@ fn every_node_has_a_view_with_its_own_state_and_no_message_in_flight() {
             assert!(stage.nodes.iter().all(|placed| stage.has_room_for(placed)), "{}", setup.key());
         }
     }
+}
+
+/// Without adoption, S1 replaces its vote for its own a with one for b.
+#[test]
+fn command_that_a_leader_has_replaced_is_no_mere_example() {
+    let mut run = log_with_one_proposal("textbook-multi-paxos&adoption=own");
+    run.apply(&Event::Act(NodeId(0), Act::Prepare { round: 4 })).expect("one of its ballots");
+    run.apply(&run.world.new_request(NodeId(0), "b")).expect("a request");
+    run.play(&["S1>S3 prepare", "S3>S1 promise"]);
+    run.apply(&Event::Act(NodeId(0), Act::Resend { place: 0 })).expect("an open slot");
+    let local = LocalHistory::of(&history(&run), NodeId(0));
+    let seen = local.view();
+    let question = Question::of(&seen).expect("a new leader");
+    let shown = possibilities(&seen, &View::of(&seen, Terms::Standard), &question, &possible_runs(&local));
+    assert_eq!(shown.pictures[0].verdict, "a is chosen");
+    assert!(!shown.key.contains("has not heard"), "{}", shown.key);
 }

@@ -19,7 +19,7 @@ fn main() {
     for query in CLUSTERS {
         let setup = Rc::new(parse_cluster(query).expect("a cluster"));
         let (mut times, mut missed) = (Vec::new(), 0);
-        for seed in 0..200 {
+        for seed in 1_000..1_300 {
             let schedule = Schedule::Random(RandomSchedule::stormy(seed));
             let mut history = History::new(Rc::clone(&setup));
             for _ in 0..10 + seed % 150 {

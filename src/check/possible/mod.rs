@@ -21,6 +21,8 @@ use search::Search;
 
 /// The most events at the node for which runs are searched.
 const EVENTS_MAX: usize = 400;
+/// The number of [`Case`]s.
+const CASES: usize = 3;
 
 /// Runs that give a node the same inputs.
 #[derive(Clone, Debug, Default)]
@@ -37,9 +39,12 @@ pub fn possible_runs(local: &LocalHistory) -> PossibleRuns {
     let Some(question) = question else { return PossibleRuns::default() };
     let remembered = local.without_forgotten();
     let mut plans = Search::new(&remembered, &question).run();
-    // A late reply to a forgotten request needs that request.
-    if plans.is_empty() && remembered != *local {
-        plans = Search::new(local, &question).run();
+    // A forgotten vote may have completed a quorum, and a late reply needs its forgotten request. The disk rules out
+    // neither past, so both are searched.
+    if plans.len() < CASES && remembered != *local {
+        for (&case, events) in Map::iter(&Search::new(local, &question).run()) {
+            plans.get_or_insert(case, events.clone());
+        }
     }
     let shorten = |(&case, events): (&Case, &Vec<_>)| {
         let events = plan::shorten(local, events, |world| question.case(world) == Some(case));

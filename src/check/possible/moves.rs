@@ -199,7 +199,9 @@ impl Attempt<'_> {
             );
         }
         let slot = Some(node.last_slot() + 1).filter(|&slot| self.proposes(server.round, Some(slot)))?;
-        let later = || clues.later_values(&self.world, Some(slot), server.round).next();
+        // A later ballot's no-op shows that it found no vote, and not that anyone asked for one.
+        let is_request = |value: &&Value| !self.world.setup().cluster().is_filler(value);
+        let later = || clues.later_values(&self.world, Some(slot), server.round).find(is_request);
         let Some(value) = clues.value(Some(slot), server.round).or_else(later) else {
             let has_other = server.pending.iter().any(|request| !holds(node, &request.value));
             return (!has_other).then(|| clues.request(&self.world.unused_command()));

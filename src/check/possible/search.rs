@@ -5,7 +5,7 @@
 //! [`Policy`], and each attempt has another. A message that has been sent can be delivered any number of times.
 
 use super::clues::{Clues, can_still_send};
-use super::{Case, Question};
+use super::{CASES, Case, Question};
 use crate::check::protocols::ladder::adopts_reports;
 use crate::check::protocols::questions::next_round;
 use crate::protocol::{Ballot, Map, MessageKind, NodeId, Set};
@@ -76,7 +76,7 @@ impl<'a> Search<'a> {
         let mut steps_left = STEPS_MAX;
         for number in 0..ATTEMPTS_MAX {
             let has_enough = STEPS_MAX - steps_left >= STEPS_ENOUGH && !found.is_empty();
-            if found.len() == 3 || steps_left == 0 || has_enough {
+            if found.len() == CASES || steps_left == 0 || has_enough {
                 break;
             }
             let mut attempt = Attempt::new(self, number, steps_left);

@@ -52,7 +52,7 @@ pub fn possibilities(
     let safety_key = writer.options.as_ref().map(|_| writer.say("possible-safe-key"));
     let key = safety_key
         .into_iter()
-        .chain(writer.example(&worlds).filter(|_| known.is_none()))
+        .chain(writer.example(history, &worlds).filter(|_| known.is_none()))
         .chain([writer.say("possible-key")]);
     Possibilities {
         title: writer.title(),
@@ -122,12 +122,11 @@ impl Writer<'_> {
     }
 
     /// Points out a value in the pictures of which the node has never heard.
-    fn example(&self, worlds: &[&World]) -> Option<String> {
+    fn example(&self, history: &History, worlds: &[&World]) -> Option<String> {
         let slot = self.question.slot();
         let is_heard = |value: &Value| {
-            let mut votes =
-                self.view.setup().nodes().filter_map(|node| self.view.world.known_vote(node, slot));
-            votes.any(|vote| vote.value == *value)
+            let heard = self.view.setup().nodes().filter_map(|node| self.view.world.known_vote(node, slot));
+            heard.chain(history.remembered_votes(self.node, slot)).any(|vote| vote.value == *value)
         };
         let mut shown = worlds.iter().flat_map(|world| self.question.contenders(world));
         let is_own = |proposal: &Proposal| matches!(self.question, Question::Vote(vote) if vote.value == proposal.value);

@@ -56,6 +56,9 @@ pub(super) fn columns(question: &Question, worlds: &[&World]) -> Vec<Ballot> {
         let votes = acceptors.iter().filter_map(|node| world.known_vote(node, question.slot()));
         let promises = acceptors.iter().filter_map(|node| world.node(node).promised());
         others.extend(votes.map(|vote| vote.ballot).chain(promises).filter(|ballot| ballot.round > 0));
+        // A server that proposes again replaces its own vote.
+        let earlier = question.slot().map_or_default(|slot| proposals(world, Some(slot)));
+        others.extend(earlier.into_iter().map(|(proposal, _)| proposal.ballot));
     }
     let Some(numbering) = worlds.first().map(|world| world.setup().numbering()) else { return Vec::new() };
     let is_same = |a: Ballot, b: Ballot| numbering.compare(a, b).is_eq();
