@@ -203,10 +203,11 @@ mod tests {
     }
 
     /// The settings to test on each rung: the defaults with more requests, the last of two conflicting accepts winning,
-    /// and the most permissive options.
-    const SETTINGS: [&[(&str, &str)]; 4] = [
+    /// no adoption, and the most permissive options.
+    const SETTINGS: [&[(&str, &str)]; 5] = [
         &[("requests", "3")],
         &[("requests", "3"), ("conflict", "last")],
+        &[("requests", "3"), ("adoption", "own")],
         &[("requests", "3"), ("one-at-a-time", "no"), ("instances", "many")],
         &[
             ("requests", "3"),
