@@ -17,12 +17,10 @@ pub(crate) use answer::{chooses, proposals, voters};
 
 use crate::protocol::Map;
 use crate::sim::{History, LocalHistory};
-use search::Search;
+use search::{CASES, Search};
 
 /// The most events at the node for which runs are searched.
 const EVENTS_MAX: usize = 400;
-/// The number of [`Case`]s.
-const CASES: usize = 3;
 
 /// Runs that give a node the same inputs.
 #[derive(Clone, Debug, Default)]

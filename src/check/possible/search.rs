@@ -5,13 +5,15 @@
 //! [`Policy`], and each attempt has another. A message that has been sent can be delivered any number of times.
 
 use super::clues::{Clues, can_still_send};
-use super::{CASES, Case, Question};
+use super::{Case, Question};
 use crate::check::protocols::ladder::adopts_reports;
 use crate::check::protocols::questions::next_round;
 use crate::protocol::{Ballot, Map, MessageKind, NodeId, Set};
 use crate::sim::{Envelope, LocalHistory, NodeEvent, SeededRng, Step, World};
 use std::rc::Rc;
 
+/// The number of [`Case`]s.
+pub(super) const CASES: usize = 3;
 const ATTEMPTS_MAX: u64 = 150;
 /// The number of steps that all attempts may try, and the number after which they stop if they have found a run.
 const STEPS_MAX: u32 = 60_000;
